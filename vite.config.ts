@@ -5,7 +5,7 @@ import type { Plugin } from 'vite';
 import { classicWorker } from './scripts/classic-worker.mjs';
 import { earlyWorker } from './scripts/early-worker.mjs';
 import { offline } from './scripts/offline.mjs';
-import { RELEASE } from './src/model/release.ts';
+import { RELEASE_NAME } from './src/model/release.ts';
 import { jsonSchemaText } from './src/scenario/document/json-schema.ts';
 
 /** A link whose `#` a mail program has escaped asks for a path. It gets the page, which mends the link. */
@@ -31,7 +31,7 @@ const documentSchema: Plugin = {
 const releaseTag: Plugin = {
   name: 'raftide-release-tag',
   transformIndexHtml: () => [
-    { tag: 'meta', attrs: { name: 'generator', content: `Raftide ${RELEASE}` }, injectTo: 'head' },
+    { tag: 'meta', attrs: { name: 'generator', content: `Raftide ${RELEASE_NAME}` }, injectTo: 'head' },
   ],
 };
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
-import { THIS_SCREEN } from '../src/scenario/library/lessons/this-screen.ts';
+import { SCREEN_TOUR_LESSON } from '../src/scenario/library/lessons/this-screen.ts';
 import { linkWithPayload } from '../src/scenario/testing.ts';
 import { expect, frameOf, freshTest, momentOf, open, openAt, pause, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
@@ -70,7 +70,7 @@ for (const [language, colorScheme, letters] of [
       await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
       await watchCanvases(page);
       await page.goto('./#/explain');
-      for (const [index, { id }] of THIS_SCREEN.stops.entries()) {
+      for (const [index, { id }] of SCREEN_TOUR_LESSON.stops.entries()) {
         await expectStop(page, index + 1);
         await expect(page.locator('[data-caption]')).toHaveText(letters);
         for (const size of SIZES) {

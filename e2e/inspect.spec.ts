@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
-import { regionText, storeText } from '../src/dump/compose.ts';
-import { EXAMPLE } from '../src/dump/example.ts';
-import { changefeedText, QUESTIONS, slowTableLine } from '../src/dump/testing.ts';
+import { pdCtlRegionOutput, pdCtlStoreOutput } from '../src/dump/compose.ts';
+import { EXAMPLE_CLUSTER } from '../src/dump/example.ts';
+import { changefeedText, OPERATOR_QUESTION_CASES, slowTableLine } from '../src/dump/testing.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import {
@@ -33,7 +33,7 @@ async function paste(page: Page, text: string): Promise<void> {
 test('a question is answered from a pasted text, and answers lead to stories', async ({ page }) => {
   await open(page, '');
   await chooseInMenu(page, 'Your cluster');
-  const [, text, answer] = must(QUESTIONS[0], 'a question');
+  const [, text, answer] = must(OPERATOR_QUESTION_CASES[0], 'a question');
   await expect(page.getByRole('region', { name: 'I see …' })).toBeVisible();
   await paste(page, text);
   await expect(page.getByText(answer)).toBeVisible();
@@ -42,7 +42,7 @@ test('a question is answered from a pasted text, and answers lead to stories', a
   await paste(page, slowTableLine(600, 2));
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);
   await expect(page.getByRole('button', { name: 'Backpressure from a slow Kafka' })).toBeVisible();
-  await paste(page, QUESTIONS.at(-1)?.[1] ?? '');
+  await paste(page, OPERATOR_QUESTION_CASES.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'Who holds barriers back' }).getByRole('button').click();
   await expect(page).toHaveURL(/#\/ckpt-slow-view(\?|$)/);
 });
@@ -75,7 +75,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
       for (const [i, text] of texts.entries()) dataTransfer.items.add(new File([text], `${i}.txt`));
       window.dispatchEvent(new DragEvent('drop', { dataTransfer }));
     },
-    [regionText(EXAMPLE), changefeedText('normal', 5), storeText(EXAMPLE)],
+    [pdCtlRegionOutput(EXAMPLE_CLUSTER), changefeedText('normal', 5), pdCtlStoreOutput(EXAMPLE_CLUSTER)],
   );
   const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
   await north.getByRole('button', { name: '1 Region' }).click();
@@ -113,7 +113,7 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
 }) => {
   await open(page, '');
   await chooseInMenu(page, 'Your cluster');
-  await paste(page, storeText(EXAMPLE) + regionText(EXAMPLE));
+  await paste(page, pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER));
   const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
   await north.getByRole('button', { name: 'Watch it happen' }).click();
   await expect(page).toHaveTitle(/Imported from PD/);

@@ -1,5 +1,5 @@
-import { questionAt } from '../src/scenario/library/path-runs.ts';
-import { PATH_IDS, stepHref, stepsOf } from '../src/scenario/library/paths.ts';
+import { quizQuestionAt } from '../src/scenario/library/path-runs.ts';
+import { LEARNING_PATH_IDS, stepHref, stepsOfLearningPath } from '../src/scenario/library/paths.ts';
 import { partOf, TEST_ALL } from '../tests/matrix.ts';
 import { expect, open, painted, scrollOf, seek, test } from './helpers.ts';
 import type { Page } from '@playwright/test';
@@ -39,7 +39,7 @@ for (const [story, chart, ...moments] of partOf([
     }
   });
 
-for (const place of partOf(PATH_IDS.flatMap(stepsOf).filter(questionAt), 10))
+for (const place of partOf(LEARNING_PATH_IDS.flatMap(stepsOfLearningPath).filter(quizQuestionAt), 10))
   test(`a laptop shows all of the question of ${stepHref(place)}, and its reply`, async ({ page }) => {
     await open(page, `${stepHref(place)}?question`);
     await expect(page.locator('[data-stop] .lesson-options')).toBeVisible();

@@ -1,14 +1,14 @@
-import { RELEASE } from '../src/model/release.ts';
+import { RELEASE_NAME } from '../src/model/release.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { fingerprintSteps } from '../src/scenario/link/fingerprint.ts';
-import { firstLight } from '../src/scenario/library/first-light.ts';
+import { systemTourStory } from '../src/scenario/library/first-light.ts';
 import { expect, freshTest, open, seek, test } from './helpers.ts';
 
 const SAID = /^This link was made with another version of the model: from 0\.\d s on/;
 
 test('a link that another model was made with says so in one line, until it is closed', async ({ page }) => {
   const print = { steps: 30, digits: fingerprintSteps(30).map(() => 0) };
-  const link = await encodeLink(firstLight, { at: 3_000_000, selection: null }, print);
+  const link = await encodeLink(systemTourStory, { at: 3_000_000, selection: null }, print);
   if (!link.ok) throw new Error(link.error);
   await open(page, link.value);
   const note = page.getByRole('status').filter({ hasText: SAID });
@@ -57,11 +57,11 @@ freshTest('every screen tells the reader that its link is of another release @fu
     await page.goto(`./#/${path}?r=99.0.${i}`);
     await expect(page.locator(`[data-view=${view}]`)).toBeVisible();
     await expect(
-      page.getByText(`made with Raftide 99.0.${i}. In ${RELEASE} the run may differ.`),
+      page.getByText(`made with Raftide 99.0.${i}. In ${RELEASE_NAME} the run may differ.`),
     ).toBeVisible();
   }
-  await open(page, `#/first-light?r=${RELEASE}`);
+  await open(page, `#/first-light?r=${RELEASE_NAME}`);
   await expect(page.getByText('made with Raftide')).toHaveCount(0);
   await page.getByRole('button', { name: 'Menu' }).click();
-  await expect(page.locator('.header-menu')).toContainText(`Release${RELEASE}`);
+  await expect(page.locator('.header-menu')).toContainText(`Release${RELEASE_NAME}`);
 });

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import type { Report } from '../src/model/report.ts';
 import { staleLeader } from '../src/scenario/library/stale-leader.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
-import { age, secondsWithTenths } from '../src/ui/strings/format.ts';
+import { formatAge, secondsWithTenths } from '../src/ui/strings/format.ts';
 import { axeOn } from './axe.ts';
 import {
   act,
@@ -174,7 +174,7 @@ test('the page has the outcome of the headless run, and prints one lag', async (
   const lagMs = outcome.delivery[0]?.lagMs ?? 0;
   await expect(button(page, `Downstream: ${secondsWithTenths(lagMs * 1_000)} behind`)).toBeVisible();
   const servers = await openTool(page, 'Servers');
-  await expect(servers.getByText(age(lagMs), { exact: true }).first()).toBeVisible();
+  await expect(servers.getByText(formatAge(lagMs), { exact: true }).first()).toBeVisible();
 });
 
 test('before anything has run nothing holds, and the changefeed is starting', async ({ page }) => {

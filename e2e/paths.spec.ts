@@ -1,11 +1,16 @@
 import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
-import { PATH_IDS, stepHref, stepsOf, type PathId } from '../src/scenario/library/paths.ts';
+import {
+  LEARNING_PATH_IDS,
+  stepHref,
+  stepsOfLearningPath,
+  type LearningPathId,
+} from '../src/scenario/library/paths.ts';
 import { showPixels } from './cheap-page.ts';
 import { demoOn } from './demo.ts';
 import { expect, frameOf, freshTest, open, openAt, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
-import { PATHS, questionAt, stepAt } from '../src/scenario/library/path-runs.ts';
+import { LEARNING_PATHS, quizQuestionAt, learningStepAt } from '../src/scenario/library/path-runs.ts';
 import { expectStop, goButton, question } from './lessons.ts';
 
 const panel = (page: Page) => page.locator('[data-path]');
@@ -174,7 +179,7 @@ async function expectPlain(page: Page, caption: string): Promise<void> {
   expect.soft((await wordsIn('body')) - (await wordsIn('.sr-only')), caption).toBeLessThanOrEqual(150);
 }
 
-for (const design of PATH_IDS)
+for (const design of LEARNING_PATH_IDS)
   for (const [language, colorScheme] of [
     ['en', 'light'],
     ['zh', 'dark'],
@@ -189,10 +194,10 @@ for (const design of PATH_IDS)
         await page.goto(`./${stepHref({ design, step: 1 })}`);
         await goButton(page).focus();
         const sizes = [LAPTOP, PHONE, LOW_PHONE];
-        for (const [step, { stops }] of PATHS[design].entries())
+        for (const [step, { stops }] of LEARNING_PATHS[design].entries())
           for (const [index, { id, caption }] of stops.entries()) {
             await expect(panel(page)).toHaveAttribute('data-path-step', String(step + 1));
-            if (questionAt({ design, step: step + 1 })?.before === id) {
+            if (quizQuestionAt({ design, step: step + 1 })?.before === id) {
               await expect(question(page)).toBeVisible();
               for (const size of sizes) {
                 await page.setViewportSize(size);
@@ -207,7 +212,7 @@ for (const design of PATH_IDS)
               if (size === LAPTOP) await expectPlain(page, caption);
             }
             if (index === 1 && stops.length > 2)
-              await expectRestored(page, questionAt({ design, step: step + 1 })?.before === stops[2]?.id);
+              await expectRestored(page, quizQuestionAt({ design, step: step + 1 })?.before === stops[2]?.id);
             await expectRingAtZoom(page, id);
             await expect(goButton(page)).toBeFocused();
             await page.keyboard.press('Enter');
@@ -220,14 +225,14 @@ for (const design of PATH_IDS)
     );
 
 /** Visits the stops of a step that is embedded in an article's column. */
-async function expectSubjectsInColumn(page: Page, design: PathId, step: number): Promise<void> {
+async function expectSubjectsInColumn(page: Page, design: LearningPathId, step: number): Promise<void> {
   await page.setViewportSize({ width: 700, height: 700 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`./?embed=v1&view=story${stepHref({ design, step })}`);
   await expect(panel(page)).toHaveAttribute('data-path-step', String(step));
-  for (const [index, { id }] of must(stepAt({ design, step }), 'a step').stops.entries()) {
+  for (const [index, { id }] of must(learningStepAt({ design, step }), 'a step').stops.entries()) {
     if (index > 0) await goButton(page).click();
-    if (questionAt({ design, step })?.before === id) await goButton(page).click();
+    if (quizQuestionAt({ design, step })?.before === id) await goButton(page).click();
     await expectStop(page, index + 1);
     await expectInView(page, id);
     await expect(page.locator('[data-pointed]').last(), id).toBeInViewport({ ratio: 0.9 });
@@ -273,11 +278,11 @@ test('on a low phone, a Result scrolls to what it points at, and no ring lies on
   await expect(pointed).not.toBeInViewport();
 });
 
-for (const design of PATH_IDS)
+for (const design of LEARNING_PATH_IDS)
   freshTest(`in a column, every stop of ${design} draws what it names @full`, async ({ page }) => {
     test.slow();
     await watchCanvases(page);
-    for (const { step } of stepsOf(design)) await expectSubjectsInColumn(page, design, step);
+    for (const { step } of stepsOfLearningPath(design)) await expectSubjectsInColumn(page, design, step);
   });
 
 /** Leaves the second stop, and comes back to the same picture. */

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, open, openAt, freshTest as test } from './helpers.ts';
-import { PATHS, questionAt } from '../src/scenario/library/path-runs.ts';
+import { LEARNING_PATHS, quizQuestionAt } from '../src/scenario/library/path-runs.ts';
 import { expectStop } from './lessons.ts';
 
 const sentence = (page: Page) => page.evaluate(() => window.raftide.sentence());
@@ -81,9 +81,9 @@ test('the remote alone presents a path, and then its curve @full', async ({ page
     await expectStop(page, stop);
     await page.keyboard.press(key);
   };
-  for (const [step, { stops }] of PATHS.undo.entries()) {
+  for (const [step, { stops }] of LEARNING_PATHS.undo.entries()) {
     for (const [index, { id }] of stops.entries()) {
-      if (questionAt({ design: 'undo', step: step + 1 })?.before === id)
+      if (quizQuestionAt({ design: 'undo', step: step + 1 })?.before === id)
         await pressAt(step, index, 'PageDown');
       await pressAt(step, index + 1, 'PageDown');
     }

@@ -5,8 +5,8 @@ import type { FrameLocator, Page } from '@playwright/test';
 import { build } from 'vite';
 import type { Plugin } from 'vite';
 import { addToSite } from '../scripts/site.mjs';
-import { RELEASE } from '../src/model/release.ts';
-import { firstLight } from '../src/scenario/library/first-light.ts';
+import { RELEASE_NAME } from '../src/model/release.ts';
+import { systemTourStory } from '../src/scenario/library/first-light.ts';
 import { readAddress, runAddress, writeAddress } from '../src/scenario/link/address.ts';
 import { embedSnippet } from '../src/ui/share/embed-snippet.ts';
 import { fileServer } from './file-server.ts';
@@ -32,7 +32,7 @@ const nextRelease = (): Plugin => ({
   },
   transformIndexHtml: {
     order: 'post',
-    handler: (html) => html.replace(`Raftide ${RELEASE}`, `Raftide ${NEXT}`),
+    handler: (html) => html.replace(`Raftide ${RELEASE_NAME}`, `Raftide ${NEXT}`),
   },
 });
 
@@ -109,7 +109,7 @@ test('a link shows its sender’s run after a deploy, and leads to the newest re
   await visit(page, sent.link);
   await expect(sentence(page)).toHaveText(sent.words);
   expect(await momentOf(page)).toEqual(sent.moment);
-  expect(page.url()).toBe(sent.link.replace('#', `r/${RELEASE}/#`));
+  expect(page.url()).toBe(sent.link.replace('#', `r/${RELEASE_NAME}/#`));
   const passedOn = await copiedBy(page, copyLink(page));
   expect(passedOn).toContain(`${site.root}#`);
   expect(await readAddress(passedOn)).toEqual(await readAddress(sent.link));
@@ -118,9 +118,9 @@ test('a link shows its sender’s run after a deploy, and leads to the newest re
 
   await onward(page).click();
   await expect(sentence(page)).toContainText('You shot down store 2');
-  await expect(note(page)).toContainText(`Raftide ${RELEASE}. In ${NEXT} the run differs from about`);
+  await expect(note(page)).toContainText(`Raftide ${RELEASE_NAME}. In ${NEXT} the run differs from about`);
   await note(page)
-    .getByRole('link', { name: `Open in ${RELEASE}` })
+    .getByRole('link', { name: `Open in ${RELEASE_NAME}` })
     .click();
   await expect(sentence(page)).toHaveText(sent.words);
   const scopes = await page.evaluate(async () =>
@@ -146,7 +146,7 @@ test('an embed shows its sender’s run, and only that release answers its host 
     },
     embedSnippet(sent.link, 'story', 'A run'),
   );
-  expect(answered).toBe(RELEASE);
+  expect(answered).toBe(RELEASE_NAME);
   const frame = page.frameLocator('iframe');
   await expect(sentence(frame)).toHaveText(sent.words);
   const opening = page.context().waitForEvent('page');
@@ -178,7 +178,7 @@ test('a tab that is open across a deploy keeps its run, also when it is reloaded
   // The site has the tab's files, even if the browser drops its copies.
   await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE},`);
+  await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE_NAME},`);
   expect(await momentOf(page)).toEqual(sent.moment);
   await page.reload({ waitUntil: 'commit' });
   await expect(onward(page)).toBeVisible();
@@ -200,19 +200,19 @@ test('where a deploy replaces all files, an open tab keeps its own, and is told 
   replaceWith(nextBuild);
   await updateWorker(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE},`);
+  await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE_NAME},`);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state)).toBe(
     'installed',
   );
   await page.reload();
-  await expect(note(page)).toContainText(`Raftide ${RELEASE}. In ${NEXT}`);
+  await expect(note(page)).toContainText(`Raftide ${RELEASE_NAME}. In ${NEXT}`);
 });
 
 test('a link chooses only among the listed releases @full', async ({ page, site }) => {
   site.deployNext();
   await open(page, `${site.root}#/first-light?t=0.1s&r=98.7.6`);
   await expect(note(page)).toContainText(/Raftide 98\.7\.6\. In 99\.0\.0 .* git tag v98\.7\.6/);
-  for (const bad of ['', `../r/${RELEASE}`, '//localhost/']) {
+  for (const bad of ['', `../r/${RELEASE_NAME}`, '//localhost/']) {
     await open(page, `${site.root}#/first-light?t=0.1s&r=${bad}`);
     await page.getByRole('alert').filter({ hasText: 'cannot read: r.' }).getByRole('button').click();
     await expect(note(page)).toHaveCount(0);
@@ -220,16 +220,16 @@ test('a link chooses only among the listed releases @full', async ({ page, site 
   }
 
   // As `raftide url` writes it, pasted into the open tab.
-  const run = runAddress({ ...firstLight, id: 'mine' }, { at: 100_000, selection: null });
+  const run = runAddress({ ...systemTourStory, id: 'mine' }, { at: 100_000, selection: null });
   const link = await writeAddress(run, { packsOrigin: true });
   if (!link.ok) throw new Error(link.error);
   await page.goto(site.root + link.value);
   await expect(onward(page)).toBeVisible();
 
   await page.goto('about:blank');
-  rmSync(path.join(site.folder, 'r', RELEASE), { recursive: true });
+  rmSync(path.join(site.folder, 'r', RELEASE_NAME), { recursive: true });
   site.deployNext();
   await open(page, site.root + link.value);
-  await expect(note(page)).toContainText(`Raftide ${RELEASE}. In ${NEXT}`);
+  await expect(note(page)).toContainText(`Raftide ${RELEASE_NAME}. In ${NEXT}`);
   await expect(note(page).getByRole('link')).toHaveCount(0);
 });

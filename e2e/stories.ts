@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { CATALOGUE, GROUPS, groupOf } from '../src/scenario/library/catalogue.ts';
+import { CATALOGUE, STORY_TOPICS, topicOfStory } from '../src/scenario/library/catalogue.ts';
 import { readGolden } from '../tests/goldens.ts';
 
 const shortestFirst = CATALOGUE.map(({ id }) => readGolden(id)).toSorted((a, b) => a.events - b.events);
@@ -8,4 +8,6 @@ const shortestFirst = CATALOGUE.map(({ id }) => readGolden(id)).toSorted((a, b) 
 export const BROWSER_STORIES =
   process.env['BROWSER_STORIES'] === 'all'
     ? shortestFirst
-    : GROUPS.flatMap((group) => shortestFirst.find(({ scenario }) => groupOf(scenario) === group) ?? []);
+    : STORY_TOPICS.flatMap(
+        (group) => shortestFirst.find(({ scenario }) => topicOfStory(scenario) === group) ?? [],
+      );

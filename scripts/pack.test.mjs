@@ -20,7 +20,7 @@ import { ensureBrowser } from './browser.mjs';
 import { readSource, root } from './sources.mjs';
 import { deadLinks } from './links.mjs';
 import { stepsOf } from './shown-commands.mjs';
-import { UNDO } from '../src/scenario/library/lessons/undo.ts';
+import { UNDO_LESSONS } from '../src/scenario/library/lessons/undo.ts';
 
 const BUILD_MS = 600_000;
 const TARBALL = `raftide-${JSON.parse(readSource('package.json')).version}.tgz`;
@@ -237,7 +237,9 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
   );
 
   test.skipIf(lacksFfmpeg)('one script records every stop of a path @full', () => {
-    const stops = UNDO.flatMap((step) => step.stops).map(({ caption }) => caption.replaceAll('**', ''));
+    const stops = UNDO_LESSONS.flatMap((step) => step.stops).map(({ caption }) =>
+      caption.replaceAll('**', ''),
+    );
     expect(node('talk/path.js', '--rehearse').replaceAll('\u00a0', ' ').split('\n').slice(0, -1)).toEqual(
       stops,
     );

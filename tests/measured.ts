@@ -1,4 +1,4 @@
-import { createCore } from '../src/engine/core.ts';
+import { createEngineCore } from '../src/engine/core.ts';
 import type { SimTime } from '../src/model/time.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { traceKindsToKeep } from '../src/ui/subjects/for-story.ts';
@@ -11,7 +11,11 @@ export function measured(
   until: SimTime = scenario.untilUs,
   options: Partial<EngineOptions> = {},
 ) {
-  const built = createCore(scenario, { history: true, keptKinds: traceKindsToKeep(scenario), ...options });
+  const built = createEngineCore(scenario, {
+    history: true,
+    keptKinds: traceKindsToKeep(scenario),
+    ...options,
+  });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
   engine.advance(until, Infinity, true);

@@ -3,14 +3,14 @@ import type { EntityRef } from '../src/model/inspection.ts';
 import { commonOffers } from '../src/ui/offers/common-offers.ts';
 import type { Offer } from '../src/ui/offers/offer.ts';
 import { offersFor } from '../src/ui/offers/offers.ts';
-import { actionToCheck, withRefusals } from '../src/ui/offers/refusals.ts';
+import { actionToCheck, markRefusedActions } from '../src/ui/offers/refusals.ts';
 
 type Judge = Pick<Engine, 'frame' | 'impossible'>;
 
 /** The offers as the page shows them once the worker has answered. */
 export function judgedBy<O extends Offer>(engine: Judge, offers: readonly O[], frame = engine.frame()) {
   const refusals = offers.map((offer) => engine.impossible(actionToCheck(offer)));
-  return withRefusals(frame, offers, refusals);
+  return markRefusedActions(frame, offers, refusals);
 }
 
 export function quickButtons(engine: Judge, ref: EntityRef, frame = engine.frame()) {

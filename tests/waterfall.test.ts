@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../src/base/assert.ts';
-import { createCore } from '../src/engine/core.ts';
+import { createEngineCore } from '../src/engine/core.ts';
 import type { EngineCore } from '../src/engine/core.ts';
 import { WriteReplay } from '../src/engine/waterfall/replay.ts';
 import { innermostChainLink } from '../src/model/cause.ts';
 import type { Action } from '../src/model/command.ts';
 import { latencyOf } from '../src/model/journal.ts';
 import type { TraceRecord } from '../src/model/trace.ts';
-import { durationOf } from '../src/model/waterfall.ts';
+import { totalDurationOf } from '../src/model/waterfall.ts';
 import type { Waterfall, WriteId } from '../src/model/waterfall.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { storyOf } from '../src/engine/testing.ts';
-import { rowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/write-text.ts';
+import { waterfallRowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/write-text.ts';
 import { smallOf } from './light.ts';
 import { partOf } from './matrix.ts';
 
@@ -20,7 +20,7 @@ const S = 1_000_000;
 /** The engine keeps almost no records, so no answer can come from them. */
 function open(story: string | ScenarioDoc, seed?: number) {
   const scenario = typeof story === 'string' ? storyOf(story) : story;
-  const built = createCore(
+  const built = createEngineCore(
     { ...scenario, seed: seed ?? scenario.seed },
     { history: true, isOpenEnded: true, recordsMax: 64 },
   );
@@ -85,7 +85,7 @@ describe.each(partOf([1, 2, 3]))('with seed %i', (seed) => {
           'request' in event && event.request === write.request && at > write.at && at <= until,
       );
       for (const { at, event } of own) {
-        if (event.kind === 'client.acked') expect(durationOf(bars)).toBe(event.latencyUs);
+        if (event.kind === 'client.acked') expect(totalDurationOf(bars)).toBe(event.latencyUs);
         if (event.kind === 'client.retried')
           expect(rows.map(({ error }) => error)).toContainEqual(event.error);
         if (event.kind === 'raw.proposed' && retries === 0)
@@ -117,7 +117,9 @@ test('a dead store is blamed until the election, and the retries are folded', ()
   );
   expect((write.obstacle?.us ?? 0) / ((elected?.at ?? 0) - write.at)).toBeCloseTo(1, 1);
   expect(write.retries).toBeGreaterThan(write.rows.length);
-  const [first, last] = [write.rows.at(0), write.rows.at(-1)].map((row) => rowName(must(row, 'a row')));
+  const [first, last] = [write.rows.at(0), write.rows.at(-1)].map((row) =>
+    waterfallRowName(must(row, 'a row')),
+  );
   expect([first, last]).toEqual(['Attempt: connection lost', 'Apply and reply']);
 });
 
@@ -176,7 +178,7 @@ test('a write without a majority waits, and then fails', () => {
   expect(latencySentence(failed, core.frame())).toMatch(
     /^The put of “mine” (fails|ends without an answer) after .* are down\.$/,
   );
-  expect(durationOf(failed.rows.flatMap(({ bars }) => bars))).toBe(latencyOf(own, core.at));
+  expect(totalDurationOf(failed.rows.flatMap(({ bars }) => bars))).toBe(latencyOf(own, core.at));
 });
 
 test('a slow link to PD is blamed only for the steps that ask PD', () => {
@@ -197,7 +199,12 @@ test('a conflict is shown at the prewrite, not at the rollback', () => {
   expect(rows.filter(({ error }) => error !== null)).toMatchObject([
     { phase: 'prewrite', error: ['failure.error', 'WriteConflict'] },
   ]);
-  expect(rows.map(rowName)).toEqual(['Get a start ts', 'Read', 'Prewrite: WriteConflict', 'Roll back']);
+  expect(rows.map(waterfallRowName)).toEqual([
+    'Get a start ts',
+    'Read',
+    'Prewrite: WriteConflict',
+    'Roll back',
+  ]);
 });
 
 test('a lock wait names its holder', () => {

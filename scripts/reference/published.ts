@@ -1,19 +1,19 @@
 import { assert } from '../../src/base/assert.ts';
 import { ok } from '../../src/base/result.ts';
-import { DEFAULT_BASE } from '../../src/headless/link-base.ts';
+import { DEFAULT_BASE_URL } from '../../src/headless/link-base.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { sameScenario } from '../../src/scenario/document/sparse.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
-import { documentOf } from '../../src/scenario/published/documents.ts';
+import { publishedScenario } from '../../src/scenario/published/documents.ts';
 import {
   agreesWithReal,
-  MEASURED,
+  REAL_CLUSTER_MEASUREMENTS,
   MEASURED_IDS,
   MEASURED_SEEDS,
   measuredDocumentOf,
 } from '../../src/scenario/published/measured.ts';
 import type { MeasuredId } from '../../src/scenario/published/measured.ts';
-import { PUBLISHED, PUBLISHED_IDS } from '../../src/scenario/published/rows.ts';
+import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS } from '../../src/scenario/published/rows.ts';
 import type { PublishedId } from '../../src/scenario/published/rows.ts';
 import SIMULATED from '../../src/scenario/published/simulated.json' with { type: 'json' };
 import { rangeText, simulatedText } from '../../src/scenario/published/simulated.ts';
@@ -52,7 +52,7 @@ function withSection(page: string, name: string, rows: string, links: readonly s
 }
 
 function measuredCellsOf(id: MeasuredId): string[] {
-  const row = MEASURED[id];
+  const row = REAL_CLUSTER_MEASUREMENTS[id];
   const { title, figure, real, predicted, corrected, differs } = row;
   const judged = (values: readonly number[]) =>
     agreesWithReal(row, values) ? rangeText(values, figure) : `**${rangeText(values, figure)}**`;
@@ -67,7 +67,7 @@ function measuredCellsOf(id: MeasuredId): string[] {
 }
 
 function publishedCellsOf(id: PublishedId): string[] {
-  const { title, sources, release, kind, published, differs } = PUBLISHED[id];
+  const { title, sources, release, kind, published, differs } = PUBLISHED_MEASUREMENTS[id];
   return [
     `[${title}][${id}]`,
     `${sources.map(([name], i) => `[${name}][${id}-${i + 1}]`).join(', ')} (${release})`,
@@ -78,9 +78,9 @@ function publishedCellsOf(id: PublishedId): string[] {
 }
 
 async function publishedLinksOf(id: PublishedId, page: string): Promise<string[]> {
-  const row = PUBLISHED[id];
+  const row = PUBLISHED_MEASUREMENTS[id];
   return [
-    await runLinkOf(id, documentOf(id, row.title, row), page),
+    await runLinkOf(id, publishedScenario(id, row.title, row), page),
     ...row.sources.map(([, url], i) => `[${id}-${i + 1}]: ${url}`),
   ];
 }
@@ -92,5 +92,5 @@ async function runLinkOf(id: string, scenario: ScenarioDoc, page: string): Promi
   const link =
     opened.ok && sameScenario(opened.value.doc, scenario) ? ok(written) : await encodeLink(scenario);
   assert(link.ok, `a link to ${id}`);
-  return `[${id}]: ${DEFAULT_BASE}${link.value}`;
+  return `[${id}]: ${DEFAULT_BASE_URL}${link.value}`;
 }

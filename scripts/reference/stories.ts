@@ -1,4 +1,4 @@
-import { CATALOGUE, GROUPS } from '../../src/scenario/library/catalogue.ts';
+import { CATALOGUE, STORY_TOPICS } from '../../src/scenario/library/catalogue.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
 import { stories as words } from '../../src/ui/strings/en/stories.ts';
 import { code, linkTo, page, prose } from './markdown.ts';
@@ -6,13 +6,13 @@ import { code, linkTo, page, prose } from './markdown.ts';
 export function storiesPage(): string {
   const { groups, about } = words.stories;
   const library = new Map(libraryList().map((story) => [story.id, story]));
-  const topics = GROUPS.map((group) => linkTo('', groups[group].replaceAll(' ', '-'), groups[group]));
+  const topics = STORY_TOPICS.map((group) => linkTo('', groups[group].replaceAll(' ', '-'), groups[group]));
   return page(
     'Stories',
     'A story is a built-in scenario. Find one with **Lessons and stories** in the page or with `raftide list WORDS`, run it with `raftide run ID`, or print its document with `raftide show ID`.',
     [
       `Topics: ${topics.join(', ')}.`,
-      ...GROUPS.flatMap((topic) => [
+      ...STORY_TOPICS.flatMap((topic) => [
         `## ${groups[topic]}`,
         prose(about[topic]),
         ...CATALOGUE.filter(({ group }) => group === topic).flatMap(({ id, level }) => {

@@ -1,26 +1,26 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { Moment, RaftideApi, TimedText, WantedRange } from '../model/page-api.ts';
+import type { Moment, RaftideApi, TimedText, RangeSelection } from '../model/page-api.ts';
 import { RANGE_MIN_US, type TimeRange } from '../model/range.ts';
-import { RELEASE } from '../model/release.ts';
-import { formatMoment, parseDuration } from '../model/time.ts';
-import { isContinuation } from '../scenario/document/continuation.ts';
+import { RELEASE_NAME } from '../model/release.ts';
+import { formatTimeToMs, parseDuration } from '../model/time.ts';
+import { isContinueRun } from '../scenario/document/continuation.ts';
 import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
-import { fetchRangeTable, selectRange, zoomTo } from '../ui/state/range.ts';
+import { fetchRangeTable, selectRange, zoomChartTo } from '../ui/state/range.ts';
 import { divergenceTimeOf } from '../ui/state/edit-history.ts';
 import type { Commands } from '../ui/state/edit-history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
 import { runOfScenario, runAtAddress, readDocument } from './address.ts';
 import type { RunToOpen } from './address.ts';
-import { CallOrder } from './call-order.ts';
+import { ApiCallQueue } from './call-order.ts';
 import { checkedApi } from './checked-api.ts';
 import type { RunOpener } from './opener.ts';
-import { isReadersTurn, showEverything } from '../ui/state/lesson.ts';
+import { isUserActingInLesson, exitLessonToFullView } from '../ui/state/lesson.ts';
 
 declare global {
   interface Window {
@@ -29,9 +29,9 @@ declare global {
 }
 
 export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): RaftideApi {
-  const order = new CallOrder(ready, () => page.controller.settled());
+  const order = new ApiCallQueue(ready, () => page.controller.settled());
   const api: RaftideApi = {
-    version: RELEASE,
+    version: RELEASE_NAME,
     ready,
     ...playingCalls(page, order, opener),
     ...editingCalls(page, order),
@@ -61,7 +61,7 @@ export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): 
 }
 
 /** The API calls that open a run and move its playhead. */
-function playingCalls(page: Page, order: CallOrder, opener: RunOpener) {
+function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
   const { controller, store } = page;
   return {
     idle: () =>
@@ -80,7 +80,7 @@ function playingCalls(page: Page, order: CallOrder, opener: RunOpener) {
       }),
     play: (rate) =>
       order.next(() => {
-        if (rate !== undefined || !isReadersTurn(store.getState())) showEverything(store);
+        if (rate !== undefined || !isUserActingInLesson(store.getState())) exitLessonToFullView(store);
         controller.play(rate);
         return true as const;
       }),
@@ -112,7 +112,7 @@ function playingCalls(page: Page, order: CallOrder, opener: RunOpener) {
         const { playUntil } = await import('./presenting.ts');
         release();
         // The part of a lesson in which the user acts (Your turn) can play without leaving the lesson, but no outcome is measured there.
-        if (read.value === 'outcome' || !isReadersTurn(store.getState())) showEverything(store);
+        if (read.value === 'outcome' || !isUserActingInLesson(store.getState())) exitLessonToFullView(store);
         const met = await playUntil(page, read.value);
         if (!met.ok) return met;
         const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
@@ -123,7 +123,7 @@ function playingCalls(page: Page, order: CallOrder, opener: RunOpener) {
         const us = readTime(at);
         if (!us.ok) return us;
         release();
-        showEverything(store);
+        exitLessonToFullView(store);
         await controller.seek(us.value);
         const { crash } = store.getState();
         return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
@@ -132,7 +132,7 @@ function playingCalls(page: Page, order: CallOrder, opener: RunOpener) {
 }
 
 /** The API calls that add, edit and undo the run's commands. */
-function editingCalls(page: Page, order: CallOrder) {
+function editingCalls(page: Page, order: ApiCallQueue) {
   const { controller, store } = page;
   return {
     do: (action) =>
@@ -183,7 +183,7 @@ function editingCalls(page: Page, order: CallOrder) {
 }
 
 /** The API calls that read the page's state or change what it shows. */
-function lookingCalls(page: Page, order: CallOrder) {
+function lookingCalls(page: Page, order: ApiCallQueue) {
   const { controller, store, engine } = page;
   /** Wraps a read that scripts poll. Such a read never delays a pause, and it answers even while `runUntil` is in progress. */
   const peek = <T>(read: () => T) =>
@@ -198,7 +198,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     sentence: () =>
       order.next(async (release) => {
         release();
-        return (await import('./presenting.ts')).shownSentence(page);
+        return (await import('./presenting.ts')).shownNarration(page);
       }),
     stepClock: (ms) =>
       order.next(async (release) => {
@@ -215,7 +215,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     select: (ref) =>
       order.onArrival(async (release) => {
         release();
-        showEverything(store);
+        exitLessonToFullView(store);
         controller.select(ref);
         await controller.idle();
         return true as const;
@@ -234,7 +234,7 @@ function lookingCalls(page: Page, order: CallOrder) {
 }
 
 /** The API calls that select a time range of the chart and read its table. */
-function rangeCalls({ controller, store, engine }: Page, order: CallOrder) {
+function rangeCalls({ controller, store, engine }: Page, order: ApiCallQueue) {
   const table = async () => {
     await controller.idle();
     const { range } = store.getState();
@@ -247,7 +247,7 @@ function rangeCalls({ controller, store, engine }: Page, order: CallOrder) {
         const range = wanted === null ? ok(null) : readRange(wanted, store.getState().untilUs);
         if (!range.ok) return range;
         selectRange(controller, range.value);
-        await zoomTo(controller, wanted?.zoom === true ? range.value : null);
+        await zoomChartTo(controller, wanted?.zoom === true ? range.value : null);
         if (range.value !== null && controller.run.moment < range.value.to)
           await controller.seek(range.value.to);
         return ok(await table());
@@ -255,15 +255,15 @@ function rangeCalls({ controller, store, engine }: Page, order: CallOrder) {
   } satisfies Partial<RaftideApi>;
 }
 
-function readRange(wanted: WantedRange, untilUs: number): Result<TimeRange> {
+function readRange(wanted: RangeSelection, untilUs: number): Result<TimeRange> {
   const [from, to] = [readTime(wanted.from), readTime(wanted.to)];
   if (!from.ok) return from;
   if (!to.ok) return to;
-  const got = `got ${formatMoment(from.value)} to ${formatMoment(to.value)}`;
+  const got = `got ${formatTimeToMs(from.value)} to ${formatTimeToMs(to.value)}`;
   if (to.value - from.value < RANGE_MIN_US)
     return fail(`range: expected an end at least 1 ms after the start, ${got}`);
   if (to.value > untilUs)
-    return fail(`range: expected an end up to ${formatMoment(untilUs)}, where the run ends, ${got}`);
+    return fail(`range: expected an end up to ${formatTimeToMs(untilUs)}, where the run ends, ${got}`);
   return ok({ from: from.value, to: to.value });
 }
 
@@ -296,12 +296,15 @@ function readTime(at: string | number): Result<number> {
  * on the indexes of its own commands.
  */
 function listedOf(commands: Commands): Commands {
-  return commands.filter((command) => !isContinuation(command) && !isTestWrite(command, commands));
+  return commands.filter((command) => !isContinueRun(command) && !isTestWrite(command, commands));
 }
 
 async function timedTexts(commands: Commands): Promise<TimedText[]> {
-  const { textOf } = await import('../ui/state/command-text.ts');
-  return listedOf(commands).map((command) => ({ at: command.at / 1e6, action: textOf(command) }));
+  const { formatCommandAction } = await import('../ui/state/command-text.ts');
+  return listedOf(commands).map((command) => ({
+    at: command.at / 1e6,
+    action: formatCommandAction(command),
+  }));
 }
 
 async function readSpec(spec: string | object): Promise<Result<RunToOpen>> {

@@ -1,5 +1,5 @@
 /** Starts the calls of a script in the order in which they were made, even if the script awaits none of them. */
-export class CallOrder {
+export class ApiCallQueue {
   private last: Promise<unknown>;
 
   /** `settled` resolves when the page has carried out the requests that it has so far. */

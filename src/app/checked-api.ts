@@ -2,23 +2,23 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Validator } from '../model/arguments.ts';
 import {
-  choiceOf,
-  ENGINE_STEPS,
+  choiceValidator,
+  ENGINE_STEP_KINDS,
   makeValidator,
-  objectOf,
-  orNull,
+  fieldsValidator,
+  nullableValidator,
   orThrow,
-  runCondition,
+  runConditionValidator,
   formatArgument,
   objectValidator,
   textValidator,
-  wholeNumber,
+  wholeNumberValidator,
 } from '../model/arguments.ts';
 import type { Condition } from '../model/condition.ts';
-import type { RaftideApi, ShowOptions, WantedRange } from '../model/page-api.ts';
+import type { RaftideApi, ShowOptions, RangeSelection } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
-import { SELECTION } from '../scenario/link/viewpoint.ts';
+import { SELECTION_PATTERN } from '../scenario/link/viewpoint.ts';
 
 /** Wraps `api` with argument checks. A bad argument never reaches the page, where it could crash the simulator. */
 export function checkedApi(api: RaftideApi): RaftideApi {
@@ -28,7 +28,8 @@ export function checkedApi(api: RaftideApi): RaftideApi {
     seek: (at) => ifGood(seconds('at', at), (good) => api.seek(good)),
     do: (action) => ifGood(actionSpec('action', action), (good) => api.do(good)),
     show: (wanted) => ifGood(showing('wanted', wanted), (good) => api.show(good)),
-    runUntil: (condition) => ifGood(runCondition('condition', condition), (good) => api.runUntil(good)),
+    runUntil: (condition) =>
+      ifGood(runConditionValidator('condition', condition), (good) => api.runUntil(good)),
     playUntil: (goal) => ifGood(playGoal('goal', goal), (good) => api.playUntil(good)),
     openBranch: (index) => ifGood(place('index', index), (good) => api.openBranch(good)),
     edit: (index, command) =>
@@ -67,7 +68,7 @@ const seconds = makeValidator<string | number>('seconds or a time such as "12.5s
   return typeof input === 'number' && input >= 0 && input < Infinity ? input : undefined;
 });
 
-const playRate = orNull(
+const playRate = nullableValidator(
   makeValidator('simulated seconds per second, above 0', (input) =>
     typeof input === 'number' && input > 0 ? input : undefined,
   ),
@@ -80,13 +81,13 @@ const clockStep = makeValidator('milliseconds from 0 to 60000, or null', (input)
 const playGoal: Validator<Condition | number> = (name, input) => {
   if (input === 'outcome') return ok(input);
   const isTime = typeof input === 'number' || (typeof input === 'string' && /^\d/.test(input));
-  return isTime ? seconds(name, input) : runCondition(name, input);
+  return isTime ? seconds(name, input) : runConditionValidator(name, input);
 };
 
-const stepKind = choiceOf([...ENGINE_STEPS, 'selection']);
-const place = wholeNumber(0, LIMITS.commands);
+const stepKind = choiceValidator([...ENGINE_STEP_KINDS, 'selection']);
+const place = wholeNumberValidator(0, LIMITS.commands);
 
-const timedAction = objectOf({ at: seconds, action: textValidator });
+const timedAction = fieldsValidator({ at: seconds, action: textValidator });
 
 /** Accepts a timed command, or null to remove one. A forgotten argument is an error, so that it cannot remove a command. */
 const commandOrNull: Validator<Parameters<RaftideApi['edit']>[1]> = (name, input) =>
@@ -95,14 +96,14 @@ const commandOrNull: Validator<Parameters<RaftideApi['edit']>[1]> = (name, input
 const optionalFlag = makeValidator('true or false', (input = false) =>
   typeof input === 'boolean' ? input : undefined,
 );
-const wantedRange = objectOf({ from: seconds, to: seconds, zoom: optionalFlag });
+const wantedRange = fieldsValidator({ from: seconds, to: seconds, zoom: optionalFlag });
 
 /** Accepts a time range, or null to clear the selected range. A missing argument is an error. */
-const rangeOrNull: Validator<WantedRange | null> = (name, input) =>
+const rangeOrNull: Validator<RangeSelection | null> = (name, input) =>
   input === null ? ok(null) : wantedRange(name, input);
 
 const selectionOrNull = makeValidator('something like region:3, or null', (input) =>
-  input === null || (typeof input === 'string' && SELECTION.test(input)) ? input : undefined,
+  input === null || (typeof input === 'string' && SELECTION_PATTERN.test(input)) ? input : undefined,
 );
 
 /** Accepts any string, because `inspect` returns null for a reference that names nothing. */

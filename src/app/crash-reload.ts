@@ -1,5 +1,5 @@
-import { RELEASE } from '../model/release.ts';
-import { NO_ORIGIN } from '../scenario/link/viewpoint.ts';
+import { RELEASE_NAME } from '../model/release.ts';
+import { UNKNOWN_LINK_ORIGIN } from '../scenario/link/viewpoint.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import type { CrashKind } from '../ui/state/store.ts';
 import { tabStorage } from '../ui/storage/storage.ts';
@@ -27,7 +27,7 @@ interface Kept extends Pick<Viewpoint, 'at' | 'clicks'> {
  * that failed to load.
  */
 export function reloadWithRun(run: Omit<Kept, 'release'> | null): void {
-  if (run !== null) tabStorage.set(KEPT, JSON.stringify({ ...run, release: RELEASE }));
+  if (run !== null) tabStorage.set(KEPT, JSON.stringify({ ...run, release: RELEASE_NAME }));
   location.reload();
 }
 
@@ -42,7 +42,8 @@ export async function takeSavedRun(): Promise<RunToOpen | null> {
   const { scenario, release, ...viewpoint } = kept;
   const run = await readDocument(scenario);
   tabStorage.set(KEPT, null);
-  const origin = release === undefined ? { ...NO_ORIGIN, mayDiffer: true } : { ...NO_ORIGIN, release };
+  const origin =
+    release === undefined ? { ...UNKNOWN_LINK_ORIGIN, mayDiffer: true } : { ...UNKNOWN_LINK_ORIGIN, release };
   return run.ok ? { ...run.value, viewpoint: { ...viewpoint, selection: null }, origin } : null;
 }
 
@@ -56,6 +57,6 @@ function readKept(): Kept | null {
 }
 
 /** Combines the run that was open before a crash with the screen that the URL names. */
-export function resumedRun(kept: RunToOpen, named: RunToOpen): RunToOpen {
+export function runResumedAfterCrash(kept: RunToOpen, named: RunToOpen): RunToOpen {
   return { ...named, ...kept, viewpoint: { ...named.viewpoint, ...kept.viewpoint }, play: false };
 }

@@ -1,6 +1,6 @@
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import { nonDefaultChoices } from '../scenario/link/choices.ts';
-import { clicksOf } from '../ui/state/original.ts';
+import { userCommandIndexesOf } from '../ui/state/original.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiStore } from '../ui/state/store.ts';
 import type { EngineClient } from '../worker/client.ts';
@@ -19,7 +19,7 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
   const crash = {
     trouble: crashKindOf(text),
     error: text,
-    link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE}`,
+    link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE_NAME}`,
     keyframeAt,
   };
   store.setState({ phase: 'crashed', crash, pendingSeek: null });
@@ -41,7 +41,12 @@ export async function restartAfterCrash(
   // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
   if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
     reloadWithRun(
-      scenario && { scenario, at: Math.floor(cursor), ...nonDefaultChoices(state), ...clicksOf(state) },
+      scenario && {
+        scenario,
+        at: Math.floor(cursor),
+        ...nonDefaultChoices(state),
+        ...userCommandIndexesOf(state),
+      },
     );
     return;
   }
@@ -49,7 +54,7 @@ export async function restartAfterCrash(
   const viewpoint = {
     at: crash?.keyframeAt ?? 0,
     selection: null,
-    ...clicksOf({ ...state, commands: run.scenario.commands }),
+    ...userCommandIndexesOf({ ...state, commands: run.scenario.commands }),
   };
   store.setState({ crash: null });
   // After a bug, the screen, selection and view choices are not restored: one of them may have caused the crash.

@@ -1,7 +1,7 @@
 import type { Page } from '../ui/state/page.ts';
 
 /** Lets the user drop files anywhere on the page to open them. */
-export function watchDrops(page: Page): void {
+export function watchFileDrops(page: Page): void {
   const { store } = page;
   const carriesFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
   window.addEventListener('dragover', (event) => {
@@ -17,6 +17,6 @@ export function watchDrops(page: Page): void {
     event.preventDefault();
     store.setState({ dropping: false });
     const files = [...(event.dataTransfer?.files ?? [])];
-    void import('../ui/state/pasted.ts').then(({ openDropped }) => openDropped(files, page));
+    void import('../ui/state/pasted.ts').then(({ openDroppedFiles }) => openDroppedFiles(files, page));
   });
 }

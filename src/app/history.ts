@@ -1,11 +1,11 @@
 import type { Result } from '../base/result.ts';
-import type { Address } from '../scenario/link/address.ts';
+import type { PageAddress } from '../scenario/link/address.ts';
 import { CHOICE_KEYS } from '../scenario/link/choices.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import { brokenRuleOf, type HuntRequest, type Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
 import { lessonAddress } from '../ui/state/viewpoint.ts';
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 
 /** Debounce for writing the URL: dragging moves the playhead many times a second, and browsers limit how often the URL may change. */
 const SETTLE_MS = 250;
@@ -129,18 +129,20 @@ export class AddressBar {
     const address = lessonAddress(state) ?? (await addressOfScreen(screen));
     if (address === null && (screen.kind === 'layouts' || screen.kind === 'course' || opening !== null))
       return null;
-    const link = await (address === null ? this.linkOf(OPENS[screen.kind] ?? {}) : fragmentFor(address));
+    const link = await (address === null
+      ? this.linkOf(OPENS[screen.kind] ?? {})
+      : encodeUrlFragment(address));
     return link.ok ? link.value : null;
   }
 }
 
 /** Encodes an address as a URL fragment. The encoder is loaded on demand, together with the story library. */
-export async function fragmentFor(address: Address): Promise<Result<string>> {
+export async function encodeUrlFragment(address: PageAddress): Promise<Result<string>> {
   return (await import('../scenario/link/address.ts')).writeAddress(address);
 }
 
 /** The address of a screen that does not depend on the open run. */
-async function addressOfScreen(screen: Screen): Promise<Address | null> {
+async function addressOfScreen(screen: Screen): Promise<PageAddress | null> {
   const { kind } = screen;
   if (kind === 'hunt') return addressOfHunt(screen.request);
   if (kind !== 'layouts' || screen.request === 'address') return null;
@@ -150,7 +152,7 @@ async function addressOfScreen(screen: Screen): Promise<Address | null> {
   };
 }
 
-function addressOfHunt(request: HuntRequest): Address | null {
+function addressOfHunt(request: HuntRequest): PageAddress | null {
   if (!('scenario' in request)) return { kind: 'hunt', rule: 'rule' in request ? request.rule : null };
   const { scenario, brokenRule } = request;
   if (brokenRule === undefined) return null;
@@ -175,7 +177,7 @@ function isEdited(state: UiState, before: UiState): boolean {
     state.tool !== before.tool ||
     state.tradeOff?.runner !== before.tradeOff?.runner ||
     state.compared !== before.compared ||
-    !samePlain(choicesIn(state), choicesIn(before))
+    !isDeepEqual(choicesIn(state), choicesIn(before))
   );
 }
 

@@ -1,15 +1,15 @@
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import type { UiStore } from '../ui/state/store.ts';
 import type { RunToOpen } from './address.ts';
-import { Site } from './site.ts';
+import { PublishedSite } from './site.ts';
 
 /** Warns the reader if the link being opened was made by another release, and offers that release's page if the site has it. */
-export async function noteLinkRelease(store: UiStore, { origin, hash }: RunToOpen): Promise<void> {
-  const { release = RELEASE } = origin;
-  const sender = release === RELEASE ? null : { release, link: null };
+export async function warnOfOtherRelease(store: UiStore, { origin, hash }: RunToOpen): Promise<void> {
+  const { release = RELEASE_NAME } = origin;
+  const sender = release === RELEASE_NAME ? null : { release, link: null };
   store.setState({ sender, linkNote: sender === null ? null : 'may-differ' });
   if (sender === null || hash === undefined) return;
-  const page = (await Site.find()?.pageOf(release)) ?? null;
+  const page = (await PublishedSite.find()?.pageOf(release)) ?? null;
   if (page !== null && store.getState().sender === sender)
     store.setState({ sender: { release, link: `${page}${hash}` } });
 }

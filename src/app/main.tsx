@@ -3,19 +3,19 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
 import { PAGE_HOST } from '../ui/state/page-host.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
-import { storedLetterKeys } from '../ui/state/letter-keys.ts';
+import { storedLetterShortcutsOn } from '../ui/state/letter-keys.ts';
 import { applyLanguage, applyTheme, copiedLink, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { createUiStore, INITIAL_UI_STATE } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
-import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
+import { stageViewOf, type EmbedView, toolOfView, stateWithToolOpen } from '../ui/state/tools.ts';
 import { openTradeOff } from '../ui/state/open-trade-off.ts';
 import { leaveTradeOff } from '../ui/state/trade-off.ts';
 import { say, storedLanguage } from '../ui/strings/index.ts';
@@ -27,24 +27,24 @@ import {
   watchSystemTheme,
 } from '../ui/theme/theme.ts';
 import '../ui/theme/tokens.css';
-import { firstScreen, runOfScenario, readScenarioFile, releaseAt } from './address.ts';
+import { guessInitialScreen, runOfScenario, readScenarioFile, releaseNamedInLink } from './address.ts';
 import { createApi } from './api.ts';
 import { restartAfterCrash, showCrash } from './crash.ts';
-import { watchDrops } from './drops.ts';
+import { watchFileDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine, startSpareEngine } from './engine.ts';
-import { AddressBar, fragmentFor } from './history.ts';
+import { AddressBar, encodeUrlFragment } from './history.ts';
 import { RunOpener } from './opener.ts';
-import { Site } from './site.ts';
+import { PublishedSite } from './site.ts';
 import { savedRunRelease, takeSavedRun, crashKindOf } from './crash-reload.ts';
-import { titleOf } from '../ui/state/title.ts';
+import { pageTitleOf } from '../ui/state/title.ts';
 
 /* Composition root of the page: worker, store, controller, panes and `window.raftide`, each made once. */
 
 const OFFLINE_DELAY_MS = 2_000;
 
 const embedded = embedOptions(location.search);
-const site = Site.find();
+const site = PublishedSite.find();
 // Links lead to the full page, even when this one is embedded. A site's root redirects each link to its release.
 const base = site?.root ?? location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
 const store = createUiStore();
@@ -76,7 +76,7 @@ const page: Page = {
   openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
   link: async () => withBase(await copiedLink(page)),
-  linkTo: async (wanted) => withBase(await fragmentFor(wanted)),
+  linkTo: async (wanted) => withBase(await encodeUrlFragment(wanted)),
   async copyLink(wanted) {
     const given = wanted ?? page.link();
     const making = 'kind' in given ? page.linkTo(given) : given;
@@ -112,7 +112,7 @@ const page: Page = {
       const { bundleAsOneFile } = await import('./one-file/one-file.ts');
       return {
         ok: true,
-        value: await bundleAsOneFile(link.value, document.title, site?.folderOf(RELEASE) ?? './'),
+        value: await bundleAsOneFile(link.value, document.title, site?.folderOf(RELEASE_NAME) ?? './'),
       };
     } catch (error) {
       return { ok: false, error: error instanceof Error ? error.message : String(error) };
@@ -136,23 +136,23 @@ function withBase(fragment: Result<string>): Result<string> {
 function initialState(): Partial<UiState> {
   const choice = embedded?.theme ?? storedThemeChoice();
   return {
-    ...(embedded === null ? { screen: firstScreen(location.hash) } : embedState(embedded.pane)),
+    ...(embedded === null ? { screen: guessInitialScreen(location.hash) } : embedState(embedded.pane)),
     themeChoice: choice,
     theme: resolveTheme(choice),
     reducedMotion: prefersReducedMotion(),
     dockPx: storedDockHeight(),
-    hasLetterKeys: storedLetterKeys(),
+    hasLetterKeys: storedLetterShortcutsOn(),
   };
 }
 
 function embedState(view: EmbedView): Partial<UiState> {
-  return { embed: view, stageView: stageViewOf(view), ...withTool(toolOfView(view)) };
+  return { embed: view, stageView: stageViewOf(view), ...stateWithToolOpen(toolOfView(view)) };
 }
 
 /** On a published site, redirects to the release that made the link. Resolves only if there is no redirect. */
 async function forward(): Promise<void> {
   // If the link decoder cannot be fetched, the error is reported later, when the link is opened.
-  await site?.forward(savedRunRelease() ?? (await releaseAt(location.hash).catch(() => undefined)));
+  await site?.forward(savedRunRelease() ?? (await releaseNamedInLink(location.hash).catch(() => undefined)));
 }
 
 function crashed(error: unknown): Promise<void> {
@@ -193,7 +193,7 @@ function reset(): void {
 watchSystemTheme(() => applyTheme(store, store.getState().themeChoice, false));
 watchReducedMotion((reducedMotion) => store.setState({ reducedMotion }));
 store.subscribe((state, before) => {
-  if (state.scenario !== before.scenario) document.title = say.app.pageTitle(titleOf(state));
+  if (state.scenario !== before.scenario) document.title = say.app.pageTitle(pageTitleOf(state));
 });
 if (embedded === null) address.follow();
 window.addEventListener(
@@ -215,7 +215,7 @@ const removeSkeleton = () => document.getElementById('skeleton')?.remove();
 if ('firstStory' in document.documentElement.dataset) void ready.then(removeSkeleton);
 else removeSkeleton();
 if (embedded !== null) listenToParent(window.raftide, store, staying);
-watchDrops(page);
+watchFileDrops(page);
 // The service worker lets the page open offline. It is off in development, where nothing may be cached. A site has only one, at its root.
 if (import.meta.env.PROD && embedded === null && site?.isKeptPage !== true && 'serviceWorker' in navigator)
   // Registration is delayed: installing the service worker fetches every file of the build, which must not compete with the first run.

@@ -3,28 +3,28 @@ import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { ShowOptions } from '../model/page-api.ts';
 import type { SimTime } from '../model/time.ts';
-import { LOOKS, type Look } from '../scenario/link/viewpoint.ts';
+import { PAGE_MODES, type PageMode } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiState } from '../ui/state/store.ts';
-import { stripMarkup, readCaption } from '../ui/narration/markup.ts';
+import { stripMarkup, convertCaptionMarkup } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
 import { showView, toggleDock, VIEWS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
 import { stepPageClock } from '../ui/state/page-host.ts';
 import type { Controller } from '../ui/state/controller.ts';
-import { hidesRun } from '../ui/state/screen.ts';
-import { goToStop } from '../ui/state/lesson-moves.ts';
-import { authoredLesson, isReadersTurn, showEverything } from '../ui/state/lesson.ts';
-import { choicesOf } from '../ui/state/viewpoint.ts';
+import { screenHidesRun } from '../ui/state/screen.ts';
+import { goToLessonStop } from '../ui/state/lesson-moves.ts';
+import { createAuthoredLesson, isUserActingInLesson, exitLessonToFullView } from '../ui/state/lesson.ts';
+import { viewChoicesForLink } from '../ui/state/viewpoint.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
 /** Implements `raftide.show`. The choices are a script's and not the visitor's, so none is saved. If any field is invalid, nothing changes. */
 export async function show({ store, controller }: Page, wanted: ShowOptions): Promise<Result<true>> {
   const { look, theme, view: pane, caption, rate } = wanted;
-  const lists = { look: LOOKS, theme: THEME_CHOICES, view: VIEWS };
+  const lists = { look: PAGE_MODES, theme: THEME_CHOICES, view: VIEWS };
   for (const name of ['look', 'theme', 'view'] as const) {
     const value = wanted[name];
     if (value !== undefined && !lists[name].some((each) => each === value))
@@ -37,10 +37,10 @@ export async function show({ store, controller }: Page, wanted: ShowOptions): Pr
   if (look !== undefined) await showLook(controller, look);
   if (theme !== undefined) applyTheme(store, theme, false);
   if (pane !== undefined) {
-    showEverything(store);
+    exitLessonToFullView(store);
     showView(controller, pane);
   }
-  if (caption !== undefined) store.setState({ ownCaption: caption && readCaption(caption) });
+  if (caption !== undefined) store.setState({ ownCaption: caption && convertCaptionMarkup(caption) });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();
   return ok(true);
@@ -50,19 +50,19 @@ export async function show({ store, controller }: Page, wanted: ShowOptions): Pr
  * Switches the page between its lesson, story and instruments modes. A run without captions has no lesson, so asking for one changes
  * nothing.
  */
-async function showLook(controller: Controller, look: Look): Promise<void> {
+async function showLook(controller: Controller, look: PageMode): Promise<void> {
   const { store } = controller;
   const { lesson, scenario, commands, tool } = store.getState();
   if (look !== 'lesson') {
-    showEverything(store);
+    exitLessonToFullView(store);
     if ((look === 'story') !== (tool === null)) toggleDock(controller);
     return;
   }
   if (lesson === null && scenario !== null && scenario.beats.length > 0)
     store.setState({
-      lesson: authoredLesson({ ...scenario, commands }, choicesOf(store.getState())),
+      lesson: createAuthoredLesson({ ...scenario, commands }, viewChoicesForLink(store.getState())),
     });
-  await goToStop(controller, lesson?.index ?? 0, lesson?.isAsking === true ? 'ask' : 'jump');
+  await goToLessonStop(controller, lesson?.index ?? 0, lesson?.isAsking === true ? 'ask' : 'jump');
 }
 
 /** Plays the run visibly and stops exactly at the goal, however slow the machine is. Returns the sentence or the event at that moment. */
@@ -104,18 +104,20 @@ export async function playUntil(
   await controller.idle();
   const state = store.getState();
   return ok(
-    isReadersTurn(state)
-      ? await shownSentence(page)
+    isUserActingInLesson(state)
+      ? await shownNarration(page)
       : stripMarkup(narrate(state, state.frame, state.cursor).words),
   );
 }
 
 /** Returns the narration sentence that the page currently shows, whichever screen is open. */
-export async function shownSentence({ store }: Page): Promise<string> {
+export async function shownNarration({ store }: Page): Promise<string> {
   // A lesson's component is loaded on demand, and may appear later than its run.
   const awaitsLesson = () => {
     const { lesson, screen, crash } = store.getState();
-    return lesson !== null && crash === null && !hidesRun(screen) && document.querySelector('main') === null;
+    return (
+      lesson !== null && crash === null && !screenHidesRun(screen) && document.querySelector('main') === null
+    );
   };
   do await nextFrame();
   while (awaitsLesson());

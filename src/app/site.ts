@@ -1,4 +1,4 @@
-import { isReleaseName, RELEASE } from '../model/release.ts';
+import { isReleaseName, RELEASE_NAME } from '../model/release.ts';
 
 /** Timeout for fetching `releases.json`. After it, the list counts as missing and the link opens in this release. */
 const LIST_TIMEOUT_MS = 8_000;
@@ -6,7 +6,7 @@ const LIST_TIMEOUT_MS = 8_000;
 const STAY = 'newest';
 
 /** A published site, which keeps the page of each release under `r/` (docs/guides/publishing.md). */
-export class Site {
+export class PublishedSite {
   constructor(
     /** The URL of the site's root, which serves the newest release. */
     readonly root: string,
@@ -15,9 +15,9 @@ export class Site {
   ) {}
 
   /** Returns the site that this page belongs to, or null for a standalone page. `scripts/site.mjs` marks a site's pages with a meta tag. */
-  static find(): Site | null {
+  static find(): PublishedSite | null {
     const path = document.querySelector('meta[name="raftide-site"]')?.getAttribute('content') ?? null;
-    return path === null ? null : new Site(new URL(path, location.href).href, path !== './');
+    return path === null ? null : new PublishedSite(new URL(path, location.href).href, path !== './');
   }
 
   folderOf(release: string): string {
@@ -31,8 +31,8 @@ export class Site {
 
   /** Returns the site's newest release if this page is the archived page of an older one, and otherwise null. */
   async newerRelease(): Promise<string | null> {
-    const [newest = RELEASE] = this.isKeptPage ? await this.releases() : [];
-    return newest === RELEASE ? null : newest;
+    const [newest = RELEASE_NAME] = this.isKeptPage ? await this.releases() : [];
+    return newest === RELEASE_NAME ? null : newest;
   }
 
   /** Returns the URL that opens the current link in the newest release. */
@@ -41,8 +41,8 @@ export class Site {
   }
 
   /** Redirects to the page of `release`, if the site has it. After a redirect the promise never resolves, so that nothing else starts. */
-  async forward(release: string = RELEASE): Promise<void> {
-    if (release === RELEASE || new URLSearchParams(location.search).has(STAY)) return;
+  async forward(release: string = RELEASE_NAME): Promise<void> {
+    if (release === RELEASE_NAME || new URLSearchParams(location.search).has(STAY)) return;
     const { href, search, hash } = location;
     const page = await this.pageOf(release);
     if (page === null || href !== location.href) return;

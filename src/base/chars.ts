@@ -28,7 +28,7 @@ export function writeChars(text: string, from: number, to: number, isWide: boole
 }
 
 /** True if any character of the text needs more than one byte. */
-export function isWideText(text: string): boolean {
+export function hasNonLatin1Chars(text: string): boolean {
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0xff) return true;
   return false;
 }
@@ -36,7 +36,7 @@ export function isWideText(text: string): boolean {
 const SHORTEST_PADDING = '.'.repeat(256);
 
 /** The range of the dots that pad a value to its size; null unless the text has exactly one long run of dots. */
-export function paddingIn(text: string): { readonly from: number; readonly to: number } | null {
+export function findDotPadding(text: string): { readonly from: number; readonly to: number } | null {
   const from = text.indexOf(SHORTEST_PADDING);
   if (from < 0) return null;
   const to = text.lastIndexOf(SHORTEST_PADDING) + SHORTEST_PADDING.length;

@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter } from './bytes.ts';
-import type { Sections } from './sections.ts';
+import type { SectionedBytes } from './sections.ts';
 
 const ROOM = 64;
 const NOTHING = new Uint8Array(0);
@@ -40,7 +40,7 @@ export class Column {
 }
 
 /** Appends each column to `out` as one section, and clears the columns. What `out` already holds is the first section. */
-export function writeColumns(columns: readonly Column[], out: ByteWriter): Sections {
+export function writeColumns(columns: readonly Column[], out: ByteWriter): SectionedBytes {
   const ends = [out.length];
   for (const column of columns) {
     out.appendAll(column.out);
@@ -51,6 +51,6 @@ export function writeColumns(columns: readonly Column[], out: ByteWriter): Secti
 }
 
 /** Points each column's reader at the start of its section. Columns created after the state was written have no section. */
-export function rewindColumnReaders(columns: readonly Column[], { bytes, ends }: Sections): void {
+export function rewindColumnReaders(columns: readonly Column[], { bytes, ends }: SectionedBytes): void {
   for (let i = 0; i + 1 < ends.length; i++) (columns[i] as Column).from.begin(bytes, ends[i] as number);
 }

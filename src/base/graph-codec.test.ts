@@ -4,7 +4,7 @@ import { GraphCodec } from './graph-codec.ts';
 import { DeltaPacker } from './pack.ts';
 import type { RecordStorage } from './record-list.ts';
 import { Rng } from './rng.ts';
-import type { Sections } from './sections.ts';
+import type { SectionedBytes } from './sections.ts';
 import type { Normalisable } from './normalise.ts';
 import { NORMALISE } from './normalise.ts';
 import { SharedAcrossCopies } from './shared.ts';
@@ -153,7 +153,7 @@ describe('a state as bytes', () => {
   test('keeps what is referred to twice one thing, from state to state, however that changes', () => {
     const codec = codecOf();
     const [a, b, c] = [new Account('a'), new Account('b'), new Account('c')];
-    const written: { readonly bytes: Sections; readonly state: readonly Account[] }[] = [];
+    const written: { readonly bytes: SectionedBytes; readonly state: readonly Account[] }[] = [];
     for (const state of [
       [a, b, a],
       [a, b, c],
@@ -305,7 +305,7 @@ describe('a state read into one that is given up', () => {
     const drawList = (depth: number): unknown[] =>
       Array.from({ length: rng.below(5) }, () => draw(depth + 1));
     let now: object = {};
-    const states: { readonly bytes: Sections; readonly state: object }[] = [];
+    const states: { readonly bytes: SectionedBytes; readonly state: object }[] = [];
     for (let round = 0; round < 300; round++) {
       accounts.length = 0;
       const state = { one: drawList(0), two: draw(0), three: draw(0) };

@@ -13,11 +13,11 @@ import {
   FUNCTION,
   INFINITE,
   INTEGER_ARRAYS,
-  INTEGERS,
+  TYPED_INTEGER_ARRAY,
   LATIN1_STRING,
   MAP,
-  NATURAL,
-  NEAR_NUMBER,
+  NON_NEGATIVE_INTEGER,
+  NEAR_RECENT_NUMBER,
   NEGATIVE,
   NO_FIELDS,
   NULL,
@@ -39,8 +39,8 @@ import { RecentNumbers } from './recent-numbers.ts';
 import type { RecordStorage } from './record-list.ts';
 import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
-import type { Sections } from './sections.ts';
-import type { Shape } from './shapes.ts';
+import type { SectionedBytes } from './sections.ts';
+import type { ObjectShape } from './shapes.ts';
 import type { RngStreamTable } from './stream-table.ts';
 import type { InternTables } from './intern-tables.ts';
 
@@ -82,7 +82,7 @@ export class GraphReader {
   }
 
   /** Reads a state: first the table of objects that are referenced more than once, then the root. */
-  state(state: Sections, was: unknown): unknown {
+  state(state: SectionedBytes, was: unknown): unknown {
     const from = new ByteReader(state.bytes);
     const places: number[] = [];
     const ids: number[] = [];
@@ -119,7 +119,7 @@ export class GraphReader {
   private valueOf(tag: number, was: unknown): unknown {
     const { from } = this;
     if (tag >= SMALL_INTEGER) return tag - SMALL_INTEGER;
-    if (tag >= NEAR_NUMBER) return this.number(this.recent.named(tag - NEAR_NUMBER));
+    if (tag >= NEAR_RECENT_NUMBER) return this.number(this.recent.named(tag - NEAR_RECENT_NUMBER));
     if (tag >= RECORD) {
       this.lastRecord += from.signed();
       return this.records.get(this.lastRecord, tag - RECORD);
@@ -133,7 +133,7 @@ export class GraphReader {
         return true;
       case FALSE:
         return false;
-      case NATURAL:
+      case NON_NEGATIVE_INTEGER:
         return this.number(from.varint());
       case NEGATIVE:
         return -from.varint();
@@ -183,7 +183,7 @@ export class GraphReader {
     return object;
   }
 
-  private fieldsOf(shape: Shape, was: unknown): object {
+  private fieldsOf(shape: ObjectShape, was: unknown): object {
     const id = this.begin();
     const former = this.former?.fields(was, shape) ?? null;
     if (former === null) return this.newFields(shape, was, id);
@@ -205,7 +205,7 @@ export class GraphReader {
    * Reads an immutable object. Returns `was`, the discarded state's object at this position, if all its fields are unchanged, and otherwise
    * a new object.
    */
-  private sameFields(was: Fields, { proto, keys, columns }: Shape): Fields {
+  private sameFields(was: Fields, { proto, keys, columns }: ObjectShape): Fields {
     let object: Fields | null = null;
     let i = 0;
     for (const key in was) {
@@ -222,7 +222,7 @@ export class GraphReader {
     return object ?? was;
   }
 
-  private newFields({ proto, keys, columns }: Shape, was: unknown, id: number): Fields {
+  private newFields({ proto, keys, columns }: ObjectShape, was: unknown, id: number): Fields {
     const object = create(proto);
     if (id !== ALONE) this.shared.set(id, object);
     const before = this.former?.fieldsOfOther(was) ?? NO_FIELDS;
@@ -247,7 +247,7 @@ export class GraphReader {
       case RNG_STREAM:
         return this.stream(length, was);
       default:
-        assert(tag === INTEGERS, `no such thing in a state: ${tag}`);
+        assert(tag === TYPED_INTEGER_ARRAY, `no such thing in a state: ${tag}`);
         return this.integers(length, was);
     }
   }

@@ -4,7 +4,7 @@ export const NULL = 0;
 export const UNDEFINED = 1;
 export const TRUE = 2;
 export const FALSE = 3;
-export const NATURAL = 4;
+export const NON_NEGATIVE_INTEGER = 4;
 export const NEGATIVE = 5;
 export const FLOAT = 6;
 export const INTERNED_STRING = 7;
@@ -16,7 +16,7 @@ export const OBJECT = 12;
 export const ARRAY = 13;
 export const MAP = 14;
 export const SET = 15;
-export const INTEGERS = 16;
+export const TYPED_INTEGER_ARRAY = 16;
 export const INFINITE = 17;
 /** Tag of a listener function, which belongs to one copy of the state and is not serialised. */
 export const FUNCTION = 18;
@@ -29,8 +29,8 @@ export const RNG_STREAM = 21;
 export const PADDED_STRING = 22;
 /** Tag of the first kind of record. The tags of the other kinds follow it. */
 export const RECORD = 0x20;
-/** First tag for a number that is close to a recent one. The tag minus `NEAR_NUMBER` is its code in `RecentNumbers`. */
-export const NEAR_NUMBER = 0x40;
+/** First tag for a number that is close to a recent one. The tag minus `NEAR_RECENT_NUMBER` is its code in `RecentNumbers`. */
+export const NEAR_RECENT_NUMBER = 0x40;
 /** Tags from this one up encode a small integer directly, as the tag minus `SMALL_INTEGER`. */
 export const SMALL_INTEGER = 0x80;
 

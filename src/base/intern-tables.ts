@@ -1,7 +1,7 @@
 import { Column } from './column.ts';
 import { EMPTY } from './lists.ts';
-import { reachable } from './reachable.ts';
-import { Shapes } from './shapes.ts';
+import { reachableObjects } from './reachable.ts';
+import { ShapeRegistry } from './shapes.ts';
 
 /** Strings up to this length are interned: stored once and referred to by id, for at most `WORDS_MAX` strings. */
 const WORD_MAX = 24;
@@ -9,7 +9,7 @@ const WORDS_MAX = 60_000;
 
 /** The tables of shapes, interned strings and shared objects that serialised states refer to by id. The ids are the same in all states. */
 export class InternTables {
-  readonly shapes: Shapes;
+  readonly shapes: ShapeRegistry;
   /** The column that holds a state's root value. */
   readonly root: Column;
   readonly words: string[] = [];
@@ -19,7 +19,7 @@ export class InternTables {
 
   /** `kinds` lists the field names of each kind of record. */
   constructor(kinds: readonly (readonly string[])[]) {
-    this.shapes = new Shapes(kinds);
+    this.shapes = new ShapeRegistry(kinds);
     this.root = new Column(this.shapes.columns);
     this.commonId(EMPTY);
   }
@@ -47,7 +47,7 @@ export class InternTables {
 
   /** Registers the objects that two independent copies of a state both refer to as shared. Such objects never change. */
   shareCommon(a: object, b: object): void {
-    const first = reachable(a);
-    for (const object of reachable(b)) if (first.has(object)) this.commonId(object);
+    const first = reachableObjects(a);
+    for (const object of reachableObjects(b)) if (first.has(object)) this.commonId(object);
   }
 }

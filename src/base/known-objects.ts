@@ -1,4 +1,4 @@
-/** Means "no slot", "no id" or "no kind" in {@link KnownObjects}. */
+/** Means "no slot", "no id" or "no kind" in {@link SeenObjectTable}. */
 export const NONE = -1;
 const ROOM_MIN = 1_024;
 
@@ -6,7 +6,7 @@ const ROOM_MIN = 1_024;
  * The objects that the codec has seen. Each has a slot in a few parallel typed arrays: a metadata object for each would take three times
  * the memory, and slow every garbage collection.
  */
-export class KnownObjects {
+export class SeenObjectTable {
   private readonly slots = new Map<object, number>();
   private readonly free: number[] = [];
   /** By slot: the number of the last state in which the object was seen. */

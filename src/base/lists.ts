@@ -10,7 +10,7 @@
 export const EMPTY = [null as never].slice(1) as readonly never[];
 
 /** Returns the list with `item` appended. A list of two or more items grows in place. */
-export function pushed<T>(list: readonly T[], item: T): T[] {
+export function appendedTo<T>(list: readonly T[], item: T): T[] {
   if (list.length === 0) return [item];
   // Avoid `push` here, which would make V8 allocate room for seventeen items.
   if (list.length === 1) return [list[0] as T, item];
@@ -19,7 +19,7 @@ export function pushed<T>(list: readonly T[], item: T): T[] {
 }
 
 /** A copy of the items `[start, end)`. */
-export function sliced<T>(list: readonly T[], start = 0, end = list.length): readonly T[] {
+export function sliceOrSharedEmpty<T>(list: readonly T[], start = 0, end = list.length): readonly T[] {
   if (start >= end) return EMPTY;
   return end - start === 1 ? [list[start] as T] : list.slice(start, end);
 }

@@ -3,7 +3,7 @@ import { NO_FIELDS } from './graph-tags.ts';
 import type { Fields, INTEGER_ARRAYS, IntegerArray } from './graph-tags.ts';
 import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
-import type { Shape } from './shapes.ts';
+import type { ObjectShape } from './shapes.ts';
 
 /** The table of reused objects is reset once it has this many times as many entries as the last state used. */
 const GONE_MAX = 1.5;
@@ -34,7 +34,7 @@ export class ObjectReuse {
   }
 
   /** Returns `value` if it has this shape and can be reused: to be overwritten or, if the shape is immutable, kept as it is. Otherwise null. */
-  fields(value: unknown, { proto, keys, isFixed }: Shape): Fields | null {
+  fields(value: unknown, { proto, keys, isFixed }: ObjectShape): Fields | null {
     if (typeof value !== 'object' || value === null) return null;
     if (Object.getPrototypeOf(value) !== proto || !hasKeys(value, keys)) return null;
     return isFixed ? (value as Fields) : this.take(value as Fields);

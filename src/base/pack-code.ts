@@ -5,24 +5,24 @@ import { PrefixCode } from './prefix-code.ts';
 const PLAIN = 16;
 const PLAIN_BITS = 4;
 const NUMBER_BITS = 30;
-export const NUMBER_SYMBOLS = PLAIN + 2 * (NUMBER_BITS - PLAIN_BITS);
+export const INTEGER_SYMBOL_COUNT = PLAIN + 2 * (NUMBER_BITS - PLAIN_BITS);
 const BYTES = 256;
 /**
  * The symbols that say where a copy in a delta comes from, in order: the same position of the base, a recently used distance, elsewhere in
  * the target, elsewhere in the base.
  */
-export const SAME_OFFSET_SYMBOL = 0;
-export const FIRST_RECENT_SYMBOL = 1;
+export const SAME_OFFSET_COPY_SYMBOL = 0;
+export const FIRST_RECENT_COPY_SYMBOL = 1;
 export const RECENT_DISTANCES = 4;
-export const FIRST_TARGET_SYMBOL = FIRST_RECENT_SYMBOL + RECENT_DISTANCES;
-export const FIRST_BASE_SYMBOL = FIRST_TARGET_SYMBOL + NUMBER_SYMBOLS;
-const DISTANCES = FIRST_BASE_SYMBOL + NUMBER_SYMBOLS;
+export const FIRST_TARGET_COPY_SYMBOL = FIRST_RECENT_COPY_SYMBOL + RECENT_DISTANCES;
+export const FIRST_BASE_COPY_SYMBOL = FIRST_TARGET_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
+const DISTANCES = FIRST_BASE_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
 
 /** A section gets its own prefix code only if that saves more than this many bits per delta, because a code takes memory too. */
 const OWN_SAVES_BITS = 8;
 
 /** The prefix codes for one section of a delta: for counts of literal bytes (`fresh`), copy lengths, and the literal bytes themselves. */
-export interface SectionCode {
+export interface SectionPrefixCodes {
   readonly fresh: PrefixCode;
   readonly length: PrefixCode;
   readonly byte: PrefixCode;
@@ -34,13 +34,13 @@ export interface SectionCode {
 }
 
 /** The set of prefix codes with which deltas are written. In each section, the symbols that were frequent there get short code words. */
-export class PackCode {
+export class DeltaPrefixCodes {
   readonly distance: PrefixCode;
   /** The code for the number of consecutive sections that have the same size as in the base. `size` codes how much the next one has grown. */
   readonly sameSize: PrefixCode;
   readonly size: PrefixCode;
-  private readonly common: SectionCode;
-  private readonly own: (SectionCode | undefined)[];
+  private readonly common: SectionPrefixCodes;
+  private readonly own: (SectionPrefixCodes | undefined)[];
 
   constructor(statistics: SymbolStatistics | null) {
     const { differences, all, distance, sameSize, size, sections } = statistics ?? FIRST_GUESS;
@@ -56,7 +56,7 @@ export class PackCode {
     this.own = sections.map((counts) => sectionCode(counts, this.common, differences * OWN_SAVES_BITS));
   }
 
-  of(section: number): SectionCode {
+  of(section: number): SectionPrefixCodes {
     return this.own[section] ?? this.common;
   }
 }
@@ -70,14 +70,14 @@ interface Counts {
   readonly steps: Uint32Array;
 }
 
-/** Symbol frequencies over several deltas, from which a `PackCode` is built. */
+/** Symbol frequencies over several deltas, from which a `DeltaPrefixCodes` is built. */
 export class SymbolStatistics {
   differences = 0;
   readonly all = newCounts();
   readonly sections: Counts[] = [];
   readonly distance = new Uint32Array(DISTANCES);
-  readonly sameSize = new Uint32Array(NUMBER_SYMBOLS);
-  readonly size = new Uint32Array(NUMBER_SYMBOLS);
+  readonly sameSize = new Uint32Array(INTEGER_SYMBOL_COUNT);
+  readonly size = new Uint32Array(INTEGER_SYMBOL_COUNT);
 
   /** Returns the counts of one section. The caller must also count each symbol in `all`. */
   of(section: number): Counts {
@@ -91,15 +91,15 @@ export function countSymbol(counts: Uint32Array, symbol: number): void {
 }
 
 /** Returns the prefix-code symbol for an integer ≥ 0. */
-export function symbolOf(value: number): number {
+export function symbolOfInteger(value: number): number {
   if (value < PLAIN) return value;
-  const bits = extraBits(value);
+  const bits = extraBitCount(value);
   // The highest bit is always set, the next one chooses between the two symbols.
   return PLAIN + 2 * (bits + 1 - PLAIN_BITS) + ((value >> bits) & 1);
 }
 
 /** Returns how many low bits of an integer are written after its symbol. */
-export function extraBits(value: number): number {
+export function extraBitCount(value: number): number {
   return value < PLAIN ? 0 : 30 - Math.clz32(value);
 }
 
@@ -110,7 +110,7 @@ export function readNumber(symbol: number, from: BitReader): number {
 }
 
 /** Builds a section's prefix codes. Each falls back to the one in `common` unless it saves more than `savesBits`. */
-function sectionCode(counts: Counts, common: SectionCode, savesBits: number): SectionCode {
+function sectionCode(counts: Counts, common: SectionPrefixCodes, savesBits: number): SectionPrefixCodes {
   const fresh = codeOf(counts.fresh, common.fresh, savesBits);
   const length = codeOf(counts.length, common.length, savesBits);
   const byte = codeOf(counts.bytes, common.byte, savesBits);
@@ -126,8 +126,8 @@ function codeOf(counts: Uint32Array, common: PrefixCode, savesBits: number): Pre
 
 function newCounts(): Counts {
   return {
-    fresh: new Uint32Array(NUMBER_SYMBOLS),
-    length: new Uint32Array(NUMBER_SYMBOLS),
+    fresh: new Uint32Array(INTEGER_SYMBOL_COUNT),
+    length: new Uint32Array(INTEGER_SYMBOL_COUNT),
     bytes: new Uint32Array(BYTES),
     steps: new Uint32Array(BYTES),
   };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { ByteReader, ByteWriter } from './bytes.ts';
-import { DeltaPacker, unpack } from './pack.ts';
+import { DeltaPacker, unpackDelta } from './pack.ts';
 import { Rng } from './rng.ts';
 import { ScratchBuffer } from './scratch-buffer.ts';
-import type { Sections } from './sections.ts';
+import type { SectionedBytes } from './sections.ts';
 import { NO_SECTIONS, oneSection } from './sections.ts';
 
 test('numbers of any size come back', () => {
@@ -36,13 +36,13 @@ function edited(bytes: Uint8Array, rng: Rng): Uint8Array {
 }
 
 /** Splits the bytes into a few random sections. */
-function cut(bytes: Uint8Array, rng: Rng): Sections {
+function cut(bytes: Uint8Array, rng: Rng): SectionedBytes {
   const ends = Array.from({ length: rng.below(5) }, () => rng.below(bytes.length + 1)).sort((a, b) => a - b);
   return { bytes, ends: [...ends, bytes.length] };
 }
 
 /** Returns two sections: one of counters that all advance by the same step, and one of constant bytes. */
-function counted(start: Uint8Array, at: number): Sections {
+function counted(start: Uint8Array, at: number): SectionedBytes {
   const steps = [...start].map((byte) => (byte + at * 5) % 256);
   const same = Array.from({ length: 500 }, (_, i) => i % 251);
   return { bytes: Uint8Array.from([...steps, ...same]), ends: [steps.length, steps.length + same.length] };
@@ -60,11 +60,11 @@ test('what was packed comes back, whatever the base is', () => {
       : edited(base.bytes, rng);
     const target = cut(bytes, rng);
     const packed = packer.pack(target, base);
-    expect(unpack(packed, base, room)).toEqual(target);
+    expect(unpackDelta(packed, base, room)).toEqual(target);
     // The result in the scratch buffer serves as the base for the next unpack into the same buffer.
     const next = cut(edited(bytes, rng), rng);
     const packedNext = packer.pack(next, target);
-    expect(unpack(packedNext, unpack(packed, base, room), room)).toEqual(next);
+    expect(unpackDelta(packedNext, unpackDelta(packed, base, room), room)).toEqual(next);
   }
 });
 
@@ -90,6 +90,6 @@ test('what comes again and again in a section is learnt', () => {
   expect(sizes.at(-1)).toBeLessThan(60);
 });
 
-function sizeOf(target: Sections, base: Sections): number {
+function sizeOf(target: SectionedBytes, base: SectionedBytes): number {
   return new DeltaPacker().pack(target, base).bytes.length;
 }

@@ -4,21 +4,21 @@ import { zigzagDecode, zigzagEncode } from './bytes.ts';
 import { MatchFinder, newMatchTable, RecentDistances } from './match-finder.ts';
 import {
   countSymbol,
-  extraBits,
-  FIRST_BASE_SYMBOL,
-  FIRST_TARGET_SYMBOL,
-  FIRST_RECENT_SYMBOL,
-  SAME_OFFSET_SYMBOL,
+  extraBitCount,
+  FIRST_BASE_COPY_SYMBOL,
+  FIRST_TARGET_COPY_SYMBOL,
+  FIRST_RECENT_COPY_SYMBOL,
+  SAME_OFFSET_COPY_SYMBOL,
   readNumber,
-  PackCode,
+  DeltaPrefixCodes,
   RECENT_DISTANCES,
   SymbolStatistics,
-  symbolOf,
+  symbolOfInteger,
 } from './pack-code.ts';
-import type { SectionCode } from './pack-code.ts';
+import type { SectionPrefixCodes } from './pack-code.ts';
 import type { PrefixCode } from './prefix-code.ts';
 import { ScratchBuffer } from './scratch-buffer.ts';
-import type { Sections } from './sections.ts';
+import type { SectionedBytes } from './sections.ts';
 import { sectionStart } from './sections.ts';
 
 /**
@@ -33,7 +33,7 @@ const PACKED = new ScratchBuffer();
 /** A compressed delta, and the code needed to decode it. */
 export interface PackedDelta {
   readonly bytes: Uint8Array;
-  readonly code: PackCode;
+  readonly code: DeltaPrefixCodes;
 }
 
 interface Piece {
@@ -45,7 +45,7 @@ interface Piece {
 
 interface Plan {
   readonly pieces: readonly Piece[];
-  readonly code: PackCode;
+  readonly code: DeltaPrefixCodes;
   /** The base followed by the target. Valid only until the next plan is made. */
   readonly all: Uint8Array;
 }
@@ -71,12 +71,12 @@ interface Visitor {
  * The inputs of one packer are similar, so it learns each section's symbol frequencies, and no delta has to carry a code table.
  */
 export class DeltaPacker {
-  private code = new PackCode(null);
+  private code = new DeltaPrefixCodes(null);
   private statistics: SymbolStatistics | null = null;
   private count = 0;
   private learnAt = LEARN_FIRST;
 
-  pack(target: Sections, base: Sections): PackedDelta {
+  pack(target: SectionedBytes, base: SectionedBytes): PackedDelta {
     const { code } = this;
     const plan = planOf(target, base, code);
     const out = new BitWriter();
@@ -86,7 +86,7 @@ export class DeltaPacker {
     return { bytes: out.take(), code };
   }
 
-  private learn(plan: Plan, target: Sections, base: Sections): void {
+  private learn(plan: Plan, target: SectionedBytes, base: SectionedBytes): void {
     this.count++;
     if (this.count > this.learnAt / 2) {
       this.statistics ??= new SymbolStatistics();
@@ -94,16 +94,16 @@ export class DeltaPacker {
       visit(plan, target, base, counterOf(this.statistics));
     }
     if (this.count < this.learnAt) return;
-    this.code = new PackCode(this.statistics);
+    this.code = new DeltaPrefixCodes(this.statistics);
     this.statistics = null;
     this.learnAt *= LEARN_AGAIN;
   }
 }
 
-function writerOf(code: PackCode, out: BitWriter): Visitor {
+function writerOf(code: DeltaPrefixCodes, out: BitWriter): Visitor {
   const write = (by: PrefixCode, value: number, others = 0): void => {
-    const bits = extraBits(value);
-    by.write(others + symbolOf(value), out);
+    const bits = extraBitCount(value);
+    by.write(others + symbolOfInteger(value), out);
     if (bits > 0) out.write(value & ((1 << bits) - 1), bits);
   };
   return {
@@ -122,16 +122,16 @@ function writerOf(code: PackCode, out: BitWriter): Visitor {
 function counterOf(statistics: SymbolStatistics): Visitor {
   const { all, size, sameSize, distance } = statistics;
   return {
-    size: (value) => countSymbol(size, symbolOf(value)),
-    sameSize: (value) => countSymbol(sameSize, symbolOf(value)),
-    distance: (others, value) => countSymbol(distance, others + symbolOf(value)),
+    size: (value) => countSymbol(size, symbolOfInteger(value)),
+    sameSize: (value) => countSymbol(sameSize, symbolOfInteger(value)),
+    distance: (others, value) => countSymbol(distance, others + symbolOfInteger(value)),
     fresh: (section, value) => {
-      countSymbol(all.fresh, symbolOf(value));
-      countSymbol(statistics.of(section).fresh, symbolOf(value));
+      countSymbol(all.fresh, symbolOfInteger(value));
+      countSymbol(statistics.of(section).fresh, symbolOfInteger(value));
     },
     length: (section, value) => {
-      countSymbol(all.length, symbolOf(value));
-      countSymbol(statistics.of(section).length, symbolOf(value));
+      countSymbol(all.length, symbolOfInteger(value));
+      countSymbol(statistics.of(section).length, symbolOfInteger(value));
     },
     byte: (section, byte, step) => {
       const own = statistics.of(section);
@@ -146,7 +146,11 @@ function counterOf(statistics: SymbolStatistics): Visitor {
  * Decodes the target of {@link DeltaPacker.pack}, given the same base. The result is valid until `room` is used again. The base may itself be in
  * `room`.
  */
-export function unpack({ bytes, code }: PackedDelta, base: Sections, room: ScratchBuffer): Sections {
+export function unpackDelta(
+  { bytes, code }: PackedDelta,
+  base: SectionedBytes,
+  room: ScratchBuffer,
+): SectionedBytes {
   const from = new BitReader(bytes);
   const start = base.bytes.length;
   const all = room.begin(base.bytes, from.read(30));
@@ -175,12 +179,17 @@ export function unpack({ bytes, code }: PackedDelta, base: Sections, room: Scrat
   }
 }
 
-function readDistance(from: BitReader, code: PackCode, home: number, recents: RecentDistances): number {
+function readDistance(
+  from: BitReader,
+  code: DeltaPrefixCodes,
+  home: number,
+  recents: RecentDistances,
+): number {
   const symbol = code.distance.read(from);
-  if (symbol === SAME_OFFSET_SYMBOL) return home;
-  if (symbol < FIRST_TARGET_SYMBOL) return recents.at(symbol - FIRST_RECENT_SYMBOL);
-  if (symbol < FIRST_BASE_SYMBOL) return readNumber(symbol - FIRST_TARGET_SYMBOL, from);
-  return home + zigzagDecode(readNumber(symbol - FIRST_BASE_SYMBOL, from));
+  if (symbol === SAME_OFFSET_COPY_SYMBOL) return home;
+  if (symbol < FIRST_TARGET_COPY_SYMBOL) return recents.at(symbol - FIRST_RECENT_COPY_SYMBOL);
+  if (symbol < FIRST_BASE_COPY_SYMBOL) return readNumber(symbol - FIRST_TARGET_COPY_SYMBOL, from);
+  return home + zigzagDecode(readNumber(symbol - FIRST_BASE_COPY_SYMBOL, from));
 }
 
 /**
@@ -190,14 +199,14 @@ function readDistance(from: BitReader, code: PackCode, home: number, recents: Re
 class Places {
   section = 0;
   home: number;
-  code: SectionCode;
+  code: SectionPrefixCodes;
   private end: number;
   private readonly start: number;
 
   constructor(
-    private readonly base: Sections,
+    private readonly base: SectionedBytes,
     private readonly ends: readonly number[],
-    private readonly codes: PackCode,
+    private readonly codes: DeltaPrefixCodes,
   ) {
     this.code = codes.of(0);
     this.start = base.bytes.length;
@@ -234,7 +243,7 @@ class Places {
 }
 
 /** Splits the target into pieces, each of literal bytes and a copy. The last piece's copy has length 0. */
-function planOf(target: Sections, base: Sections, code: PackCode): Plan {
+function planOf(target: SectionedBytes, base: SectionedBytes, code: DeltaPrefixCodes): Plan {
   const start = base.bytes.length;
   const all = PACKED.begin(base.bytes, target.bytes.length);
   all.set(target.bytes, start);
@@ -263,7 +272,12 @@ function planOf(target: Sections, base: Sections, code: PackCode): Plan {
   return { pieces, all, code };
 }
 
-function visit({ pieces, all, code }: Plan, target: Sections, base: Sections, visitor: Visitor): void {
+function visit(
+  { pieces, all, code }: Plan,
+  target: SectionedBytes,
+  base: SectionedBytes,
+  visitor: Visitor,
+): void {
   const start = base.bytes.length;
   visitEnds(target, base, visitor);
   const places = new Places(base, target.ends, code);
@@ -282,17 +296,17 @@ function visit({ pieces, all, code }: Plan, target: Sections, base: Sections, vi
     const { section, home } = places;
     visitor.length(section, length);
     const recent = recents.find(distance);
-    if (distance === home) visitor.distance(SAME_OFFSET_SYMBOL, 0);
-    else if (recent < RECENT_DISTANCES) visitor.distance(FIRST_RECENT_SYMBOL + recent, 0);
-    else if (distance <= at) visitor.distance(FIRST_TARGET_SYMBOL, distance);
-    else visitor.distance(FIRST_BASE_SYMBOL, zigzagEncode(distance - home));
+    if (distance === home) visitor.distance(SAME_OFFSET_COPY_SYMBOL, 0);
+    else if (recent < RECENT_DISTANCES) visitor.distance(FIRST_RECENT_COPY_SYMBOL + recent, 0);
+    else if (distance <= at) visitor.distance(FIRST_TARGET_COPY_SYMBOL, distance);
+    else visitor.distance(FIRST_BASE_COPY_SYMBOL, zigzagEncode(distance - home));
     recents.use(distance);
     at += length;
   }
 }
 
 /** Visits the section sizes as differences from the base's, run-length coded because most are unchanged. */
-function visitEnds(target: Sections, base: Sections, visitor: Visitor): void {
+function visitEnds(target: SectionedBytes, base: SectionedBytes, visitor: Visitor): void {
   const { ends } = target;
   visitor.size(ends.length);
   let same = 0;
@@ -309,7 +323,7 @@ function visitEnds(target: Sections, base: Sections, visitor: Visitor): void {
   visitor.sameSize(same);
 }
 
-function readEnds(from: BitReader, code: PackCode, base: Sections): number[] {
+function readEnds(from: BitReader, code: DeltaPrefixCodes, base: SectionedBytes): number[] {
   const sections = readNumber(code.size.read(from), from);
   const ends: number[] = [];
   let end = 0;
@@ -325,7 +339,7 @@ function readEnds(from: BitReader, code: PackCode, base: Sections): number[] {
   }
 }
 
-function sizeOf(of: Sections, section: number): number {
+function sizeOf(of: SectionedBytes, section: number): number {
   const end = of.ends[section];
   return end === undefined ? 0 : end - sectionStart(of, section);
 }

@@ -1,7 +1,7 @@
 import { SharedAcrossCopies } from './shared.ts';
 
 /** Returns every object and function that is reachable from `root`, without looking inside `SharedAcrossCopies` objects. */
-export function reachable(root: object): Set<unknown> {
+export function reachableObjects(root: object): Set<unknown> {
   const found = new Set<unknown>();
   const waiting: unknown[] = [root];
   while (waiting.length > 0) {

@@ -1,7 +1,7 @@
 import { assert } from './assert.ts';
 
 /** The number of 32-bit words in a random stream's state. The last word counts the draws. */
-export const RNG_WORDS = 4;
+export const RNG_STATE_WORDS = 4;
 
 const REROLL_DRAWS_MAX = 1_024;
 
@@ -84,7 +84,7 @@ export class Rng {
     for (let left = this.fork(`reroll/${salt}`).between(1, REROLL_DRAWS_MAX); left > 0; left--) this.next();
   }
 
-  /** Saves the stream's state as {@link RNG_WORDS} words, starting at index `at`. */
+  /** Saves the stream's state as {@link RNG_STATE_WORDS} words, starting at index `at`. */
   save(words: Int32Array, at: number): void {
     words[at] = this.s0;
     words[at + 1] = this.s1;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { samePlain } from './same.ts';
+import { isDeepEqual } from './same.ts';
 
 test('plain data is the same by what it says, not by where it stands', () => {
-  expect(samePlain({ a: 1, b: [{ c: null }] }, { b: [{ c: null }], a: 1 })).toBe(true);
-  expect(samePlain(Number.NaN, Number.NaN)).toBe(true);
+  expect(isDeepEqual({ a: 1, b: [{ c: null }] }, { b: [{ c: null }], a: 1 })).toBe(true);
+  expect(isDeepEqual(Number.NaN, Number.NaN)).toBe(true);
 });
 
 test.each([
@@ -15,6 +15,6 @@ test.each([
   [{ a: undefined }, { b: undefined }],
   [{ a: 1 }, { a: 1, b: 2 }],
 ])('%j is not %j', (a, b) => {
-  expect(samePlain(a, b)).toBe(false);
-  expect(samePlain(b, a)).toBe(false);
+  expect(isDeepEqual(a, b)).toBe(false);
+  expect(isDeepEqual(b, a)).toBe(false);
 });

@@ -3,7 +3,7 @@ import { Column } from './column.ts';
 import { NORMALISE } from './normalise.ts';
 
 /** The layout shared by all objects that have the same class and the same fields. */
-export interface Shape {
+export interface ObjectShape {
   readonly id: number;
   readonly proto: object | null;
   readonly keys: readonly string[];
@@ -23,13 +23,13 @@ interface Step {
   /** The field name last looked up in this node. With `last`, it caches that transition, which is usually the next one needed. */
   lastKey: string;
   last: Step | null;
-  shape: Shape | null;
+  shape: ObjectShape | null;
 }
 
 /** A registry of the shapes of all objects seen so far. */
-export class Shapes {
+export class ShapeRegistry {
   private readonly roots = new Map<object | null, Step>();
-  private readonly all: Shape[] = [];
+  private readonly all: ObjectShape[] = [];
   /** The columns of all shapes, in order of creation. */
   readonly columns: Column[] = [];
 
@@ -40,11 +40,11 @@ export class Shapes {
     this.kinds = kinds.map((fields) => fields.join());
   }
 
-  get(id: number): Shape {
+  get(id: number): ObjectShape {
     return must(this.all[id], 'shape');
   }
 
-  of(object: object): Shape {
+  of(object: object): ObjectShape {
     const proto = Object.getPrototypeOf(object) as object | null;
     let step = this.roots.get(proto);
     if (step === undefined) {

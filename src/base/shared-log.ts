@@ -1,4 +1,4 @@
-import { samePlain } from './same.ts';
+import { isDeepEqual } from './same.ts';
 import { SharedAcrossCopies } from './shared.ts';
 
 /** The backing list of a `SharedLog`, shared by all its clones. */
@@ -43,7 +43,7 @@ export class SharedLog<T> {
   /** Appends an entry, which must never be changed afterwards. */
   push(entry: T): void {
     const { entries } = this.appended;
-    if (this.count < entries.length && !samePlain(entries[this.count], entry))
+    if (this.count < entries.length && !isDeepEqual(entries[this.count], entry))
       this.appended = new Appended(entries.slice(0, this.count));
     if (this.count === this.appended.entries.length) this.appended.entries.push(entry);
     this.count++;

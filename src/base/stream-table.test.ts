@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { GraphCodec } from './graph-codec.ts';
 import { Rng } from './rng.ts';
-import type { Sections } from './sections.ts';
+import type { SectionedBytes } from './sections.ts';
 import { NO_SECTIONS } from './sections.ts';
 import { RngStreamTable } from './stream-table.ts';
 
@@ -12,7 +12,7 @@ test('streams come back as they stood, in new objects and in those of a state th
   const choice = Rng.fromSeed(8);
   const state = Array.from({ length: 400 }, (_, i) => Rng.fromSeed(1).fork(`stream ${i}`));
   const kept: {
-    readonly bytes: Sections;
+    readonly bytes: SectionedBytes;
     readonly table: RngStreamTable;
     readonly next: readonly number[];
   }[] = [];

@@ -1,5 +1,5 @@
 import { assert, must } from './assert.ts';
-import { RNG_WORDS } from './rng.ts';
+import { RNG_STATE_WORDS } from './rng.ts';
 import type { Rng } from './rng.ts';
 
 const STREAMS_MIN = 256;
@@ -9,7 +9,7 @@ const STREAMS_MIN = 256;
  * byte or two. The stream's own words would add twelve incompressible bytes per stream to every state.
  */
 export class RngStreamTable {
-  private words = new Int32Array(STREAMS_MIN * RNG_WORDS);
+  private words = new Int32Array(STREAMS_MIN * RNG_STATE_WORDS);
   private count = 0;
   /** Each stream's index in the table. Null once the table is closed for writing. */
   private numbers: Map<Rng, number> | null = new Map();
@@ -26,21 +26,21 @@ export class RngStreamTable {
     if (number === undefined) {
       number = this.count++;
       numbers.set(stream, number);
-      if (this.count * RNG_WORDS > this.words.length) this.grow();
-      stream.save(this.words, number * RNG_WORDS);
+      if (this.count * RNG_STATE_WORDS > this.words.length) this.grow();
+      stream.save(this.words, number * RNG_STATE_WORDS);
     }
     return number;
   }
 
   /** Returns the number of draws from a stream since it was added to the table. */
   drawsOf(stream: Rng, number: number): number {
-    return stream.drawsSince(this.words, number * RNG_WORDS);
+    return stream.drawsSince(this.words, number * RNG_STATE_WORDS);
   }
 
   /** Sets `stream` to the saved state with index `number`, advanced by `draws` draws. */
   restore(stream: Rng, number: number, draws: number): void {
     assert(number < this.count, 'no such stream');
-    stream.restore(this.words, number * RNG_WORDS, draws);
+    stream.restore(this.words, number * RNG_STATE_WORDS, draws);
   }
 
   /** Closes the table for writing. It can still be used to read states. */

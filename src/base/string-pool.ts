@@ -1,6 +1,6 @@
 import { must } from './assert.ts';
 import { ByteReader, ByteWriter } from './bytes.ts';
-import { isWideText, readChars, writeChars } from './chars.ts';
+import { hasNonLatin1Chars, readChars, writeChars } from './chars.ts';
 import { SharedAcrossCopies } from './shared.ts';
 
 export const STRINGS_PER_PAGE = 1_024;
@@ -95,7 +95,7 @@ export class StringPool extends SharedAcrossCopies {
 
 /** Run-length encodes a text: its length, then alternately a counted range of literal characters and a run of one character. */
 function writeText(text: string, out: ByteWriter): void {
-  const isWide = isWideText(text);
+  const isWide = hasNonLatin1Chars(text);
   out.varint(text.length * 2 + (isWide ? 1 : 0));
   for (let at = 0; at < text.length;) {
     const run = nextRun(text, at);

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeText, printable } from './text.ts';
+import { decodeText, escapeControlChars } from './text.ts';
 
 const anyText = fc.string({
   unit: fc.oneof(fc.nat(0xff), fc.nat(0xffff)).map((n) => String.fromCharCode(n)),
@@ -19,14 +19,14 @@ test('a file reads the same in each encoding, with a byte-order mark and without
 });
 
 test('control characters are spelt out, and other letters stay', () => {
-  expect(printable('\u001b[2J\u009b31m\u202e\r')).toBe('\\u001b[2J\\u009b31m\\u202e\\u000d');
-  expect(printable('潮汐 🌊\n\té')).toBe('潮汐 🌊\n\té');
+  expect(escapeControlChars('\u001b[2J\u009b31m\u202e\r')).toBe('\\u001b[2J\\u009b31m\\u202e\\u000d');
+  expect(escapeControlChars('潮汐 🌊\n\té')).toBe('潮汐 🌊\n\té');
 });
 
 test('JSON means the same when it is printable', () => {
   fc.assert(
     fc.property(anyText, (text) => {
-      expect(JSON.parse(printable(JSON.stringify({ text }, null, 2)))).toEqual({ text });
+      expect(JSON.parse(escapeControlChars(JSON.stringify({ text }, null, 2)))).toEqual({ text });
     }),
   );
 });

@@ -17,6 +17,6 @@ function encodingOf([first, second]: Uint8Array): string {
 const CONTROL = /(?![\n\t])[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
 
 /** Escapes the control characters of untrusted text as JSON does, so JSON keeps its meaning. Newlines and tabs stay. */
-export function printable(text: string): string {
+export function escapeControlChars(text: string): string {
   return text.replaceAll(CONTROL, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

@@ -4,38 +4,38 @@ import { causality } from './timestamps/causality.ts';
 import { checkpointSoundness } from './capture/checkpoint-soundness.ts';
 import { commitOrder } from './raft/commit-order.ts';
 import { downstreamEquality } from './capture/downstream-equality.ts';
-import { noLoop } from './capture/no-loop.ts';
-import { ownerWrites } from './capture/owner-writes.ts';
+import { noReplicationLoop } from './capture/no-loop.ts';
+import { ownerWritesCheck } from './capture/owner-writes.ts';
 import { redoCoverage } from './capture/redo-coverage.ts';
-import { splitKeys } from './regions/split-keys.ts';
+import { splitKeysCheck } from './regions/split-keys.ts';
 import { electionSafety } from './raft/election-safety.ts';
 import { epochArithmetic } from './regions/epoch-arithmetic.ts';
-import { leaderCalm } from './raft/leader-calm.ts';
+import { leaderStabilityCheck } from './raft/leader-calm.ts';
 import { leaderCompleteness } from './raft/leader-completeness.ts';
-import { logKept } from './raft/log-kept.ts';
+import { committedLogKeptCheck } from './raft/log-kept.ts';
 import { logMatching } from './raft/log-matching.ts';
-import { pointInTime } from './capture/point-in-time.ts';
-import { providerOrder } from './timestamps/provider-order.ts';
+import { pointInTimeConsistency } from './capture/point-in-time.ts';
+import { storeTimestampOrderCheck } from './timestamps/provider-order.ts';
 import { mergeCompleteness } from './regions/merge-completeness.ts';
-import { mergeRollback } from './regions/merge-rollback.ts';
+import { mergeRollbackCheck } from './regions/merge-rollback.ts';
 import { rangePartition } from './regions/range-partition.ts';
 import { scanSeesWrites } from './rawkv/scan-sees-writes.ts';
 import { readYourWrites } from './rawkv/read-your-writes.ts';
-import { regionMaxTs } from './timestamps/region-max-ts.ts';
+import { leaderClockAheadCheck } from './timestamps/region-max-ts.ts';
 import { resolvedTsSafety } from './capture/resolved-ts-safety.ts';
 import { stampedUnderLeadership } from './timestamps/stamped-under-leadership.ts';
 import { resolvedTsProgress } from './capture/resolved-ts-progress.ts';
 import { resolvedTsQuorum } from './capture/resolved-ts-quorum.ts';
 import { singleWriter } from './capture/single-writer.ts';
-import { sinkMemory } from './capture/sink-memory.ts';
+import { sinkMemoryQuotaCheck } from './capture/sink-memory.ts';
 import { sinkOrder } from './capture/sink-order.ts';
-import { snapshotCut } from './capture/snapshot-cut.ts';
-import { casChain } from './rawkv/cas-chain.ts';
-import { gcSafePoint } from './capture/gc-safe-point.ts';
-import { keyGuard } from './rawkv/key-guard.ts';
+import { scanStreamBoundaryCheck } from './capture/snapshot-cut.ts';
+import { casChainCheck } from './rawkv/cas-chain.ts';
+import { gcSafePointCheck } from './capture/gc-safe-point.ts';
+import { memoryLockCheck } from './rawkv/key-guard.ts';
 import { leaseDisjoint } from './raft/lease-disjoint.ts';
 import { linearizability } from './rawkv/linearizability.ts';
-import { storeId } from './regions/store-id.ts';
+import { staleStoreIdCheck } from './regions/store-id.ts';
 import { versionUniqueness } from './rawkv/version-uniqueness.ts';
 import { snapshotIsolation } from './txn/snapshot-isolation.ts';
 import { stateMachineSafety } from './raft/state-machine-safety.ts';
@@ -53,51 +53,51 @@ import { RECOVERY_CHECKS } from './recovery-demanded.ts';
 export const COMMON_CHECKS: readonly CheckSpec[] = [
   electionSafety,
   logMatching,
-  logKept,
+  committedLogKeptCheck,
   leaderCompleteness,
   stateMachineSafety,
   commitOrder,
-  leaderCalm,
+  leaderStabilityCheck,
   leaseDisjoint,
   rangePartition,
   epochArithmetic,
-  splitKeys,
+  splitKeysCheck,
   mergeCompleteness,
-  mergeRollback,
+  mergeRollbackCheck,
   tsoMonotonic,
   tsoWindow,
   tsoSingleIssuer,
-  providerOrder,
+  storeTimestampOrderCheck,
   writeAvailability,
   stampedUnderLeadership,
-  regionMaxTs,
+  leaderClockAheadCheck,
   causality,
   readYourWrites,
   scanSeesWrites,
   linearizability,
   versionUniqueness,
-  casChain,
-  keyGuard,
+  casChainCheck,
+  memoryLockCheck,
   txnAtomicity,
   snapshotIsolation,
   bankSum,
   resolvedTsSafety,
-  snapshotCut,
+  scanStreamBoundaryCheck,
   resolvedTsQuorum,
   resolvedTsProgress,
-  sinkMemory,
+  sinkMemoryQuotaCheck,
   sinkOrder,
   singleWriter,
-  ownerWrites,
-  gcSafePoint,
+  ownerWritesCheck,
+  gcSafePointCheck,
   checkpointSoundness,
   downstreamEquality,
   targetCompleteness,
   targetContents,
-  pointInTime,
+  pointInTimeConsistency,
   redoCoverage,
   watermarkOrder,
-  storeId,
-  noLoop,
+  staleStoreIdCheck,
+  noReplicationLoop,
   ...RECOVERY_CHECKS,
 ];

@@ -8,9 +8,9 @@ import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
 
 export { SharedCheckState } from './basis/shared-state.ts';
-export { NumberChunks } from './basis/chunks.ts';
+export { CopyOnWriteNumbers } from './basis/chunks.ts';
 export type { RegionColumn, RegionStateTable } from './basis/region-state-table.ts';
-export type { KeyTable } from './basis/key-table.ts';
+export type { KeyIdTable } from './basis/key-table.ts';
 export type {
   TargetBacklog,
   Check,

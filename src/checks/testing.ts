@@ -2,7 +2,7 @@ import { encodeRawKey } from '../model/key.ts';
 import type { ClusterName } from '../model/ids.ts';
 import type { EventOf, RegionChange, TraceEvent, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
-import type { Failure } from '../model/words/clients.ts';
+import type { ClientFailure } from '../model/words/clients.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import { SharedCheckState } from './basis/shared-state.ts';
@@ -310,7 +310,7 @@ export class TraceBuilder {
     });
   }
 
-  retried(request: number, error: Failure): this {
+  retried(request: number, error: ClientFailure): this {
     return this.add({ kind: 'client.retried', client: 'client-1', request, error, attempt: 1 });
   }
 

@@ -1,5 +1,5 @@
 import { AssertionError } from '../base/assert.ts';
-import { DEFAULT_BASE } from '../headless/link-base.ts';
+import { DEFAULT_BASE_URL } from '../headless/link-base.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Args } from './args.ts';
 import { asksForHelp } from './args.ts';
@@ -74,6 +74,6 @@ async function bug(error: unknown, name: string, args: Args, io: Io): Promise<nu
     source !== null && source.ok
       ? await writeAddress(runAddress(source.value.scenario, source.value.viewpoint))
       : null;
-  if (link !== null && link.ok) io.err(`reproduce it with: ${DEFAULT_BASE}${link.value}\n`);
+  if (link !== null && link.ok) io.err(`reproduce it with: ${DEFAULT_BASE_URL}${link.value}\n`);
   return EXIT_FAILED;
 }

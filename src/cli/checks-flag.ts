@@ -4,7 +4,7 @@ import { didYouMean } from '../scenario/nearest.ts';
 import type { CliDependencies } from './dependencies.ts';
 
 /** Parses `--checks election-safety,bank-sum`: a run with fewer checks is faster. Undefined means all checks. */
-export function readChecks(
+export function readChecksFlag(
   text: string | null,
   known: CliDependencies['checks'],
 ): Result<readonly string[] | undefined> {

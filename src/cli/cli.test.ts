@@ -3,7 +3,7 @@ import { must } from '../base/assert.ts';
 import { CHECKS } from '../checks/index.ts';
 import { createEngine } from '../engine/index.ts';
 import { describe as inWords } from '../model/describe.ts';
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
@@ -290,7 +290,9 @@ describe('show and url', () => {
 
   test('a link says the same run', async () => {
     const plain = await cli(['url', 'first-light', '--seed', '3', '--at', '12.5s', '--sel', 'region:3']);
-    expect(plain.out).toBe(`http://localhost:4173/#/first-light?seed=3&t=12.5s&sel=region:3&r=${RELEASE}\n`);
+    expect(plain.out).toBe(
+      `http://localhost:4173/#/first-light?seed=3&t=12.5s&sel=region:3&r=${RELEASE_NAME}\n`,
+    );
     const edited = await cli([
       'url',
       'first-light',

@@ -1,11 +1,11 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ComparedRun } from '../engine/index.ts';
-import type { CompareReport, Variant } from '../model/figures.ts';
+import type { CompareReport, ComparedVariant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import type { Report } from '../model/report.ts';
 import { timersText } from '../model/timers.ts';
-import { endsTooSoon } from '../scenario/document/divergence.ts';
+import { endsBeforeChangeShows } from '../scenario/document/divergence.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Args, FlagsByName } from './args.ts';
 import { readArgs } from './args.ts';
@@ -13,8 +13,8 @@ import type { CliCommand } from './command.ts';
 import { JSON_FLAG, PROGRESS_FLAG, STRICT_FLAG } from './flags.ts';
 import { runScenario } from './run-scenario.ts';
 import type { Io } from './io.ts';
-import { effectsText, exitCodeOf, resultLine } from './outcome-text.ts';
-import { mainFigures } from './main-figures.ts';
+import { comparisonVerdictText, exitCodeOfOutcomes, resultLine } from './outcome-text.ts';
+import { mainComparisonFigures } from './main-figures.ts';
 import type { CliDependencies } from './dependencies.ts';
 import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from './load-scenario.ts';
 import { formatTable } from './table.ts';
@@ -54,7 +54,7 @@ const VARIANT_FLAGS: FlagsByName = {
 
 /** Runs two variants of one scenario and seed, and prints the verdict and their reports' metrics side by side. */
 async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
-  const sides: (Variant & { readonly run: ComparedRun })[] = [];
+  const sides: (ComparedVariant & { readonly run: ComparedRun })[] = [];
   for (const side of ['a', 'b'] as const) {
     const flags = args.value(`--${side}`);
     if (flags === null) return fail(`compare: --${side} is missing; expected flags such as '--off R-SORT'`);
@@ -74,11 +74,11 @@ async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Resu
   const effects = parts.effectsBetween(a.run, b.run, (figures) => measured.push(...figures));
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
-  const isTooSoon = endsTooSoon(a.run.scenario, b.run.scenario, b.report.outcome);
+  const isTooSoon = endsBeforeChangeShows(a.run.scenario, b.run.scenario, b.report.outcome);
   await io.out(
     args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon, args.has('--all'), measured),
   );
-  return ok(exitCodeOf([a.report.outcome, b.report.outcome], args.has('--strict')));
+  return ok(exitCodeOfOutcomes([a.report.outcome, b.report.outcome], args.has('--strict')));
 }
 
 /** Returns the arguments for one variant: the shared flags, followed by the variant's own. */
@@ -103,18 +103,15 @@ function text(
   showsAll: boolean,
   measured: readonly FigureValues[],
 ): string {
-  const verdict = effectsText(effects, a.report.outcome, b.report.outcome, isTooSoon);
+  const verdict = comparisonVerdictText(effects, a.report.outcome, b.report.outcome, isTooSoon);
   const head = [
     `${a.report.scenario}, seed ${a.report.seed}, timers: ${timersOfBoth(a.report, b.report)}`,
     `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
     `b: ${b.flags === '' ? 'as it is' : b.flags}${violations(b.report)}`,
   ];
-  const rows = (showsAll ? figures : mainFigures(figures, measured)).map(({ name, a: x, b: y, ratio }) => [
-    name,
-    number(x),
-    number(y),
-    ratio === null ? '—' : ratio.toFixed(3),
-  ]);
+  const rows = (showsAll ? figures : mainComparisonFigures(figures, measured)).map(
+    ({ name, a: x, b: y, ratio }) => [name, number(x), number(y), ratio === null ? '—' : ratio.toFixed(3)],
+  );
   const results = [`a: ${resultLine(a.report.outcome)}`, `b: ${resultLine(b.report.outcome)}`];
   const parts = [
     verdict,

@@ -1,20 +1,20 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { ExhibitResult } from '../engine/index.ts';
+import type { RuleOffRunResult } from '../engine/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { didYouMean } from '../scenario/nearest.ts';
-import { RULES, withRule } from '../scenario/rules/index.ts';
+import { RULES, withRuleSwitched } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
-import { setPaths } from '../scenario/document/set.ts';
-import type { Seeds } from '../headless/sweep-report.ts';
+import { setScenarioFields } from '../scenario/document/set.ts';
+import type { SeedRange } from '../headless/sweep-report.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import { ProgressCounter } from './progress-counter.ts';
 import type { Io } from './io.ts';
 import type { CliDependencies } from './dependencies.ts';
-import { readJobs, readSeeds } from './seeds.ts';
+import { readJobsFlag, readSeeds } from './seeds.ts';
 import { formatTable } from './table.ts';
 import type { ExhibitAnswer, ExhibitTask } from './tasks.ts';
 
@@ -58,13 +58,13 @@ interface Exhibit {
   readonly degraded: { readonly seed: number; readonly words: string }[];
 }
 
-type Listener = (seed: number, shown: ExhibitResult) => void;
+type Listener = (seed: number, shown: RuleOffRunResult) => void;
 
 /** Runs each protocol rule's story with the rule on and off, on many seeds, to show that the rule is both needed and enough. */
 async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
-  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
   const rules = readRules(args.positional);
   if (!rules.ok) return rules;
@@ -167,12 +167,12 @@ function readRules(given: readonly string[]): Result<readonly RuleSpec[]> {
 function scenariosOf({ id, story, given = [] }: RuleSpec): Result<{ on: ScenarioDoc; off: ScenarioDoc }> {
   const scenario = libraryDoc(story);
   if (scenario === null) return fail(`rule ${id}: there is no story ${JSON.stringify(story)}`);
-  const on = given.length === 0 ? ok(scenario) : setPaths(scenario, given);
+  const on = given.length === 0 ? ok(scenario) : setScenarioFields(scenario, given);
   if (!on.ok) return on;
-  return ok({ on: on.value, off: { ...on.value, rules: withRule(on.value.rules, id, false) } });
+  return ok({ on: on.value, off: { ...on.value, rules: withRuleSwitched(on.value.rules, id, false) } });
 }
 
-function textOf(exhibits: readonly Exhibit[], seeds: Seeds): string {
+function textOf(exhibits: readonly Exhibit[], seeds: SeedRange): string {
   const rows = exhibits.map(({ rule, story, on, off }) => [
     rule,
     story,

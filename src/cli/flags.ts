@@ -1,4 +1,4 @@
-import { DEFAULT_BASE } from '../headless/link-base.ts';
+import { DEFAULT_BASE_URL } from '../headless/link-base.ts';
 import type { Flag } from './args.ts';
 
 /** Flags that mean the same in several commands. Those that change a scenario are in `load-scenario.ts`. */
@@ -15,7 +15,7 @@ export const CHECKS_FLAG: Flag = {
   about: 'Run only these checks; `raftide checks` lists them.',
 };
 
-export const BASE_FLAG: Flag = {
+export const BASE_URL_FLAG: Flag = {
   value: 'ADDRESS',
-  about: `Begin links with this address (default: ${DEFAULT_BASE}).`,
+  about: `Begin links with this address (default: ${DEFAULT_BASE_URL}).`,
 };

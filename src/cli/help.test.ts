@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Flag } from './args.ts';
 import { asksForHelp } from './args.ts';
@@ -67,6 +67,6 @@ test('help for an unknown command is one line and exit code 2', async () => {
 test('--version prints the release and the build', async () => {
   const { code, out } = await cli(['--version']);
   const [release, build] = out.split('+');
-  expect([code, release]).toEqual([0, RELEASE]);
+  expect([code, release]).toEqual([0, RELEASE_NAME]);
   expect(build).toMatch(/^[\da-f]{12}\n$/);
 });

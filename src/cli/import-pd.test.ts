@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { rowKey } from '../dump/compose.ts';
+import { encodedTidbRowKey } from '../dump/compose.ts';
 import { engineAt } from '../engine/testing.ts';
 import { encodeRawKey } from '../model/key.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
@@ -97,8 +97,8 @@ describe('import pd', () => {
       store(11, null, { labels: [{ key: 'engine', value: 'tiflash_compute' }] }),
     ];
     const { doc: scenario, notes } = await imported(stores, [
-      region(1, '', rowKey(5), [1, 4, 7, 9], 1),
-      region(2, rowKey(5), '', [1, 4, 8], 4),
+      region(1, '', encodedTidbRowKey(5), [1, 4, 7, 9], 1),
+      region(2, encodedTidbRowKey(5), '', [1, 4, 8], 4),
     ]);
     expect(scenario.cluster.splitKeys).toEqual(['t5']);
     expect(scenario.cluster.azs.map((zone) => zone.name)).toContain('no zone label');

@@ -2,20 +2,22 @@ import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { exampleText } from '../dump/example.ts';
-import { changefeedText, importedFrom, sentencesOf } from '../dump/testing.ts';
+import { examplePdCtlOutput } from '../dump/example.ts';
+import { changefeedText, clusterFromTexts, findingSentencesOf } from '../dump/testing.ts';
 import { type InspectReport, sentenceInEnglish } from '../headless/inspect.ts';
 import { nodeIo } from './node-io.ts';
 import { cli } from './testing.ts';
 
-const files = { dump: exampleText(), changefeed: changefeedText('warning', 900), prose: 'hello' };
+const files = { dump: examplePdCtlOutput(), changefeed: changefeedText('warning', 900), prose: 'hello' };
 const inspect = (...words: string[]) => cli(['inspect', ...words], { files });
 
 test('prints every sentence of the page, as text and as JSON, and no sink address', async () => {
   const text = await inspect('changefeed', 'dump');
   const json = await inspect('changefeed', 'dump', '--json');
   expect([text.code, json.code]).toEqual([0, 0]);
-  for (const words of sentencesOf(importedFrom(files.dump, files.changefeed)).map(sentenceInEnglish)) {
+  for (const words of findingSentencesOf(clusterFromTexts(files.dump, files.changefeed)).map(
+    sentenceInEnglish,
+  )) {
     expect(text.out.replaceAll(/\s+/g, ' ')).toContain(words);
     expect(json.out).toContain(words);
   }

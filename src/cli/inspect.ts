@@ -1,20 +1,20 @@
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import { decodeText } from '../base/text.ts';
-import { simulationOf } from '../dump/document/index.ts';
+import { scenarioOfImportedCluster } from '../dump/document/index.ts';
 import type { ImportedCluster } from '../dump/cluster.ts';
-import type { Plan } from '../dump/plan/index.ts';
+import type { ClusterChangePlan } from '../dump/plan/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
-import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
-import { num, percent, formatMib } from '../dump/words/format.ts';
+import { parsePastedText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
+import { formatInteger, formatPercent, formatMib } from '../dump/words/format.ts';
 import type { InspectReport } from '../headless/inspect.ts';
 import { importByZoneLabel, inspectReport, sentenceInEnglish, parsePlanOption } from '../headless/inspect.ts';
-import { toSparse } from '../scenario/document/sparse.ts';
+import { omitDefaults } from '../scenario/document/sparse.ts';
 import type { Args, Flag } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { JSON_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import { readLargeFiles, tooLargeMessage, type LargeFile } from './large-files.ts';
+import { readLargeFiles, heapTooSmallMessage, type LargeFile } from './large-files.ts';
 import type { CliDependencies } from './dependencies.ts';
 import { formatTable, wrapText } from './table.ts';
 
@@ -89,7 +89,7 @@ export async function inspectAndPrint(
       ? runInspectTask(task)
       : await parts.inFreshThread(task).catch((error: unknown) => {
           if (!isOutOfMemory(error)) throw error;
-          return fail(tooLargeMessage(names, heapBytes));
+          return fail(heapTooSmallMessage(names, heapBytes));
         });
   if (!answer.ok) return answer;
   for (const note of answer.value.notes) io.err(`note: ${note}\n`);
@@ -102,7 +102,7 @@ function isOutOfMemory(error: unknown): boolean {
 }
 
 export function runInspectTask({ files, zoneLabel, plan: steps, prints }: InspectTask): InspectAnswer {
-  const readings = files.map(({ name, bytes }) => readText(name, decodeText(bytes)));
+  const readings = files.map(({ name, bytes }) => parsePastedText(name, decodeText(bytes)));
   const imported = importByZoneLabel(readings, zoneLabel, '--zone-label');
   if (!imported.ok) return imported;
   const plan = steps === null ? null : parsePlanOption(imported.value, steps, '--plan');
@@ -113,9 +113,9 @@ export function runInspectTask({ files, zoneLabel, plan: steps, prints }: Inspec
   return ok({ out: prints.as === 'json' ? JSON.stringify(report.value) : asText(report.value), notes: [] });
 }
 
-function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: Plan): InspectAnswer {
+function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: ClusterChangePlan): InspectAnswer {
   const problems = imported.readings.flatMap((reading) => reading.problems);
-  const made = simulationOf(imported, { keepNames, plan });
+  const made = scenarioOfImportedCluster(imported, { keepNames, plan });
   if (made.scenario === null) {
     const names = imported.readings.map(({ name }) => name).join(', ');
     return fail(
@@ -123,7 +123,7 @@ function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: Plan):
     );
   }
   const notes = [...problems, ...made.notes].map((note) => sentenceInEnglish(note));
-  return ok({ out: JSON.stringify(toSparse(made.scenario), null, 2), notes });
+  return ok({ out: JSON.stringify(omitDefaults(made.scenario), null, 2), notes });
 }
 
 /** Prints the findings in a real cluster's output. The command succeeds even if that cluster is broken. */
@@ -167,9 +167,9 @@ function storeTable({ stores }: NonNullable<InspectReport['plan']>): readonly st
     .map(({ id, zone, is, before, after }) => [
       `  ${id}${is === 'staying' ? '' : ` (${is})`}`,
       zone,
-      change(before.replicas, after.replicas, num),
+      change(before.replicas, after.replicas, formatInteger),
       change(before.mib, after.mib, formatMib),
-      change(before.used, after.used, percent),
+      change(before.used, after.used, formatPercent),
     ]);
   return rows.length === 0 ? [] : [formatTable([['  store', 'zone', 'replicas', 'size', 'disk'], ...rows])];
 }

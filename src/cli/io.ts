@@ -1,4 +1,4 @@
-import { printable } from '../base/text.ts';
+import { escapeControlChars } from '../base/text.ts';
 
 /** What a command needs of the machine it runs on: output, files, clocks and signals. Tests pass their own. */
 export interface Io {
@@ -56,5 +56,9 @@ export interface RunningServer {
  * control the terminal.
  */
 export function sanitizedIo(io: Io): Io {
-  return { ...io, out: (text) => io.out(printable(text)), err: (text) => io.err(printable(text)) };
+  return {
+    ...io,
+    out: (text) => io.out(escapeControlChars(text)),
+    err: (text) => io.err(escapeControlChars(text)),
+  };
 }

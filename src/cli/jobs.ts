@@ -93,7 +93,7 @@ export async function inFreshThread<T extends Task>(program: URL, task: T): Prom
 }
 
 /** Starts a worker thread for the pool of a hunt. */
-export function startThread(program: URL): HuntThread {
+export function startHuntThread(program: URL): HuntThread {
   const worker = new Worker(program, { workerData: MARK });
   return { run: (job) => ask(worker, { kind: 'hunt', job }), close: () => worker.terminate() };
 }
@@ -106,7 +106,7 @@ async function ask<T extends Task>(worker: Worker, task: T): Promise<TaskResult<
 }
 
 /** In a worker thread of {@link runTasks}, starts handling tasks and returns true. Returns false in any other thread. */
-export function serveTasks(): boolean {
+export function serveTasksIfWorker(): boolean {
   if (isMainThread || workerData !== MARK) return false;
   const port = must(parentPort, 'the port of a worker thread');
   port.on('message', (task: Task) => {

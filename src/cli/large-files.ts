@@ -30,7 +30,7 @@ export async function readLargeFiles(
   let left = Math.max(0, heapBytes - PROGRAM_BYTES);
   for (const name of names) {
     const file = await io.readBytes(name, Math.min(left, fileBytes));
-    const refused = () => fail(tooLargeMessage(names.slice(0, files.length + 1), heapBytes));
+    const refused = () => fail(heapTooSmallMessage(names.slice(0, files.length + 1), heapBytes));
     if ('problem' in file)
       return file.isTooLarge === true && left < fileBytes ? refused() : fail(`${name}: ${file.problem}`);
     left -= decodedSize(file.bytes);
@@ -58,7 +58,7 @@ function decodedSize(bytes: Uint8Array): number {
 }
 
 /** Returns the error message for files that do not fit into the heap. */
-export function tooLargeMessage(names: readonly string[], heapBytes: number): string {
+export function heapTooSmallMessage(names: readonly string[], heapBytes: number): string {
   const last = names.at(-1) === '-' ? 'standard input' : names.at(-1);
   const others = names.length === 2 ? '1 other file' : `${names.length - 1} other files`;
   const mib = Math.round(heapBytes / MIB);

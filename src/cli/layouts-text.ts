@@ -1,15 +1,15 @@
 import type { LayoutResults, LayoutsPlan } from '../headless/layouts.ts';
-import type { SeedMinMax, Remedy } from '../model/layouts.ts';
+import type { SeedMinMax, OperatorRemedy } from '../model/layouts.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { healthyMetricsOf, minMaxOf } from '../scenario/layouts/cells.ts';
 import type { FailureCell } from '../scenario/layouts/cells.ts';
-import { copiesOf, customTimersOf } from '../scenario/layouts/layout.ts';
+import { dataCopyCountOf, customTimersOf } from '../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../scenario/layouts/runs.ts';
 import { formatTable } from './table.ts';
 import { countWithNoun } from '../model/words/amounts.ts';
 
-const REMEDIES: Readonly<Record<Remedy, string>> = {
+const REMEDIES: Readonly<Record<OperatorRemedy, string>> = {
   'start-over': 'must start over: no copy is left',
   switch: 'must switch to the downstream cluster',
   'rebuild-pd': 'must rebuild PD',
@@ -42,7 +42,7 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
       .join(', ');
   const head = ['failure', 'from', 'without writes', 'lost', 'then a write', 'Regions stopped', 'notes'];
   return [
-    `${layout.id}: ${copiesOf(layout)} copies; for each write ${bytes(rest.crossZoneBytesPerWrite)} between zones, ${bytes(rest.crossCityBytesPerWrite)} between cities`,
+    `${layout.id}: ${dataCopyCountOf(layout)} copies; for each write ${bytes(rest.crossZoneBytesPerWrite)} between zones, ${bytes(rest.crossCityBytesPerWrite)} between cities`,
     ...(customTimersOf(layout).length > 0 ? [`its own timers: ${customTimersOf(layout).join(', ')}`] : []),
     ...(dropped.length > 0 ? [`warning: a layout does not use ${dropped.join(', ')}`] : []),
     ...(rest.violated.length > 0 ? [`NOT ok at rest: ${rest.violated.join(', ')}`] : []),

@@ -1,11 +1,16 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { jobsOf, LAYOUT_SEEDS_MAX, LayoutResults, unknownFailureError } from '../headless/layouts.ts';
+import {
+  layoutJobsOfPlan,
+  LAYOUT_SEEDS_MAX,
+  LayoutResults,
+  unknownFailureError,
+} from '../headless/layouts.ts';
 import type { LayoutsPlan } from '../headless/layouts.ts';
-import { LAYOUT_LOADS, LAYOUTS_MAX } from '../model/layouts.ts';
+import { LAYOUT_WORKLOADS, LAYOUTS_MAX } from '../model/layouts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { droppedSettings } from '../scenario/layouts/dropped.ts';
-import { layoutOf } from '../scenario/layouts/layout.ts';
+import { reduceToLayout } from '../scenario/layouts/layout.ts';
 import {
   isPreset,
   PRESET_IDS,
@@ -18,15 +23,15 @@ import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { ProgressCounter } from './progress-counter.ts';
-import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
+import { BASE_URL_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import { layoutsText } from './layouts-text.ts';
 import { readLink } from './link.ts';
 import type { CliDependencies } from './dependencies.ts';
-import { readJobs, readSeeds } from './seeds.ts';
+import { readJobsFlag, readSeeds } from './seeds.ts';
 import { loadScenario } from './load-scenario.ts';
 import { must } from '../base/assert.ts';
-import { baseOf } from '../headless/link-base.ts';
+import { linkBaseUrl } from '../headless/link-base.ts';
 
 const STANDARD_SEEDS = '1..3';
 
@@ -49,7 +54,7 @@ export const LAYOUTS_COMMAND: CliCommand = {
       about: 'Run only these failures, such as city:a,pd-leader. The figures at rest stay.',
     },
     '--runs': { about: 'Print the figures and the curve of each run as JSON, one line for each layout.' },
-    '--base': BASE_FLAG,
+    '--base': BASE_URL_FLAG,
     '--jobs': JOBS_FLAG,
     '--json': JSON_FLAG,
     '--progress': PROGRESS_FLAG,
@@ -61,7 +66,7 @@ export const LAYOUTS_COMMAND: CliCommand = {
 async function layouts(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
-  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
   const results = await runLayouts(
     plan.value,
@@ -70,7 +75,7 @@ async function layouts(args: Args, io: Io, parts: CliDependencies): Promise<Resu
     (all) => new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), all, 'runs'),
   );
   if (!results.ok) return results;
-  const report = await results.value.report(baseOf(args.value('--base')));
+  const report = await results.value.report(linkBaseUrl(args.value('--base')));
   const runs = () =>
     plan.value.layouts.map((layout) => JSON.stringify(results.value.runsOf(layout))).join('\n');
   const text = () => (args.has('--runs') ? runs() : layoutsText(plan.value, results.value));
@@ -84,7 +89,7 @@ export async function runLayouts(
   parts: CliDependencies,
   counterOf: (all: number) => ProgressCounter,
 ): Promise<Result<LayoutResults>> {
-  const jobs = jobsOf(plan);
+  const jobs = layoutJobsOfPlan(plan);
   const results = new LayoutResults(plan);
   const counter = counterOf(jobs.length);
   const heard = { done: 0, violated: 0, added: ok(null) as Result<null> };
@@ -106,7 +111,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   if (args.has('--json') && args.has('--runs')) return fail('expected --json or --runs, not both');
   const request = await readRequest(args, io);
   if (!request.ok) return request;
-  const load = LAYOUT_LOADS.find((each) => each === (args.value('--load') ?? request.value.load));
+  const load = LAYOUT_WORKLOADS.find((each) => each === (args.value('--load') ?? request.value.load));
   if (load === undefined)
     return fail(`--load: expected txn or raw, got ${JSON.stringify(args.value('--load'))}`);
   const range = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
@@ -118,7 +123,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   const dropped: string[][] = [];
   for (const choice of request.value.of) {
     const scenario = typeof choice === 'string' ? presetLayout(choice) : choice;
-    const layout = layoutOf(scenario);
+    const layout = reduceToLayout(scenario);
     if (!layout.ok) return fail(`${scenario.id} cannot be run: ${layout.error}`);
     found.push(layout.value);
     dropped.push(droppedSettings(scenario, layout.value));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LayoutsReport } from '../headless/layouts.ts';
 import { orThrow } from '../model/arguments.ts';
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import { decodeLink } from '../scenario/link/codec.ts';
 import { cli } from './testing.ts';
 
@@ -11,9 +11,9 @@ test.each(['open', 'show', 'url'])('%s names both releases for a link of another
   const other = await cli([command, '#/first-light?r=99.1.0', '--seed', '2']);
   expect([other.code, other.err]).toEqual([
     0,
-    `note: this link was made with Raftide 99.1.0, and in ${RELEASE} the run may differ; for the sender's run, use the git tag v99.1.0 or the commit listed in CONTRIBUTING.md\n`,
+    `note: this link was made with Raftide 99.1.0, and in ${RELEASE_NAME} the run may differ; for the sender's run, use the git tag v99.1.0 or the commit listed in CONTRIBUTING.md\n`,
   ]);
-  expect((await cli([command, `#/first-light?r=${RELEASE}`])).err).toBe('');
+  expect((await cli([command, `#/first-light?r=${RELEASE_NAME}`])).err).toBe('');
 });
 
 test('url lists the commands of --do as its sender’s, and keeps those of a link', async () => {
@@ -28,7 +28,7 @@ test('url lists the commands of --do as its sender’s, and keeps those of a lin
   ]);
   expect(orThrow(await decodeLink(first.out))).toMatchObject({
     view: { clicks: [2] },
-    origin: { release: RELEASE },
+    origin: { release: RELEASE_NAME },
   });
   expect(orThrow(await decodeLink(second.out)).view.clicks).toEqual([0, 3]);
 });
@@ -72,5 +72,5 @@ test('the link of a cell opens, however long the layout’s names are', async ()
     (await cli(['layouts', 'long.json', ...ONE_CELL], { files, real: true })).out,
   );
   const { doc, origin } = orThrow(await decodeLink(report.layouts[0]?.failures[0]?.runs[0]?.link ?? ''));
-  expect([doc.title, origin.release]).toEqual([expect.stringMatching(/^t+ · pd-leader$/), RELEASE]);
+  expect([doc.title, origin.release]).toEqual([expect.stringMatching(/^t+ · pd-leader$/), RELEASE_NAME]);
 });

@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import { RELEASE, tagOf } from '../model/release.ts';
+import { RELEASE_NAME, gitTagOfRelease } from '../model/release.ts';
 import { readAddress } from '../scenario/link/address.ts';
 import type { Link } from '../scenario/link/address.ts';
 import { routeOf } from '../scenario/link/route.ts';
@@ -18,14 +18,14 @@ export async function readLink(word: string, io: Io, kind?: Route['kind']): Prom
   if (!link.ok) return link;
   const { origin, ignored } = link.value;
   if (ignored.length > 0) io.err(`note: the link has parts that cannot be read: ${ignored.join(', ')}\n`);
-  if (origin.release !== undefined && origin.release !== RELEASE)
+  if (origin.release !== undefined && origin.release !== RELEASE_NAME)
     io.err(`note: ${releaseNote(origin.release)}\n`);
   return link;
 }
 
 function releaseNote(release: string): string {
-  const tag = tagOf(release);
+  const tag = gitTagOfRelease(release);
   const way =
     tag === null ? 'ask for that build' : `use the git tag ${tag} or the commit listed in CONTRIBUTING.md`;
-  return `this link was made with Raftide ${release}, and in ${RELEASE} the run may differ; for the sender's run, ${way}`;
+  return `this link was made with Raftide ${release}, and in ${RELEASE_NAME} the run may differ; for the sender's run, ${way}`;
 }

@@ -1,7 +1,7 @@
 import { checkList, faultList } from '../headless/lists.ts';
 import { ACTIONS } from '../scenario/actions/index.ts';
 import { jsonSchemaText } from '../scenario/document/json-schema.ts';
-import { CATALOGUE, GROUP_NAMES, GROUPS } from '../scenario/library/catalogue.ts';
+import { CATALOGUE, STORY_TOPIC_NAMES, STORY_TOPICS } from '../scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { actionNamedBy, storySearch } from '../scenario/library/search.ts';
 import { RULES } from '../scenario/rules/index.ts';
@@ -100,8 +100,8 @@ function actionLines(query: string): readonly string[] {
 function topicLines(): readonly string[] {
   const column = Math.max(...CATALOGUE.map(({ id }) => id.length)) + 2;
   return [
-    ...GROUPS.flatMap((topic) => [
-      GROUP_NAMES[topic],
+    ...STORY_TOPICS.flatMap((topic) => [
+      STORY_TOPIC_NAMES[topic],
       ...CATALOGUE.filter(({ group }) => group === topic).map(
         ({ id }) => `  ${id.padEnd(column)}${libraryDoc(id)?.title ?? ''}`,
       ),

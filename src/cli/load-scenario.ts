@@ -2,27 +2,27 @@ import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { runTrial } from '../engine/index.ts';
-import { checkFaults } from '../headless/commands.ts';
+import { invalidFaultError } from '../headless/commands.ts';
 import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
 import { TIMERS_BY_NAME, TIMERS_NAMES } from '../model/timers.ts';
 import { newScenario } from '../scenario/builder/presets.ts';
 import { addedCommandIndexes } from '../scenario/document/commands.ts';
-import { headlessEndOf } from '../scenario/document/continuation.ts';
-import { originalOf } from '../scenario/library/original.ts';
-import { scenarioAt } from '../scenario/link/address.ts';
-import type { Address, Link } from '../scenario/link/address.ts';
+import { headlessEndTime } from '../scenario/document/continuation.ts';
+import { originalScenarioOf } from '../scenario/library/original.ts';
+import { scenarioOfAddress } from '../scenario/link/address.ts';
+import type { PageAddress, Link } from '../scenario/link/address.ts';
 import type { LinkOrigin, Viewpoint } from '../scenario/link/viewpoint.ts';
-import { NO_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
+import { UNKNOWN_LINK_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { parseScenarioText } from '../scenario/document/parse.ts';
-import { timersOf } from '../scenario/document/timers.ts';
-import { withChanges } from '../scenario/document/variant.ts';
-import { momentWithTimers, withTimers } from '../scenario/document/with-timers.ts';
-import { GUARDED_RULES, storyShowsRule } from '../scenario/rules/index.ts';
+import { timersInUseOf } from '../scenario/document/timers.ts';
+import { applyVariantChanges } from '../scenario/document/variant.ts';
+import { scaleTimeToTimers, withTimers } from '../scenario/document/with-timers.ts';
+import { CHECKED_RULES, storyShowsRule } from '../scenario/rules/index.ts';
 import { isScenarioForRule, withAndWithoutRule } from '../scenario/rules/with-and-without.ts';
 import { withPathHint } from '../scenario/trade-off/fields.ts';
 import type { Args, FlagsByName } from './args.ts';
@@ -72,18 +72,18 @@ export interface LoadedScenario {
   readonly scenario: ScenarioDoc;
   readonly viewpoint: Viewpoint;
   /**
-   * What the scenario's link says about the run that its sender saw, such as the release and fingerprints. `NO_ORIGIN` if there is no link,
+   * What the scenario's link says about the run that its sender saw, such as the release and fingerprints. `UNKNOWN_LINK_ORIGIN` if there is no link,
    * or if flags change the run.
    */
   readonly origin: LinkOrigin;
   readonly droppedSecrets?: readonly string[] | undefined;
   /** The step of the course that the scenario's link names. */
-  readonly step?: Address;
+  readonly step?: PageAddress;
   /** True if the scenario has the random faults that `--nemesis` adds for its seed. */
   readonly isTrial?: boolean;
 }
 
-const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: NO_ORIGIN };
+const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: UNKNOWN_LINK_ORIGIN };
 /** The flags that change what happens in a run. With any of them, the run is no longer compared with the fingerprints in its link. */
 const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 
@@ -116,13 +116,13 @@ export async function loadScenario(
   if (!timed.ok) return timed;
   const scenario = override(timed.value, args);
   if (!scenario.ok) return scenario;
-  const faulty = checkFaults(scenario.value);
+  const faulty = invalidFaultError(scenario.value);
   if (faulty !== null) return fail(faulty);
-  const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? NO_ORIGIN : timed.value.origin;
+  const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? UNKNOWN_LINK_ORIGIN : timed.value.origin;
   const { viewpoint } = timed.value;
   const clicks = addedCommandIndexes(
     scenario.value.commands,
-    originalOf(timed.value.scenario, viewpoint.clicks),
+    originalScenarioOf(timed.value.scenario, viewpoint.clicks),
   );
   return ok({ ...timed.value, scenario: scenario.value, viewpoint: { ...viewpoint, clicks }, origin });
 }
@@ -132,13 +132,13 @@ export async function loadScenario(
  * otherwise in the rule's story.
  */
 function withoutBrokenRule(source: LoadedScenario, io: Io): Result<LoadedScenario> {
-  const rule = GUARDED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);
+  const rule = CHECKED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);
   if (rule === undefined) return ok(source);
   const isOwn = isScenarioForRule(rule, source.scenario);
   const sides = withAndWithoutRule(rule, (isOwn ? null : libraryDoc(rule.story)) ?? source.scenario);
   if (!sides.ok) return sides;
   io.err(`note: the link shows ${isOwn ? 'this run' : rule.story} without ${rule.id}\n`);
-  return ok({ ...source, scenario: sides.value.broken, origin: NO_ORIGIN });
+  return ok({ ...source, scenario: sides.value.broken, origin: UNKNOWN_LINK_ORIGIN });
 }
 
 /** Converts the scenario to the set of timeouts and intervals that `--timers` names: production or fast. */
@@ -149,7 +149,7 @@ function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScen
   if (name === undefined) return fail(`--timers: expected production or fast, got ${JSON.stringify(given)}`);
   const timers = TIMERS_BY_NAME[name];
   const { scenario, viewpoint } = source;
-  const own = timersOf(scenario);
+  const own = timersInUseOf(scenario);
   if (own.timers === timers) return ok(source);
   if (!own.canSwitch) {
     io.err('note: an imported cluster keeps its own timers\n');
@@ -157,12 +157,12 @@ function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScen
   }
   if (name === 'production' && storyShowsRule(scenario.id))
     io.err(`note: ${scenario.id} stages a race on fast timers; on production timers it may not happen\n`);
-  const at = viewpoint.at === null ? null : momentWithTimers(scenario, timers, viewpoint.at);
+  const at = viewpoint.at === null ? null : scaleTimeToTimers(scenario, timers, viewpoint.at);
   return ok({
     ...source,
     scenario: withTimers(scenario, timers),
     viewpoint: { ...viewpoint, at },
-    origin: NO_ORIGIN,
+    origin: UNKNOWN_LINK_ORIGIN,
   });
 }
 
@@ -170,7 +170,7 @@ function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScen
  * Loads the scenario of the command line. With `--nemesis` it gets all the commands that a sweep adds for its seed, and ends where that
  * sweep's run does.
  */
-export async function loadRun(
+export async function loadScenarioWithNemesis(
   args: Args,
   io: Io,
   options: LoadOptions = {},
@@ -187,7 +187,7 @@ export async function loadRun(
   const played = must(trial.value.scenario, 'the document of a trial');
   const scenario = { ...played, stopOnViolation: true };
   const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at, clicks: [] };
-  return ok({ ...source.value, scenario, viewpoint, origin: NO_ORIGIN, isTrial: true });
+  return ok({ ...source.value, scenario, viewpoint, origin: UNKNOWN_LINK_ORIGIN, isTrial: true });
 }
 
 function linked({ address, origin, droppedSecrets }: Link): Result<LoadedScenario> {
@@ -205,8 +205,8 @@ function linked({ address, origin, droppedSecrets }: Link): Result<LoadedScenari
   });
 }
 
-function scenarioOf(address: Address): ScenarioDoc | null {
-  return address.kind === 'new' ? newScenario('') : scenarioAt(address);
+function scenarioOf(address: PageAddress): ScenarioDoc | null {
+  return address.kind === 'new' ? newScenario('') : scenarioOfAddress(address);
 }
 
 async function find(word: string, io: Io): Promise<Result<LoadedScenario>> {
@@ -231,7 +231,7 @@ async function find(word: string, io: Io): Promise<Result<LoadedScenario>> {
 }
 
 function override({ scenario: start, viewpoint }: LoadedScenario, args: Args): Result<ScenarioDoc> {
-  const changed = withChanges(start, {
+  const changed = applyVariantChanges(start, {
     set: args.all('--set'),
     on: args.all('--on'),
     off: args.all('--off'),
@@ -250,7 +250,7 @@ function override({ scenario: start, viewpoint }: LoadedScenario, args: Args): R
   }
   const until = readTimeFlag('--until', args);
   if (!until.ok) return until;
-  const untilUs = until.value ?? headlessEndOf(scenario, viewpoint.at);
+  const untilUs = until.value ?? headlessEndTime(scenario, viewpoint.at);
   return ok(untilUs === scenario.untilUs ? scenario : { ...scenario, untilUs });
 }
 

@@ -1,6 +1,6 @@
 import type { Figure } from '../model/figures.ts';
 import type { FigureId, FigureValues } from '../model/figure-table.ts';
-import { figureOf } from '../model/figures.ts';
+import { comparedFigure } from '../model/figures.ts';
 
 /**
  * The metrics that `compare` prints without `--all`: their paths in the report, and their labels. `$1` is the id in the path. A report's
@@ -25,10 +25,10 @@ const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[
   [/^violations\.(.+)$/, 'violations of $1'],
 ];
 
-export function mainFigures(figures: readonly Figure[], [a, b]: readonly FigureValues[]): Figure[] {
+export function mainComparisonFigures(figures: readonly Figure[], [a, b]: readonly FigureValues[]): Figure[] {
   return MAIN.flatMap(([path, name, id]) => {
     if (id !== undefined && a !== undefined && b !== undefined)
-      return (a[id] ?? b[id]) === null ? [] : figureOf(name, a[id], b[id]);
+      return (a[id] ?? b[id]) === null ? [] : comparedFigure(name, a[id], b[id]);
     return figures.flatMap((figure) =>
       path.test(figure.name) ? { ...figure, name: figure.name.replace(path, name) } : [],
     );

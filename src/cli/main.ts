@@ -3,13 +3,13 @@ import process, { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { getHeapStatistics } from 'node:v8';
 import { CHECKS } from '../checks/index.ts';
-import { createEngine, effectsBetween } from '../engine/index.ts';
+import { createEngine, differencesBetweenRuns } from '../engine/index.ts';
 import { formatDifference, runScriptText } from '../raft/script/index.ts';
 import { runCli } from './app.ts';
 import { benchSeek } from './bench/seek.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
-import { inFreshThread, runTasks, serveTasks, startThread } from './jobs.ts';
+import { inFreshThread, runTasks, serveTasksIfWorker, startHuntThread } from './jobs.ts';
 import { tuneGarbageCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
 import type { CliDependencies } from './dependencies.ts';
@@ -19,7 +19,7 @@ const YOUNG_BYTES = 48 * 1_048_576;
 
 /** The composition root of the command line: the real engine, checks and threads. */
 const PARTS: CliDependencies = {
-  effectsBetween,
+  effectsBetween: differencesBetweenRuns,
   // The memory budget of a run follows the heap limit: whoever gives Node more memory wants a larger run.
   createEngine: (scenario, options) =>
     createEngine(scenario, { ...options, memoryBytes: 0.75 * getHeapStatistics().heap_size_limit }),
@@ -32,7 +32,7 @@ const PARTS: CliDependencies = {
   cpus: availableParallelism(),
   runTasks: (tasks, jobs, onAnswer, stop) => runTasks(new URL(import.meta.url), tasks, jobs, onAnswer, stop),
   inFreshThread: (task) => inFreshThread(new URL(import.meta.url), task),
-  startThread: () => startThread(new URL(import.meta.url)),
+  startThread: () => startHuntThread(new URL(import.meta.url)),
   benchSeek,
   describe: describeRecord,
 };
@@ -43,6 +43,6 @@ export function main(args: readonly string[], io: Io = processIo()): Promise<num
   return runCli(args, io, PARTS);
 }
 
-if (!serveTasks() && argv[1] !== undefined && import.meta.url === pathToFileURL(argv[1]).href) {
+if (!serveTasksIfWorker() && argv[1] !== undefined && import.meta.url === pathToFileURL(argv[1]).href) {
   process.exitCode = await main(argv.slice(2));
 }

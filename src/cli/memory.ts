@@ -6,7 +6,7 @@ import vm from 'node:vm';
  * Returns the bytes of heap that the result of `build` keeps alive, with a full garbage collection before and after. Null if the JavaScript
  * engine does not expose its collector.
  */
-export function heapBytesOf(build: () => unknown): number | null {
+export function retainedHeapBytes(build: () => unknown): number | null {
   const collect = collector();
   if (collect === null) return null;
   collect();

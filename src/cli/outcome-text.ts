@@ -1,8 +1,14 @@
-import { haveSameRoot, describeWait, waitsOf } from '../model/cause.ts';
+import { haveSameRoot, describeWait, currentWaitsOf } from '../model/cause.ts';
 import type { Wait } from '../model/cause.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
-import { isLockWait, usesFirstPairOnly, isStuck, gapLengthMs, PAIRS_TO_CONFIRM } from '../model/outcome.ts';
-import { readerClause, regionsOfGaps } from '../model/describe-outcome.ts';
+import {
+  isLockWaitGap,
+  needsNoConfirmation,
+  isDeliveryStuck,
+  gapLengthMs,
+  RUN_PAIRS_TO_CONFIRM,
+} from '../model/outcome.ts';
+import { readEffectClause, regionsOfOutages } from '../model/describe-outcome.ts';
 import { isDisasterDamage } from '../model/verdict.ts';
 import { countWithNoun, formatCount, formatRoundedMs } from '../model/words/amounts.ts';
 import type { WaitStatement } from '../model/words/causes.ts';
@@ -17,7 +23,7 @@ import { formatTable } from './table.ts';
 const GAPS_SHOWN = 4;
 const FOLLOWERS_NAMED = 2;
 
-export function exitCodeOf(outcomes: readonly Outcome[], isStrict: boolean): number {
+export function exitCodeOfOutcomes(outcomes: readonly Outcome[], isStrict: boolean): number {
   const fails = ({ result }: Outcome) => result === 'broken' || (isStrict && result !== 'ok');
   return outcomes.some(fails) ? EXIT_FAILED : EXIT_OK;
 }
@@ -48,7 +54,7 @@ export function outcomeText(outcome: Outcome): string {
  * are listed once.
  */
 function waitLines(outcome: Outcome): string[] {
-  const all = waitsOf(outcome);
+  const all = currentWaitsOf(outcome);
   const isAlike = (a: Wait, b: Wait) => a.what[0] === b.what[0] && haveSameRoot(a.cause, b.cause);
   return all
     .filter((wait) => wait.what[0] === 'waiter.writes' || all.find((other) => isAlike(wait, other)) === wait)
@@ -92,8 +98,8 @@ function serviceLines({ service, atMs }: Outcome): string[] {
 }
 
 function lackIn(gaps: readonly Gap[]): string {
-  if (gaps.every(isLockWait)) return 'waits for locks';
-  return gaps.some(isLockWait) ? 'no service, or waits for locks,' : 'no service';
+  if (gaps.every(isLockWaitGap)) return 'waits for locks';
+  return gaps.some(isLockWaitGap) ? 'no service, or waits for locks,' : 'no service';
 }
 
 function readsLines({ reads }: Outcome): string[] {
@@ -130,7 +136,7 @@ function gapText(gap: Gap, whose: string): string {
 
 function keysOf(gap: Gap): string {
   if (gap.lockedKey !== undefined) return `row ${gap.lockedKey}`;
-  return gap.regions.length === 0 ? 'all keys' : formatRegions(regionsOfGaps([gap]));
+  return gap.regions.length === 0 ? 'all keys' : formatRegions(regionsOfOutages([gap]));
 }
 
 /**
@@ -141,7 +147,7 @@ function outageOf({ service, atMs }: Outcome): string | null {
   const gap = service.gaps.find(({ untilMs }) => untilMs === null);
   if (gap === undefined || service.stalled) return null;
   const length = formatRoundedMs(gapLengthMs(gap, atMs));
-  return isLockWait(gap)
+  return isLockWaitGap(gap)
     ? `the run ends while a write has waited ${length} for ${keysOf(gap)}`
     : `the run ends in an outage: no service for ${keysOf(gap)} in its last ${length}`;
 }
@@ -163,7 +169,7 @@ function deliveryLine(each: Delivery): string {
     `${kind === 'view' ? 'view ' : ''}${id} ${starting && state === 'following' ? 'starting' : state}${hasError ? '' : since}`,
     ...(lagMs === null ? [] : [`${formatRoundedMs(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
     // Do not say "lacks nothing" of a stuck changefeed or view: it may lack a schema change or a watermark, which are not keys.
-    ...(lacking === null || (lacking === 0 && isStuck(each)) ? [] : [lack]),
+    ...(lacking === null || (lacking === 0 && isDeliveryStuck(each)) ? [] : [lack]),
     ...(overtaken === undefined
       ? []
       : [`${countWithNoun(overtaken, 'key')} behind the checkpoint after a scan`]),
@@ -209,7 +215,7 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
   const stall = isWaiting
     ? `${countWithNoun(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
     : `there has been no service for ${formatRoundedMs(longestMs)}`;
-  const views = delivery.filter((each) => each.kind === 'view' && isStuck(each));
+  const views = delivery.filter((each) => each.kind === 'view' && isDeliveryStuck(each));
   const loss = lost > 0 ? 'lost' : 'damaged';
   const harm = damage.some(isDisasterDamage) ? 'lost in the disaster' : loss;
   const troubles = [
@@ -221,7 +227,7 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
       `${countWithNoun(stoppedReaders, 'reader')} ${stoppedReaders === 1 ? 'has' : 'have'} stopped`,
     blockedThreads > 0 &&
       `${countWithNoun(blockedThreads, 'thread')} ${blockedThreads === 1 ? 'is' : 'are'} stuck`,
-    ...delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)).map(stuckText),
+    ...delivery.filter((each) => each.kind === 'changefeed' && isDeliveryStuck(each)).map(stuckText),
     views.length > 0 &&
       `${countWithNoun(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,
     ...delivery.map(
@@ -278,14 +284,19 @@ function namesOfKinds(some: readonly Delivery[]): string[] {
  * Formats the verdict of `compare`: a line for what is better in b, then one for what is worse. If more writes failed in b, it is not
  * called better.
  */
-export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome, isTooSoon: boolean): string {
+export function comparisonVerdictText(
+  effects: readonly Effect[],
+  a: Outcome,
+  b: Outcome,
+  isTooSoon: boolean,
+): string {
   const failsMore = effects.some((each) => each.figure === 'failedWrites' && each.b > each.a);
   const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((way) =>
     [false, true].flatMap((certain) => {
       const some = effects.filter(
-        (each) => each.b > each.a === (way === 'worse') && usesFirstPairOnly(each) === certain,
+        (each) => each.b > each.a === (way === 'worse') && needsNoConfirmation(each) === certain,
       );
-      const pairs = certain ? '' : ` in ${PAIRS_TO_CONFIRM} of ${PAIRS_TO_CONFIRM} pairs of runs`;
+      const pairs = certain ? '' : ` in ${RUN_PAIRS_TO_CONFIRM} of ${RUN_PAIRS_TO_CONFIRM} pairs of runs`;
       return some.length === 0 ? [] : [`b is ${way}${pairs}: ${some.map(effectText).join('; ')}`];
     }),
   );
@@ -328,7 +339,7 @@ function effectText({ figure, subject, a, b, isUsual }: Effect): string {
     case 'violation':
       return `${countWithNoun(b, 'violation')} of ${subject}, not ${formatCount(a)}`;
     default:
-      return formatStatement(readerClause({ figure, subject, a, b }), english);
+      return formatStatement(readEffectClause({ figure, subject, a, b }), english);
   }
 }
 

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { ok } from '../base/result.ts';
 import { CHECKS } from '../checks/index.ts';
 import { SHIVIZ_REGEX } from '../engine/export/index.ts';
-import { createEngine, effectsBetween } from '../engine/index.ts';
+import { createEngine, differencesBetweenRuns } from '../engine/index.ts';
 import { runCli } from './app.ts';
 import { describeRecord } from './describe.ts';
 import type { CliDependencies } from './dependencies.ts';
 
 const parts: CliDependencies = {
   createEngine,
-  effectsBetween,
+  effectsBetween: differencesBetweenRuns,
   checks: CHECKS,
   runScriptText: () => ({ passed: 0, failed: 0, differences: [], rewritten: null }),
   inFreshThread: () => Promise.reject(new Error('not measured here')),

@@ -1,8 +1,8 @@
-import type { HuntAnswer, HuntJob, RunJobs } from '../hunt/index.ts';
+import type { HuntJobResult, HuntJob, RunJobs } from '../hunt/index.ts';
 
 /** A worker thread that runs one job of a hunt at a time. */
 export interface HuntThread {
-  run(job: HuntJob): Promise<HuntAnswer>;
+  run(job: HuntJob): Promise<HuntJobResult>;
   close(): Promise<unknown>;
 }
 
@@ -29,7 +29,7 @@ export class HuntThreadPool {
    * are free.
    */
   readonly runJobs: RunJobs = async (jobs, onAnswer) => {
-    const arrived: (readonly [HuntAnswer, number])[] = [];
+    const arrived: (readonly [HuntJobResult, number])[] = [];
     for (let given = 0, heard = 0; heard < jobs.length && this.stop?.aborted !== true;) {
       if (this.failure !== null) throw this.failure;
       const answer = arrived.shift();
@@ -52,7 +52,7 @@ export class HuntThreadPool {
     await Promise.all(this.threads.map((thread) => thread.close()));
   }
 
-  private async give(job: HuntJob, onAnswer: (answer: HuntAnswer) => void): Promise<void> {
+  private async give(job: HuntJob, onAnswer: (answer: HuntJobResult) => void): Promise<void> {
     const thread = this.idle.pop() ?? this.start();
     if (!this.threads.includes(thread)) this.threads.push(thread);
     try {

@@ -7,10 +7,10 @@ import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Args, FlagsByName } from './args.ts';
 import { flagsToArgv } from './args.ts';
 import type { Io } from './io.ts';
-import { shellLine } from './shell.ts';
+import { quoteForShell } from './shell.ts';
 import { SCENARIO_FLAGS } from './load-scenario.ts';
 
-import { digestOf } from './version.ts';
+import { shortHashOf } from './version.ts';
 
 /** A sweep or a hunt that is to be split into shards for a scheduler. */
 export interface ShardedWork {
@@ -75,7 +75,7 @@ const MIB_PER_THREAD = 1_536;
 const GITHUB_STEP_MAX = 21_000;
 
 /** `--shards N --print SCHEDULER`: prints the job file that runs this sweep or hunt on that scheduler, and runs nothing. */
-export async function printJob(work: ShardedWork, args: Args, io: Io): Promise<Result<number>> {
+export async function printSchedulerJob(work: ShardedWork, args: Args, io: Io): Promise<Result<number>> {
   const { command, threads } = work;
   const within = command === 'sweep' ? ' for these seeds' : '';
   const wanted = args.value('--print');
@@ -99,8 +99,8 @@ export async function printJob(work: ShardedWork, args: Args, io: Io): Promise<R
   const words = [command, ...scenario.value, ...work.flags, '--jobs', String(threads), '--json'];
   const job: Job = {
     ...{ command, words, shards, threads },
-    name: `raftide-${digestOf(JSON.stringify([words, shards])).slice(0, 8)}`,
-    program: shellLine(io.program ?? ['raftide']),
+    name: `raftide-${shortHashOf(JSON.stringify([words, shards])).slice(0, 8)}`,
+    program: quoteForShell(io.program ?? ['raftide']),
     image: args.value('--image') ?? `raftide:${VERSION}`,
   };
   const { length } = githubStep(job);
@@ -145,7 +145,7 @@ ${command === 'sweep' ? `# Merge: ${program} sweep merge` : `# Finds: ${FOUND}`}
 #SBATCH --array=0-${shards - 1}
 #SBATCH --cpus-per-task=${threads}
 #SBATCH --output=${name}-%a.log
-exec ${program} ${shellLine(words)} --shard "$SLURM_ARRAY_TASK_ID/${shards}" > "${name}-$SLURM_ARRAY_TASK_ID.json"
+exec ${program} ${quoteForShell(words)} --shard "$SLURM_ARRAY_TASK_ID/${shards}" > "${name}-$SLURM_ARRAY_TASK_ID.json"
 `;
 }
 
@@ -189,7 +189,7 @@ spec:
 }
 
 function githubStep({ words, shards }: Job): string {
-  return `npm run -s raftide -- ${shellLine(words)} --shard "$SHARD/${shards}" > "shard-$SHARD.json"`;
+  return `npm run -s raftide -- ${quoteForShell(words)} --shard "$SHARD/${shards}" > "shard-$SHARD.json"`;
 }
 
 function github(job: Job): string {

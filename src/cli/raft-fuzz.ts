@@ -10,7 +10,7 @@ import { JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import type { CliDependencies } from './dependencies.ts';
 import { ProgressCounter } from './progress-counter.ts';
-import { readJobs, readSeeds } from './seeds.ts';
+import { readJobsFlag, readSeeds } from './seeds.ts';
 import type { FuzzTask } from './tasks.ts';
 
 const STANDARD_SEEDS = '0..9999';
@@ -48,7 +48,7 @@ export const RAFT_FUZZ_COMMAND: CliCommand = {
 async function raftFuzz(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
-  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
   const off = readRules(args.all('--off'));
   if (!off.ok) return off;

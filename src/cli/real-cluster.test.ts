@@ -2,17 +2,17 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { pdCtlOutput, randomSketch, regionText, storeText } from '../dump/compose.ts';
+import { pdCtlOutput, randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../dump/compose.ts';
 import { FIRST_PD_ROUND_US } from '../dump/document/config.ts';
-import { simulationOf } from '../dump/document/index.ts';
+import { scenarioOfImportedCluster } from '../dump/document/index.ts';
 import type { ImportedCluster } from '../dump/cluster.ts';
-import { exampleText } from '../dump/example.ts';
+import { examplePdCtlOutput } from '../dump/example.ts';
 import { withoutFalse } from '../dump/questions/fact.ts';
 import type { Outage } from '../dump/questions/fact.ts';
-import { lossFacts } from '../dump/questions/loss.ts';
+import { storeAndZoneLossFacts } from '../dump/questions/loss.ts';
 import { mergeVerdicts } from '../dump/questions/merge-checker.ts';
 import { addCount, sortedUnique, idsOf, sum } from '../dump/lists.ts';
-import { importedFrom } from '../dump/testing.ts';
+import { clusterFromTexts } from '../dump/testing.ts';
 import { engineOf } from '../engine/testing.ts';
 import { MIB } from '../model/settings/setting.ts';
 import { US_PER_S } from '../model/time.ts';
@@ -24,7 +24,7 @@ import { hasMajority } from '../dump/voting.ts';
  */
 
 function troubled(seed: number): string {
-  const sketch = randomSketch(40, seed);
+  const sketch = randomClusterSketch(40, seed);
   const states = seed % 2 === 0 ? { 13: 'Down' } : { 16: 'Offline' };
   const stores = sketch.stores.map((store) => ({
     ...store,
@@ -48,35 +48,35 @@ function troubled(seed: number): string {
     ][i % 19],
   }));
   return (
-    storeText({ stores, regions }) +
-    regionText({ regions }) +
+    pdCtlStoreOutput({ stores, regions }) +
+    pdCtlRegionOutput({ regions }) +
     pdCtlOutput('config show', { schedule: { 'enable-cross-table-merge': seed < 3 } })
   );
 }
 
 const CLUSTERS: [string, ImportedCluster][] = [
-  ['the example', importedFrom(exampleText())],
-  ['a cluster with a store down', importedFrom(troubled(2))],
+  ['the example', clusterFromTexts(examplePdCtlOutput())],
+  ['a cluster with a store down', clusterFromTexts(troubled(2))],
 ];
 const folder = process.env['OPERATOR_SAMPLES'];
 if (folder !== undefined)
   for (const file of readdirSync(folder).filter((name) => /\.(txt|json)$/.test(name))) {
-    const imported = importedFrom(readFileSync(join(folder, file), 'utf8'));
+    const imported = clusterFromTexts(readFileSync(join(folder, file), 'utf8'));
     if (imported.whole.has('region')) CLUSTERS.push([file, imported]);
   }
 
 const started = (imported: ImportedCluster, outage?: Outage) =>
-  engineOf(must(simulationOf(imported, { outage }).scenario, 'a scenario'), false);
+  engineOf(must(scenarioOfImportedCluster(imported, { outage }).scenario, 'a scenario'), false);
 
 test('the simulated PD gives each Region the reason of the facts', () => {
   const seen = new Set<string | null>();
-  const healthy = randomSketch(80, 7);
+  const healthy = randomClusterSketch(80, 7);
   // Clusters with problems are examined at once, because lagging replicas recover within moments. A healthy one is examined later, when PD
   // knows it from heartbeats alone.
   const moments = [
     ...CLUSTERS.map(([, imported]) => [imported, 1] as const),
-    ...[1, 4].map((seed) => [importedFrom(troubled(seed)), 1] as const),
-    [importedFrom(storeText(healthy), regionText(healthy)), FIRST_PD_ROUND_US] as const,
+    ...[1, 4].map((seed) => [clusterFromTexts(troubled(seed)), 1] as const),
+    [clusterFromTexts(pdCtlStoreOutput(healthy), pdCtlRegionOutput(healthy)), FIRST_PD_ROUND_US] as const,
   ];
   for (const [imported, at] of moments) {
     const engine = started(imported);
@@ -106,7 +106,7 @@ test('the simulated PD gives each Region the reason of the facts', () => {
 });
 
 test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', (_, imported) => {
-  const outages = withoutFalse(lossFacts(imported)).filter(({ outage }) => outage !== undefined);
+  const outages = withoutFalse(storeAndZoneLossFacts(imported)).filter(({ outage }) => outage !== undefined);
   expect(outages).toHaveLength(4);
   for (const { outage, regions } of outages) {
     const engine = started(imported, outage);
@@ -121,8 +121,8 @@ test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', 
 });
 
 test('replicas, leaders and sizes start as in the dump; then PD does what the facts expect', () => {
-  const imported = importedFrom(exampleText(), '{"store-id-ranges": {"2": []}}');
-  const engine = engineOf(must(simulationOf(imported).scenario, 'a scenario'));
+  const imported = clusterFromTexts(examplePdCtlOutput(), '{"store-id-ranges": {"2": []}}');
+  const engine = engineOf(must(scenarioOfImportedCluster(imported).scenario, 'a scenario'));
   const rows = () =>
     engine
       .frame()
@@ -141,7 +141,7 @@ test('replicas, leaders and sizes start as in the dump; then PD does what the fa
 });
 
 test('load falls on the Regions as their flow does', () => {
-  const imported = importedFrom(exampleText());
+  const imported = clusterFromTexts(examplePdCtlOutput());
   const engine = started(imported);
   const counts = new Map<string, number>();
   engine.onRecord = ({ event }) => {

@@ -1,4 +1,4 @@
-import { formatSpan } from '../dump/words/format.ts';
+import { formatDurationMs } from '../dump/words/format.ts';
 import type { Quantiles } from '../model/quantiles.ts';
 import type { ReaderReport } from '../model/reads.ts';
 import type { Report } from '../model/report.ts';
@@ -191,7 +191,7 @@ function rehearsalText({
     ...(dropped > 0 ? [`removed ${groupDigits(dropped)}`] : []),
     ...(restarted > 0 ? [`restarted ${groupDigits(restarted)} stores`] : []),
   ];
-  return `${outcome} ${formatSpan(realS * 1_000)} on your clock (planned: at least ${formatSpan(plan.leastS * 1_000)}); ${parts.join('; ')}`;
+  return `${outcome} ${formatDurationMs(realS * 1_000)} on your clock (planned: at least ${formatDurationMs(plan.leastS * 1_000)}); ${parts.join('; ')}`;
 }
 
 function recoveryText({ way, rpoMs, rtoMs, lostTxns, tornTxns }: NonNullable<Report['recovery']>): string {

@@ -1,13 +1,13 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { userCommandTexts, refusalLine } from '../headless/commands.ts';
-import { RELEASE } from '../model/release.ts';
+import { userCommandTexts, refusedCommandText } from '../headless/commands.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import type { Report } from '../model/report.ts';
-import { formatMoment, US_PER_S } from '../model/time.ts';
+import { formatTimeToMs, US_PER_S } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
-import { formatAction, formatTimed } from '../scenario/actions/index.ts';
+import { formatAction, formatTimedCommand } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkOrigin } from '../scenario/link/viewpoint.ts';
 import type { Io } from './io.ts';
@@ -65,7 +65,7 @@ export async function runScenario(
     const moved = engine.advance(Math.min(scenario.untilUs, nextUs), SLICE_ITEMS);
     for (const refusal of engine.refusals.slice(refused)) {
       progress.clear();
-      if (asked.has(formatTimed(refusal))) return fail(refusalLine(refusal));
+      if (asked.has(formatTimedCommand(refusal))) return fail(refusedCommandText(refusal));
       const reason = formatStatement(refusal.reason, english);
       io.err(`note: the story's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
     }
@@ -85,12 +85,12 @@ export async function runScenario(
 
 /** Returns a note if the sender of a link saw a different run, or may have; otherwise null. */
 function originNote(
-  { print, mayDiffer, release = RELEASE }: LinkOrigin,
+  { print, mayDiffer, release = RELEASE_NAME }: LinkOrigin,
   engine: HeadlessEngine,
 ): string | null {
   const from = print === null ? null : engine.differsFrom(print);
   // If the link is from another release, that was already noted when it was read.
-  const why = release === RELEASE ? 'this link was made with another version of the model: ' : '';
+  const why = release === RELEASE_NAME ? 'this link was made with another version of the model: ' : '';
   if (from !== null)
     return `${why}from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;
   return mayDiffer
@@ -100,5 +100,5 @@ function originNote(
 
 function progressText(atUs: number, untilUs: number, seconds: number): string {
   const speed = atUs / US_PER_S / seconds;
-  return `${formatMoment(atUs)} of at most ${formatMoment(untilUs)} simulated in ${seconds.toFixed(1)} s (${speed.toFixed(2)} s/s)`;
+  return `${formatTimeToMs(atUs)} of at most ${formatTimeToMs(untilUs)} simulated in ${seconds.toFixed(1)} s (${speed.toFixed(2)} s/s)`;
 }

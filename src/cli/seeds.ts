@@ -1,12 +1,12 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Seeds, Shard } from '../headless/sweep-report.ts';
+import type { SeedRange, Shard } from '../headless/sweep-report.ts';
 import { SEEDS_MAX, ALL_SEEDS_SHARD } from '../headless/sweep-report.ts';
 
 const JOBS_MAX = 256;
 
 /** Parses `--seeds`: a range such as `0..999`, or a single seed. */
-export function readSeeds(text: string): Result<Seeds> {
+export function readSeeds(text: string): Result<SeedRange> {
   const match = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(text);
   if (match === null) return fail(`--seeds: expected a range such as 0..999, got ${JSON.stringify(text)}`);
   const from = Number(match[1]);
@@ -18,7 +18,7 @@ export function readSeeds(text: string): Result<Seeds> {
 }
 
 /** Parses `--jobs`, the number of threads. Returns `standard` if the flag is not given. */
-export function readJobs(text: string | null, standard: number): Result<number> {
+export function readJobsFlag(text: string | null, standard: number): Result<number> {
   if (text === null) return ok(standard);
   const jobs = /^\d{1,3}$/.test(text) ? Number(text) : 0;
   return jobs >= 1 && jobs <= JOBS_MAX

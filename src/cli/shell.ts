@@ -1,5 +1,5 @@
 /** Joins arguments into a command line, quoted so that a POSIX shell reads the same arguments back. */
-export function shellLine(words: readonly string[]): string {
+export function quoteForShell(words: readonly string[]): string {
   return words
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`))
     .join(' ');

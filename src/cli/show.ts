@@ -1,11 +1,11 @@
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import { cloneAsJson, toSparse } from '../scenario/document/sparse.ts';
+import { cloneAsJson, omitDefaults } from '../scenario/document/sparse.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
 import type { Io } from './io.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './load-scenario.ts';
+import { loadScenarioWithNemesis, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './load-scenario.ts';
 
 export const SHOW_COMMAND: CliCommand = {
   name: 'show',
@@ -21,11 +21,11 @@ export const SHOW_COMMAND: CliCommand = {
 };
 
 async function show(args: Args, io: Io): Promise<Result<number>> {
-  const source = await loadRun(args, io);
+  const source = await loadScenarioWithNemesis(args, io);
   if (!source.ok) return source;
   const { scenario } = source.value;
   await io.out(
-    `${JSON.stringify(args.has('--full') ? cloneAsJson(scenario) : toSparse(scenario), null, 2)}\n`,
+    `${JSON.stringify(args.has('--full') ? cloneAsJson(scenario) : omitDefaults(scenario), null, 2)}\n`,
   );
   return ok(EXIT_OK);
 }

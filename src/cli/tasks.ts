@@ -1,11 +1,11 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
-import { playPoint } from '../engine/figures/play-point.ts';
-import type { ExhibitResult, Trial } from '../engine/index.ts';
-import { doHuntJob, exhibitRun, playLayoutJob } from '../engine/index.ts';
+import { playTradeOffPoint } from '../engine/figures/play-point.ts';
+import type { RuleOffRunResult, SeedTrialResult } from '../engine/index.ts';
+import { doHuntJob, playUntilViolation, playLayoutJob } from '../engine/index.ts';
 import type { SweepTask } from '../headless/sweep.ts';
 import { runSweepTask } from '../headless/sweep.ts';
-import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
+import type { HuntJobResult, HuntJob } from '../hunt/index.ts';
 import type { PointResults } from '../model/trade-off.ts';
 import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
@@ -56,10 +56,10 @@ export interface RaftBenchTask {
 }
 
 /** The result of one seed of a sweep. An error means that the cluster cannot be built. */
-export type SweepAnswer = Result<Trial>;
+export type SweepAnswer = Result<SeedTrialResult>;
 
 /** The result of one run for the `exhibit` command, with the ids of the violated checks. */
-export type ExhibitAnswer = Result<ExhibitResult>;
+export type ExhibitAnswer = Result<RuleOffRunResult>;
 
 /** A piece of long work that a worker thread can do. Tasks and their results are plain data. */
 export type Task =
@@ -78,7 +78,7 @@ export type TaskResult<T extends Task> = T extends FuzzTask
     : T extends ExhibitTask
       ? ExhibitAnswer
       : T extends HuntTask
-        ? HuntAnswer
+        ? HuntJobResult
         : T extends LayoutTask
           ? LayoutJobResult
           : T extends VaryPointTask
@@ -96,13 +96,13 @@ export function doTask(task: Task): TaskResult<Task> {
     case 'raft-bench':
       return benchRaft(task.row, task.runs, cpuMs);
     case 'exhibit':
-      return exhibitRun(task.scenario, task.wanted);
+      return playUntilViolation(task.scenario, task.wanted);
     case 'hunt':
       return doHuntJob(task.job);
     case 'layout':
       return playLayoutJob(task.job);
     case 'point':
-      return playPoint(task.scenario);
+      return playTradeOffPoint(task.scenario);
     case 'inspect':
       return runInspectTask(task);
     case 'sweep':

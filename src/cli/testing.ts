@@ -2,7 +2,7 @@ import { AssertionError } from '../base/assert.ts';
 import { fail, ok } from '../base/result.ts';
 import { CHECKS } from '../checks/index.ts';
 import type { Refusal } from '../engine/api.ts';
-import { createEngine, effectsBetween } from '../engine/index.ts';
+import { createEngine, differencesBetweenRuns } from '../engine/index.ts';
 import type { Report } from '../model/report.ts';
 import { NO_REPLICATION, outcomeWith } from '../model/testing.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
@@ -217,7 +217,7 @@ export async function cli(
     sleep: () => Promise.resolve(),
   };
   const parts: CliDependencies = {
-    effectsBetween: options.real === true ? effectsBetween : () => ok([]),
+    effectsBetween: options.real === true ? differencesBetweenRuns : () => ok([]),
     createEngine: (scenario, wanted) => {
       scenarios.push(scenario);
       if (options.real === true) return createEngine(scenario, wanted);

@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { formatMoment } from '../model/time.ts';
+import { formatTimeToMs } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -11,11 +11,17 @@ import { CHECKS_FLAG } from './flags.ts';
 import type { RunScenarioOptions } from './run-scenario.ts';
 import { runScenario } from './run-scenario.ts';
 import type { Io } from './io.ts';
-import { readChecks } from './checks-flag.ts';
+import { readChecksFlag } from './checks-flag.ts';
 import type { CliDependencies } from './dependencies.ts';
-import { jsonOf, perfetto, recordForExport, shiviz, SHIVIZ_REGEX } from '../engine/export/index.ts';
+import {
+  traceRecordJson,
+  formatPerfettoTrace,
+  recordForExport,
+  formatShivizLog,
+  SHIVIZ_REGEX,
+} from '../engine/export/index.ts';
 import type { LoadedScenario } from './load-scenario.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './load-scenario.ts';
+import { loadScenarioWithNemesis, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './load-scenario.ts';
 
 /** How many characters of output are buffered before they are written: enough to be fast, and few enough to use little memory. */
 const CHUNK_CHARS = 65_536;
@@ -54,9 +60,9 @@ async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise
   if (format === 'jepsen' && args.has('--kinds')) return fail('--kinds: does not go with --format jepsen');
   const kinds = readKinds(args.value('--kinds'));
   if (!kinds.ok) return kinds;
-  const checks = readChecks(args.value('--checks'), parts.checks);
+  const checks = readChecksFlag(args.value('--checks'), parts.checks);
   if (!checks.ok) return checks;
-  const source = await loadRun(args, io, { checks: checks.value, breaksRule: true });
+  const source = await loadScenarioWithNemesis(args, io, { checks: checks.value, breaksRule: true });
   if (!source.ok) return source;
   if (format === 'perfetto' || format === 'shiviz') {
     if (checks.value !== undefined) return fail(`--checks: does not go with --format ${format}`);
@@ -77,7 +83,7 @@ async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise
     ...how,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
-      const line = format === 'jsonl' ? `${jsonOf(each)}\n` : textLine(each, parts);
+      const line = format === 'jsonl' ? `${traceRecordJson(each)}\n` : textLine(each, parts);
       pending.push(line);
       chars += line.length;
     },
@@ -115,7 +121,7 @@ async function clientHistory(
   await writeLines(lines(), io);
   const { stoppedBy, simMs } = report.value;
   if (stoppedBy !== null)
-    io.err(`the history is cut short at ${formatMoment(simMs * 1_000)}: ${CUT_SHORT[stoppedBy]}\n`);
+    io.err(`the history is cut short at ${formatTimeToMs(simMs * 1_000)}: ${CUT_SHORT[stoppedBy]}\n`);
   return ok(report.value.ok ? 0 : 1);
 }
 
@@ -132,14 +138,17 @@ async function picture(
 ): Promise<Result<number>> {
   const recording = recordForExport(scenario);
   if (!recording.ok) return recording;
-  const lines = format === 'perfetto' ? perfetto(recording.value, kinds) : shiviz(recording.value, kinds);
+  const lines =
+    format === 'perfetto'
+      ? formatPerfettoTrace(recording.value, kinds)
+      : formatShivizLog(recording.value, kinds);
   await writeLines(lines, io);
   if (format === 'shiviz') io.err(`parse it with: ${SHIVIZ_REGEX}\n`);
   return ok(recording.value.ok ? 0 : 1);
 }
 
 function textLine(each: TraceRecord, parts: CliDependencies): string {
-  return `${formatMoment(each.at).padStart(12)}  ${(each.by === '' ? '·' : each.by).padEnd(12)}  ${parts.describe(each)}\n`;
+  return `${formatTimeToMs(each.at).padStart(12)}  ${(each.by === '' ? '·' : each.by).padEnd(12)}  ${parts.describe(each)}\n`;
 }
 
 /** Parses `--kinds raft.*,client.acked` into a set of event kinds; null means all kinds. */

@@ -1,19 +1,19 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { baseOf } from '../headless/link-base.ts';
-import { formatMoment } from '../model/time.ts';
-import { interactiveEndOf } from '../scenario/document/continuation.ts';
+import { linkBaseUrl } from '../headless/link-base.ts';
+import { formatTimeToMs } from '../model/time.ts';
+import { interactiveEndTime } from '../scenario/document/continuation.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
-import { isLook, isTool, SELECTION, TOOLS } from '../scenario/link/viewpoint.ts';
+import { isPageMode, isTool, SELECTION_PATTERN, TOOLS } from '../scenario/link/viewpoint.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
-import { BASE_FLAG } from './flags.ts';
+import { BASE_URL_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import type { CliDependencies } from './dependencies.ts';
 import { linkFingerprintOf } from './link-fingerprint.ts';
 import {
-  loadRun,
+  loadScenarioWithNemesis,
   ONE_RUN_FLAGS,
   ONE_SCENARIO_USAGE,
   readTimeFlag,
@@ -34,7 +34,7 @@ export const URL_COMMAND: CliCommand = {
         'Open the page with its dock closed (story) or open (instruments), or as a lesson that waits at each caption (lesson).',
     },
     '--tool': { value: 'TOOL', about: 'Open the page with this tool, such as log or messages.' },
-    '--base': BASE_FLAG,
+    '--base': BASE_URL_FLAG,
   },
   example: "url first-light --do 'at=5s splitRegion region=4' --at 6s",
   run: url,
@@ -49,16 +49,16 @@ function unchangedStep({ step }: LoadedScenario, args: Args) {
 }
 
 async function url(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
-  const source = await loadRun(args, io);
+  const source = await loadScenarioWithNemesis(args, io);
   if (!source.ok) return source;
   const at = readTimeFlag('--at', args, 0);
   if (!at.ok) return at;
   const selection = args.value('--sel');
-  if (selection !== null && !SELECTION.test(selection)) {
+  if (selection !== null && !SELECTION_PATTERN.test(selection)) {
     return fail(`--sel: expected something like region:3, got ${JSON.stringify(selection)}`);
   }
   const look = args.value('--look');
-  if (look !== null && !isLook(look))
+  if (look !== null && !isPageMode(look))
     return fail(`--look: expected story, instruments or lesson, got ${JSON.stringify(look)}`);
   const tool = args.value('--tool');
   if (tool !== null && !isTool(tool))
@@ -69,9 +69,9 @@ async function url(args: Args, io: Io, parts: CliDependencies): Promise<Result<n
   } = source.value;
   const opened = tool ?? (look === 'story' || look === 'lesson' ? undefined : linked);
   const moment = at.value ?? viewpoint.at;
-  if (moment !== null && moment > interactiveEndOf(scenario))
+  if (moment !== null && moment > interactiveEndTime(scenario))
     io.err(
-      `note: the run ends at ${formatMoment(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
+      `note: the run ends at ${formatTimeToMs(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
   const link = await writeAddress(
     unchangedStep(source.value, args) ??
@@ -84,11 +84,11 @@ async function url(args: Args, io: Io, parts: CliDependencies): Promise<Result<n
           ...(look === null ? {} : { look }),
           ...(opened === undefined ? {} : { tool: opened }),
         },
-        linkFingerprintOf({ ...scenario, untilUs: interactiveEndOf(scenario) }, moment, parts),
+        linkFingerprintOf({ ...scenario, untilUs: interactiveEndTime(scenario) }, moment, parts),
       ),
     { packsOrigin: true },
   );
   if (!link.ok) return link;
-  await io.out(`${baseOf(args.value('--base'))}${link.value}\n`);
+  await io.out(`${linkBaseUrl(args.value('--base'))}${link.value}\n`);
   return ok(EXIT_OK);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import { cli } from './testing.ts';
 
 /** Tests of what users bring to the command line: other people's files, pasted links, and typed actions. */
@@ -55,9 +55,11 @@ test('a moment behind the end of the run is mentioned', async () => {
 
 test('url adds a look only when asked, and keeps the look of a link', async () => {
   const link = async (...args: string[]) => (await cli(['url', ...args])).out.trim().replace(/^.*#/, '#');
-  expect(await link('first-light')).toBe(`#/first-light?r=${RELEASE}`);
-  expect(await link('first-light', '--look', 'story')).toBe(`#/first-light?look=story&r=${RELEASE}`);
-  expect(await link('#/first-light?look=instruments')).toBe(`#/first-light?look=instruments&r=${RELEASE}`);
+  expect(await link('first-light')).toBe(`#/first-light?r=${RELEASE_NAME}`);
+  expect(await link('first-light', '--look', 'story')).toBe(`#/first-light?look=story&r=${RELEASE_NAME}`);
+  expect(await link('#/first-light?look=instruments')).toBe(
+    `#/first-light?look=instruments&r=${RELEASE_NAME}`,
+  );
   const { code, err } = await cli(['url', 'first-light', '--look', 'dark']);
   expect([code, err]).toEqual([2, expect.stringContaining('--look: expected story, instruments or lesson')]);
 });

@@ -1,32 +1,32 @@
 import { must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/result.ts';
-import { printable } from '../base/text.ts';
-import { checkedVaryPlan, englishReport } from '../headless/vary.ts';
+import { escapeControlChars } from '../base/text.ts';
+import { checkedVaryPlan, varyReportInEnglish } from '../headless/vary.ts';
 import {
   flatCurveReasonOf,
   hiddenLowerBounds,
-  isLowerBound,
-  PLOTTED_IDS,
-  type PlottedId,
+  isFigureLowerBound,
+  PLOTTED_FIGURE_IDS,
+  type PlottedFigureId,
   type PointResults,
 } from '../model/trade-off.ts';
-import { flatCurveWords, pointWords } from '../model/words/point.ts';
+import { flatCurveWords, tradeOffRemarkWords } from '../model/words/point.ts';
 import { formatSeconds } from '../scenario/actions/index.ts';
-import { timersOf } from '../scenario/document/timers.ts';
+import { timersInUseOf } from '../scenario/document/timers.ts';
 import { designOf } from '../scenario/library/design-of.ts';
 import type { DesignId } from '../scenario/library/designs.ts';
 import { DIAL_IDS, ETCD_PAUSE_US, type DialId } from '../scenario/trade-off/dials.ts';
-import { notesOn } from '../scenario/trade-off/notes.ts';
+import { notesOnTradeOff } from '../scenario/trade-off/notes.ts';
 import type { VaryPlan } from '../scenario/trade-off/plan.ts';
 import { varyCsv, type VaryPoint, type VaryReport } from '../scenario/trade-off/report.ts';
 import { parseVary } from '../scenario/trade-off/request.ts';
 import type { Args } from './args.ts';
 import { EXIT_FAILED, EXIT_OK, type CliCommand } from './command.ts';
 import { ProgressCounter } from './progress-counter.ts';
-import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
+import { BASE_URL_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import type { CliDependencies } from './dependencies.ts';
-import { readJobs } from './seeds.ts';
+import { readJobsFlag } from './seeds.ts';
 import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from './load-scenario.ts';
 import { formatTable } from './table.ts';
 
@@ -49,11 +49,11 @@ export const VARY_COMMAND: CliCommand = {
       about:
         "The alternative, written like --b of compare (default: the design's baseline, else the run without added commands).",
     },
-    '--figures': { value: 'A,B', about: `Show two of ${PLOTTED_IDS.join(', ')}.` },
+    '--figures': { value: 'A,B', about: `Show two of ${PLOTTED_FIGURE_IDS.join(', ')}.` },
     '--json': JSON_FLAG,
     '--csv': { about: 'Print all figures as CSV.' },
     '--jobs': JOBS_FLAG,
-    '--base': BASE_FLAG,
+    '--base': BASE_URL_FLAG,
     '--strict': { about: 'Exit with 1 if any point is not ok.' },
     '--progress': PROGRESS_FLAG,
   },
@@ -65,11 +65,12 @@ async function vary(args: Args, io: Io, parts: CliDependencies): Promise<Result<
   if (args.has('--json') && args.has('--csv')) return fail('expected --json or --csv, not both');
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
-  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
 
   const { runs, warnings } = plan.value;
-  for (const { is, about } of warnings) io.err(`warning: ${printable(pointWords[is](about))}\n`);
+  for (const { is, about } of warnings)
+    io.err(`warning: ${escapeControlChars(tradeOffRemarkWords[is](about))}\n`);
   const answers: PointResults[] = [];
   const counter = new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), runs.length, 'runs');
   await parts.runTasks(
@@ -83,7 +84,7 @@ async function vary(args: Args, io: Io, parts: CliDependencies): Promise<Result<
   );
   counter.clear();
 
-  const report = await englishReport(plan.value, answers, args.value('--base'));
+  const report = await varyReportInEnglish(plan.value, answers, args.value('--base'));
   if (args.has('--csv')) await io.out(varyCsv(report));
   else await io.out(`${args.has('--json') ? JSON.stringify(report) : text(plan.value, report)}\n`);
   const fails = ({ status }: VaryPoint) => status === 'broken' || (args.has('--strict') && status !== 'ok');
@@ -155,25 +156,25 @@ function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[
 function text(plan: VaryPlan, { points }: VaryReport): string {
   const first = must(plan.runs[0], 'a run');
   const baseline = points.some(({ line }) => line === 'baseline') ? baselineText(plan) : undefined;
-  const cell = ({ figures, status }: VaryPoint, id: PlottedId) => {
+  const cell = ({ figures, status }: VaryPoint, id: PlottedFigureId) => {
     const value = figures[id];
-    return value === null ? '—' : `${isLowerBound(id, status) ? '≥ ' : ''}${amount(value)}`;
+    return value === null ? '—' : `${isFigureLowerBound(id, status) ? '≥ ' : ''}${amount(value)}`;
   };
-  const notes = notesOn(plan);
+  const notes = notesOnTradeOff(plan);
   const added =
     plan.request.figures === undefined
       ? points.flatMap((point) => hiddenLowerBounds(point, plan.figures))
       : [];
   const columns = [...plan.figures, ...new Set(added)];
   const rows = points.map((point) => [
-    printable(point.value),
+    escapeControlChars(point.value),
     point.line,
     ...columns.map((id) => cell(point, id)),
     point.status,
     point.why ?? '',
   ]);
   return [
-    `${plan.scenario}, seed ${first.seed}, timers: ${timersOf(first).timers === 'real' ? 'production' : 'fast'}`,
+    `${plan.scenario}, seed ${first.seed}, timers: ${timersInUseOf(first).timers === 'real' ? 'production' : 'fast'}`,
     `value: ${plan.dial === 'fr-vs-leader' ? 'replicas in each zone' : plan.over.join(', with ')}`,
     ...(baseline === undefined ? [] : [`baseline: ${baseline}`]),
     '',
@@ -184,6 +185,6 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
     '',
     'each point is one run on one seed',
     ...(notes.some(({ is }) => is === 'ignored') ? [] : flatLines(plan, points)),
-    ...notes.map(({ is, about }) => pointWords[is](about)),
+    ...notes.map(({ is, about }) => tradeOffRemarkWords[is](about)),
   ].join('\n');
 }

@@ -1,7 +1,7 @@
 import type { Database as Sqlite, SqlJsStatic, SqlValue } from 'sql.js';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { createStatements } from '../formats/ddl.ts';
+import { createSchemaStatements } from '../formats/ddl.ts';
 import { SQL_HISTORY_START } from '../model/sql-history.ts';
 import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { Table } from '../model/table-row.ts';
@@ -73,7 +73,7 @@ export class SqliteMirror {
 
   private fresh(tables?: readonly Table[]): Sqlite {
     const sqlite = new this.sql.Database();
-    for (const statement of createStatements(tables)) sqlite.run(created(statement));
+    for (const statement of createSchemaStatements(tables)) sqlite.run(created(statement));
     return sqlite;
   }
 }

@@ -1,7 +1,7 @@
 import type { QueryResult, SqliteMirror } from './mirror.ts';
 
 /** Returns each table by name: its column names, then its rows in key order. Tests only. */
-export function tablesIn(mirror: SqliteMirror): Record<string, QueryResult['rows']> {
+export function readAllTables(mirror: SqliteMirror): Record<string, QueryResult['rows']> {
   const ask = (text: string): QueryResult => {
     const answer = mirror.query(text);
     if (!answer.ok) throw new Error(answer.error);
@@ -16,7 +16,7 @@ export function tablesIn(mirror: SqliteMirror): Record<string, QueryResult['rows
 }
 
 /** Splits a SQL script, with one statement a line, into transactions. Tests only. */
-export function txnsIn(script: string): readonly (readonly string[])[] {
+export function splitIntoTransactions(script: string): readonly (readonly string[])[] {
   return script
     .split(/^(?:BEGIN|COMMIT);\n/m)
     .map((txn) => txn.split(';\n').slice(0, -1))

@@ -9,11 +9,11 @@ import {
   sum,
   unique,
 } from './lists.ts';
-import { joinReadings, newestStores } from './join.ts';
+import { mergeParsedTexts, mergeStoreReports } from './join.ts';
 import { isTiflash } from './read/reading.ts';
-import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
+import { replicationModeOf, placementRulesInForce, storeLimitsOf } from './placement.ts';
 import type { LogKind } from './read/log-kinds.ts';
-import type { ContentKind, LogLine, Reading, Region, Store } from './read/reading.ts';
+import type { PastedContentKind, LogLine, ParsedText, Region, Store } from './read/reading.ts';
 import { importedSettingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
 import type { Sentence } from './words/index.ts';
@@ -33,17 +33,21 @@ const ZONE_LABELS = [
 const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
 
 /** Returns how many voters most Regions have, from the complete list of Regions, or else from the counts of all stores. */
-function usualVoters(regions: readonly Region[], tikv: readonly Store[], whole: ReadonlySet<ContentKind>) {
+function usualVoters(
+  regions: readonly Region[],
+  tikv: readonly Store[],
+  whole: ReadonlySet<PastedContentKind>,
+) {
   if (whole.has('region')) return commonest(regions.map(({ voters }) => voters.length));
   return whole.has('store') ? countedVoters(tikv) : undefined;
 }
 
 /** Merges the parsed texts into one cluster. Of two reports of the same thing, the newer wins; if neither has a time, the one pasted later. */
-export function importCluster(pasted: readonly Reading[], chosenLabel: string | null = null) {
-  const { readings, members, details, isInvented } = joinReadings(pasted);
-  const all = <T>(of: (reading: Reading) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
+export function importCluster(pasted: readonly ParsedText[], chosenLabel: string | null = null) {
+  const { readings, members, details, isInvented } = mergeParsedTexts(pasted);
+  const all = <T>(of: (reading: ParsedText) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
   const reports = all((each) => each.stores);
-  const stores = newestStores(reports, ({ id }) => id).sort((a, b) => a.id - b.id);
+  const stores = mergeStoreReports(reports, ({ id }) => id).sort((a, b) => a.id - b.id);
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const regions = newestRegions(all((each) => each.regions));
   const holes = holesIn(regions);
@@ -59,7 +63,7 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
   const version = (versions.find((each) => /\d\.\d/.test(each ?? '')) ?? '').replace(/^v/, '');
   const settings = importedSettingsOf(config, version, usualVoters(regions, tikv, whole) ?? 3);
   const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
-  const placement = rulesOf(readings, settings);
+  const placement = placementRulesInForce(readings, settings);
   const replicationMode = replicationModeOf(readings);
   const ofRules = placement.rules.flatMap(({ locationLabels = [] }) => locationLabels);
   const named = [replicationMode?.labelKey ?? '', ...settings.locationLabels];
@@ -68,7 +72,7 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
   );
   const zoneLabel =
     labels.find((label) => label === chosenLabel?.toLowerCase()) ??
-    places.find((label) => zonesBy(label, tikv).size > 1) ??
+    places.find((label) => groupStoresByLabel(label, tikv).size > 1) ??
     places[0] ??
     null;
   const times = [...stores.map((store) => store.heartbeatMs), ...readings.map((each) => each.loggedMs)];
@@ -82,7 +86,7 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
   ];
   const schedulers =
     readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
-  const zones = zonesBy(zoneLabel ?? '', tikv);
+  const zones = groupStoresByLabel(zoneLabel ?? '', tikv);
   return {
     ...{ readings: pasted, whole, version, config, settings, labels, zoneLabel, schedulers },
     ...placement,
@@ -148,7 +152,10 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
 }
 
 /** Groups stores by their value of `label`, ignoring case as PD does. Each zone takes the spelling of its first store. */
-export function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<string, readonly Store[]> {
+export function groupStoresByLabel(
+  label: string,
+  stores: readonly Store[],
+): ReadonlyMap<string, readonly Store[]> {
   const nameOf = (store: Store): string => store.labels.get(label) ?? '';
   return new Map(
     [...groupBy(stores, (store) => nameOf(store).toLowerCase()).values()]
@@ -209,18 +216,18 @@ function holesIn(regions: readonly Region[]): Region[] {
 export { isTiflash };
 
 /** True if a store no longer responds. PD calls a store Offline whether it runs or not, and lists no tombstones unless asked. */
-export function isDead(id: number, imported: ImportedCluster): boolean {
+export function isStoreDead(id: number, imported: ImportedCluster): boolean {
   const store = imported.stores.get(id);
   if (store === undefined) return imported.whole.has('store');
   return store.state === 'Offline' ? store.silentMs > MINUTE : store.state !== 'Up';
 }
 
 /** True if a store has been silent for `max-store-down-time`. PD does not report this for a store that is Offline. */
-export function isDown({ state, silentMs }: Store, { settings }: ImportedCluster): boolean {
+export function isStoreDown({ state, silentMs }: Store, { settings }: ImportedCluster): boolean {
   return state === 'Down' || (state === 'Offline' && silentMs > settings.storeDownMs);
 }
 
-export function zoneOf(store: number, imported: ImportedCluster): string {
+export function zoneOfStore(store: number, imported: ImportedCluster): string {
   const name = imported.stores.get(store)?.labels.get(imported.zoneLabel ?? '') ?? '';
   return imported.zoneNames.get(name.toLowerCase()) ?? name;
 }
@@ -239,7 +246,7 @@ export function missingZonesNote({
   return stores !== undefined && ['missing.label', idsOf(stores), zoneLabel];
 }
 
-export const replicasOf = ({ voters, learners }: Region): readonly number[] =>
+export const replicaStoresOf = ({ voters, learners }: Region): readonly number[] =>
   learners.length === 0 ? voters : [...voters, ...learners];
 
 /**

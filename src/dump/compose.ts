@@ -28,7 +28,7 @@ export function encodeHexKey(hex: string): string {
 }
 
 /** Returns the encoded key of a TiDB table's row, or of the table's start if `row` is 0. */
-export function rowKey(table: number, row = 0): string {
+export function encodedTidbRowKey(table: number, row = 0): string {
   const signed = (value: number): string => `8${value.toString(16).padStart(15, '0')}`;
   return encodeHexKey(`74${signed(table)}${row === 0 ? '' : `5f72${signed(row)}`}`);
 }
@@ -36,7 +36,7 @@ export function rowKey(table: number, row = 0): string {
 export const pdCtlOutput = (command: string, value: unknown): string =>
   `» ${command}\n${JSON.stringify(value, null, 2)}\n`;
 
-export function storeText({ stores, regions }: ClusterSketch): string {
+export function pdCtlStoreOutput({ stores, regions }: ClusterSketch): string {
   const list = stores.map(({ id, labels = {}, state = 'Up', status }) => {
     const held = regions.filter(({ voters, learners }) => voters.includes(id) || learners?.includes(id));
     const mib = sum(held, (region) => region.mib ?? 96);
@@ -60,7 +60,7 @@ export function storeText({ stores, regions }: ClusterSketch): string {
   return pdCtlOutput('store', { count: list.length, stores: list });
 }
 
-export function regionText({ regions }: Pick<ClusterSketch, 'regions'>, command = 'region'): string {
+export function pdCtlRegionOutput({ regions }: Pick<ClusterSketch, 'regions'>, command = 'region'): string {
   const list = regions.map(({ id, voters, learners = [], leader = voters[0], mib = 96, ...rest }, i) => {
     const { outgoing = [] } = rest;
     const roleOf = (store: number): string => {
@@ -86,7 +86,7 @@ export function regionText({ regions }: Pick<ClusterSketch, 'regions'>, command 
 }
 
 /** Returns a random cluster of nine stores in three zones, with skewed leaders and load. One Region in fifty has two voters in one zone. */
-export function randomSketch(count: number, seed: number): ClusterSketch {
+export function randomClusterSketch(count: number, seed: number): ClusterSketch {
   const rng = Rng.fromSeed(seed);
   const skewed = (): number => Math.min(rng.below(3), rng.below(4));
   const stores = Array.from({ length: 9 }, (_, i) => ({
@@ -100,7 +100,7 @@ export function randomSketch(count: number, seed: number): ClusterSketch {
     const flow = (): number => rng.below(rng.chance(1, 200) ? 5_000_000 : 50_000);
     return {
       ...{ id: 100 + i, voters, leader: voters[skewed()] ?? 0, written: flow(), read: flow() },
-      start: i === 0 ? '' : rowKey(100 + Math.floor(i / 4), (i % 4) * 250_000),
+      start: i === 0 ? '' : encodedTidbRowKey(100 + Math.floor(i / 4), (i % 4) * 250_000),
       mib: rng.chance(1, 4) ? 1 : rng.between(2, 140),
     };
   });

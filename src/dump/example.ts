@@ -1,8 +1,8 @@
-import { pdCtlOutput, regionText, rowKey, storeText } from './compose.ts';
+import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './compose.ts';
 import type { ClusterSketch } from './compose.ts';
 
 /** A small example cluster with one of each common problem. */
-export const EXAMPLE: ClusterSketch = {
+export const EXAMPLE_CLUSTER: ClusterSketch = {
   stores: ['east', 'east', 'north', 'north', 'west', 'west'].map((zone, i) => ({
     id: i + 1,
     labels: { zone, host: `machine-${i + 1}` },
@@ -10,20 +10,20 @@ export const EXAMPLE: ClusterSketch = {
   })),
   regions: [
     { id: 40, voters: [1, 3, 5], mib: 30, read: 6_000_000 },
-    { id: 44, start: rowKey(104), voters: [2, 4, 5], mib: 1 },
-    { id: 48, start: rowKey(106), voters: [1, 4, 6], mib: 1 },
-    { id: 52, start: rowKey(108), voters: [3, 1, 5], written: 90_000_000, read: 30_000_000 },
-    { id: 56, start: rowKey(108, 700_000), voters: [3, 1, 5], mib: 6, written: 40_000_000 },
-    { id: 60, start: rowKey(110), voters: [3, 4, 2], written: 4_000_000 },
-    { id: 64, start: rowKey(112), voters: [5, 2, 4], mib: 1, pending: [4] },
-    { id: 68, start: rowKey(114), voters: [4, 2, 5], written: 20_000_000, read: 10_000_000 },
+    { id: 44, start: encodedTidbRowKey(104), voters: [2, 4, 5], mib: 1 },
+    { id: 48, start: encodedTidbRowKey(106), voters: [1, 4, 6], mib: 1 },
+    { id: 52, start: encodedTidbRowKey(108), voters: [3, 1, 5], written: 90_000_000, read: 30_000_000 },
+    { id: 56, start: encodedTidbRowKey(108, 700_000), voters: [3, 1, 5], mib: 6, written: 40_000_000 },
+    { id: 60, start: encodedTidbRowKey(110), voters: [3, 4, 2], written: 4_000_000 },
+    { id: 64, start: encodedTidbRowKey(112), voters: [5, 2, 4], mib: 1, pending: [4] },
+    { id: 68, start: encodedTidbRowKey(114), voters: [4, 2, 5], written: 20_000_000, read: 10_000_000 },
   ],
 };
 
-export function exampleText(): string {
+export function examplePdCtlOutput(): string {
   return [
-    storeText(EXAMPLE),
-    regionText(EXAMPLE),
+    pdCtlStoreOutput(EXAMPLE_CLUSTER),
+    pdCtlRegionOutput(EXAMPLE_CLUSTER),
     pdCtlOutput('config show', {
       replication: { 'location-labels': 'zone,host', 'max-replicas': 3 },
       schedule: {

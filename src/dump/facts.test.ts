@@ -7,14 +7,20 @@ import { must } from '../base/assert.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
-import { pdCtlOutput, randomSketch, regionText, rowKey, storeText } from './compose.ts';
-import { simulationOf } from './document/index.ts';
+import {
+  pdCtlOutput,
+  randomClusterSketch,
+  pdCtlRegionOutput,
+  encodedTidbRowKey,
+  pdCtlStoreOutput,
+} from './compose.ts';
+import { scenarioOfImportedCluster } from './document/index.ts';
 import { groupRegions } from './document/reduce.ts';
 import type { ImportedCluster } from './cluster.ts';
-import { EXAMPLE } from './example.ts';
-import { withoutFalse, SYMPTOMS } from './questions/fact.ts';
-import { lossBounds } from './questions/loss-bounds.ts';
-import { lossFacts } from './questions/loss.ts';
+import { EXAMPLE_CLUSTER } from './example.ts';
+import { withoutFalse, STORIES_BY_SYMPTOM } from './questions/fact.ts';
+import { estimatedStoreLossFacts } from './questions/loss-bounds.ts';
+import { storeAndZoneLossFacts } from './questions/loss.ts';
 import { decodeHexKey, describeKey } from './keys.ts';
 import { idsOf, sum } from './lists.ts';
 import type { Region } from './read/reading.ts';
@@ -22,21 +28,21 @@ import realAnswers from './real-answers.json' with { type: 'json' };
 import {
   findingsText,
   changefeedText,
-  importedFrom,
+  clusterFromTexts,
   logLine,
   NOW_S,
-  QUESTIONS,
+  OPERATOR_QUESTION_CASES,
   safePointText,
-  sentencesOf,
+  findingSentencesOf,
   slowTableLine,
-  storesWith,
-  tso,
+  storeOutputWithStatuses,
+  tsoSecondsAgo,
 } from './testing.ts';
 import { english } from './words/index.ts';
 import type { Sentence } from './words/index.ts';
 
-const STORES = storeText(EXAMPLE);
-const REGIONS = regionText(EXAMPLE);
+const STORES = pdCtlStoreOutput(EXAMPLE_CLUSTER);
+const REGIONS = pdCtlRegionOutput(EXAMPLE_CLUSTER);
 const SLOW = slowTableLine(600, 2);
 const SINK = 'The sink adds 9 min 58 s.';
 const UNRESOLVED = 'region not receiving resolved event from tikv';
@@ -50,7 +56,7 @@ const heat = (bytes: number, ...flows: number[]) => ({
 const renewal = (time: string, leftS: number): string =>
   logLine(
     'update service GC safe point',
-    { 'service-id': 'br', 'expire-at': NOW_S + leftS, safepoint: tso(60) },
+    { 'service-id': 'br', 'expire-at': NOW_S + leftS, safepoint: tsoSecondsAgo(60) },
     time,
   );
 const JOINT = ['Voter', 'Voter', 'IncomingVoter', 'DemotingVoter'].map((role_name, i) => ({
@@ -59,25 +65,30 @@ const JOINT = ['Voter', 'Voter', 'IncomingVoter', 'DemotingVoter'].map((role_nam
 }));
 
 const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
-  ...QUESTIONS,
+  ...OPERATOR_QUESTION_CASES,
   ['a line without stages', SLOW, SINK],
   ['a line from grep, with curly quotes', `cdc.log:${SLOW.replace(/"(.*?)"/, '“$1”')}`, SINK],
   ['a line from Docker', JSON.stringify({ log: SLOW, stream: 'stderr' }), SINK],
   [
     'a log in JSON',
-    `{"level":"INFO","time":"2025/03/04 10:00:00.000 +00:00","message":"slow table","checkpointTs":${tso(600)},"resolvedTs":${tso(2)}}`,
+    `{"level":"INFO","time":"2025/03/04 10:00:00.000 +00:00","message":"slow table","checkpointTs":${tsoSecondsAgo(600)},"resolvedTs":${tsoSecondsAgo(2)}}`,
     SINK,
   ],
   ['a wait before the sink', slowTableLine(600, 590), 'It waits 9 min 50 s before the sink'],
   ['a slow sorter', slowTableLine(600, 590, [1, 2, 590]), 'The sorter adds 9 min 48 s.'],
   [
     'a lock',
-    logLine(UNRESOLVED, { regionID: 52, span: `[${rowKey(108)}, )`, lastEvent: '80ms', resolvedTs: tso(90) }),
+    logLine(UNRESOLVED, {
+      regionID: 52,
+      span: `[${encodedTidbRowKey(108)}, )`,
+      lastEvent: '80ms',
+      resolvedTs: tsoSecondsAgo(90),
+    }),
     'Region 52 is 1 min 30 s old. It holds table 108 back. Events arrive',
   ],
   [
     'a dead subscription',
-    logLine(UNRESOLVED, { regionID: 52, lastEvent: '3m2s', resolvedTs: tso(190) }),
+    logLine(UNRESOLVED, { regionID: 52, lastEvent: '3m2s', resolvedTs: tsoSecondsAgo(190) }),
     'Region 52 has sent nothing for 3 min 2 s',
   ],
   [
@@ -99,19 +110,19 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ],
   [
     'safe points one apart',
-    safePointText(['br', tso(60, 2)], ['gc_worker', tso(60, 1)]),
+    safePointText(['br', tsoSecondsAgo(60, 2)], ['gc_worker', tsoSecondsAgo(60, 1)]),
     'Only TiDB itself',
     'br is less than 1 ms ahead',
   ],
   [
     'TiDB held at the safe point of another',
-    safePointText(['gc_worker', tso(60)], ['br', tso(60)]),
+    safePointText(['gc_worker', tsoSecondsAgo(60)], ['br', tsoSecondsAgo(60)]),
     'br holds garbage collection',
     'never expires',
   ],
   [
     'an expired safe point',
-    safePointText(['br', tso(900), -5], ['gc_worker', tso(600)]) + SLOW,
+    safePointText(['br', tsoSecondsAgo(900), -5], ['gc_worker', tsoSecondsAgo(600)]) + SLOW,
     'Only TiDB itself',
     'br expired',
   ],
@@ -122,17 +133,17 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ],
   [
     'leaders 10 apart',
-    storesWith({ leader_count: 455 }, { leader_count: 445 }),
+    storeOutputWithStatuses({ leader_count: 455 }, { leader_count: 445 }),
     'PD leaves the leaders where they are',
   ],
   [
     'leaders 11 apart',
-    storesWith({ leader_count: 456 }, { leader_count: 445 }),
+    storeOutputWithStatuses({ leader_count: 456 }, { leader_count: 445 }),
     'more uneven than PD tolerates',
   ],
   [
     'leaders by weight',
-    storesWith({ leader_count: 600, leader_weight: 2 }, { leader_count: 300 }),
+    storeOutputWithStatuses({ leader_count: 600, leader_weight: 2 }, { leader_count: 300 }),
     'The difference is 0',
   ],
   [
@@ -147,24 +158,24 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ],
   [
     'a full and a slow store',
-    storesWith({ available: '300GiB' }, { slow_score: 90 }),
+    storeOutputWithStatuses({ available: '300GiB' }, { slow_score: 90 }),
     'Store 1 counts as full',
     'Store 2 has a slow score of 90',
   ],
   [
     'two reports of a store, the newer first',
-    storesWith(
+    storeOutputWithStatuses(
       { state: 'Offline', region_count: 600, last_heartbeat_ts: '2025-03-04T10:10:00Z' },
       {},
       {},
       {},
-    ) + storesWith({ state: 'Offline' }, {}, {}, {}),
+    ) + storeOutputWithStatuses({ state: 'Offline' }, {}, {}, {}),
     '300 replicas left it in 10 min. At that rate it is empty in 20 min.',
   ],
   [
     'the last store of a zone under isolation-level',
-    storeText({ regions: [], stores: EXAMPLE.stores.filter(({ id }) => id !== 5) }) +
-      regionText({ regions: EXAMPLE.regions.slice(2, 3) }, 'region store 6') +
+    pdCtlStoreOutput({ regions: [], stores: EXAMPLE_CLUSTER.stores.filter(({ id }) => id !== 5) }) +
+      pdCtlRegionOutput({ regions: EXAMPLE_CLUSTER.regions.slice(2, 3) }, 'region store 6') +
       setting({ 'location-labels': 'zone,host', 'isolation-level': 'zone' }),
     'no store can take Region 48',
   ],
@@ -222,7 +233,7 @@ if (folder !== undefined)
   }
 
 const ofAllRegions = (imported: ImportedCluster): Sentence[] =>
-  sentencesOf(imported).filter(([id]) => id.startsWith('all.'));
+  findingSentencesOf(imported).filter(([id]) => id.startsWith('all.'));
 
 describe.each(CASES)('%s', (_, text, ...answers) => {
   test.skipIf(answers.length === 0)('gets its answer', () => {
@@ -235,7 +246,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
     const wrong = lines
       .flatMap((_line, i) => [lines.slice(0, i).join('\n'), lines.slice(i).join('\n')])
       .filter((part) => {
-        const said = sentencesOf(importedFrom(part));
+        const said = findingSentencesOf(clusterFromTexts(part));
         const words = said.map((sentence) => formatStatement(sentence, english)).join(' ');
         const claimsAll = said.some(([id]) => id.startsWith('all.')) || /\b(no|every) Region/i.test(words);
         return (
@@ -248,10 +259,10 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
   });
 
   test('leaves no address, host, key or changefeed in a link', async () => {
-    const imported = importedFrom(text).whole.has('region')
-      ? importedFrom(text)
-      : importedFrom(STORES, REGIONS, text.replaceAll('"peers"', '"_"'));
-    const link = await encodeLink(must(simulationOf(imported).scenario, 'a scenario'));
+    const imported = clusterFromTexts(text).whole.has('region')
+      ? clusterFromTexts(text)
+      : clusterFromTexts(STORES, REGIONS, text.replaceAll('"peers"', '"_"'));
+    const link = await encodeLink(must(scenarioOfImportedCluster(imported).scenario, 'a scenario'));
     const opened = link.ok ? await decodeLink(link.value) : link;
     if (!opened.ok) throw new Error(opened.error);
     const carried = JSON.stringify(opened.value.doc).toLowerCase();
@@ -273,7 +284,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
 
 test('every symptom leads to stories of the library', () => {
   expect(
-    Object.values(SYMPTOMS)
+    Object.values(STORIES_BY_SYMPTOM)
       .flat()
       .filter((id) => libraryDoc(id) === null),
   ).toEqual([]);
@@ -282,10 +293,10 @@ test('every symptom leads to stories of the library', () => {
 test('the one Region that an outage stops is not joined away', () => {
   const regions = Array.from({ length: 2_500 }, (_, i) => ({
     id: i + 1,
-    start: i === 0 ? '' : rowKey(i),
+    start: i === 0 ? '' : encodedTidbRowKey(i),
     voters: i === 700 ? [2, 4, 5] : [1, 3, 5],
   }));
-  const { scenario } = simulationOf(importedFrom(STORES, regionText({ regions })), {
+  const { scenario } = scenarioOfImportedCluster(clusterFromTexts(STORES, pdCtlRegionOutput({ regions })), {
     outage: { stores: [2, 4] },
   });
   expect(scenario?.beats.at(-1)?.caption).toMatch(/leaves 1 of .* your Region 701/);
@@ -302,13 +313,13 @@ test('a cut text does not swallow the next answer', () => {
 });
 
 test('Regions are all Regions only where their ranges join', () => {
-  const { regions } = importedFrom(REGIONS);
+  const { regions } = clusterFromTexts(REGIONS);
   for (const [i, region] of regions.entries()) {
-    const others = regionText({ regions: regions.toSpliced(i, 1) }, 'region topwrite');
-    expect(ofAllRegions(importedFrom(STORES, others))).toEqual([]);
+    const others = pdCtlRegionOutput({ regions: regions.toSpliced(i, 1) }, 'region topwrite');
+    expect(ofAllRegions(clusterFromTexts(STORES, others))).toEqual([]);
     expect(
-      ofAllRegions(importedFrom(STORES, others, regionText({ regions: [region] }, 'region scan'))),
-    ).toEqual(ofAllRegions(importedFrom(STORES, REGIONS)));
+      ofAllRegions(clusterFromTexts(STORES, others, pdCtlRegionOutput({ regions: [region] }, 'region scan'))),
+    ).toEqual(ofAllRegions(clusterFromTexts(STORES, REGIONS)));
   }
 });
 
@@ -324,7 +335,7 @@ test('damage anywhere in a text gets words', () => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + inserted + text.slice(at + length);
         expect(findingsText(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
-        expect(simulationOf(importedFrom(damaged))).toHaveProperty('scenario');
+        expect(scenarioOfImportedCluster(clusterFromTexts(damaged))).toHaveProperty('scenario');
       },
     ),
     { numRuns: 1_000 },
@@ -344,16 +355,23 @@ test('losses are those of a plain count, and lie within the bounds that stores a
   const seen = { pairs: 0, bounds: 0 };
   fc.assert(
     fc.property(placements, fc.nat(6), (lists, down) => {
-      const regions = lists.map((voters, i) => ({ id: i + 1, voters, start: i === 0 ? '' : rowKey(i) }));
-      const stores = EXAMPLE.stores.map((store) => ({ ...store, state: store.id === down ? 'Down' : 'Up' }));
-      const text = storeText({ stores, regions }) + setting({ 'max-replicas': lists[0]?.length });
-      for (const pair of withoutFalse(lossFacts(importedFrom(text, regionText({ regions })))).flatMap(
-        ({ pairs = [] }) => pairs,
-      )) {
+      const regions = lists.map((voters, i) => ({
+        id: i + 1,
+        voters,
+        start: i === 0 ? '' : encodedTidbRowKey(i),
+      }));
+      const stores = EXAMPLE_CLUSTER.stores.map((store) => ({
+        ...store,
+        state: store.id === down ? 'Down' : 'Up',
+      }));
+      const text = pdCtlStoreOutput({ stores, regions }) + setting({ 'max-replicas': lists[0]?.length });
+      for (const pair of withoutFalse(
+        storeAndZoneLossFacts(clusterFromTexts(text, pdCtlRegionOutput({ regions }))),
+      ).flatMap(({ pairs = [] }) => pairs)) {
         expect(pair.stop).toBe(stopped(regions, [down, ...pair.stores]) - stopped(regions, [down]));
         seen.pairs++;
       }
-      for (const { says, stores: dying } of lossBounds(importedFrom(text))) {
+      for (const { says, stores: dying } of estimatedStoreLossFacts(clusterFromTexts(text))) {
         expect(stopped(regions, [down, ...dying])).toBeGreaterThanOrEqual(Number(says[2]));
         expect(stopped(regions, [down, ...dying])).toBeLessThanOrEqual(Number(says[3]));
         seen.bounds++;
@@ -367,8 +385,8 @@ test('losses are those of a plain count, and lie within the bounds that stores a
 test.each([1_001, 3_500, 10_000])(
   '%i Regions are reduced with each share within one point of a hundred, and fit into a link',
   async (count) => {
-    const sketch = randomSketch(count, count);
-    const imported = importedFrom(storeText(sketch), regionText(sketch));
+    const sketch = randomClusterSketch(count, count);
+    const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
     const { groups } = groupRegions(imported, 1_000);
     const reduced = groups.flatMap(({ members, representative }) =>
       members.map((each) => ({ ...each, voters: representative.voters, leader: representative.leader })),
@@ -390,7 +408,11 @@ test.each([1_001, 3_500, 10_000])(
     expect(idsOf(reduced)).toEqual(idsOf(imported.regions));
     expect(Math.max(...shares(reduced).map((each, i) => Math.abs(each - (real[i] ?? 0))))).toBeLessThan(0.01);
     expect(
-      (await encodeLink(must(simulationOf(imported, { keepNames: true }).scenario, 'a scenario'))).ok,
+      (
+        await encodeLink(
+          must(scenarioOfImportedCluster(imported, { keepNames: true }).scenario, 'a scenario'),
+        )
+      ).ok,
     ).toBe(true);
   },
 );

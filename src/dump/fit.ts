@@ -1,13 +1,13 @@
 import { fitRegion } from '../model/placement/fit.ts';
 import type { RegionFit, Replica } from '../model/placement/fit.ts';
 import type { Labelled, Labels } from '../model/placement/labels.ts';
-import { rulesFor } from '../model/placement/rules.ts';
+import { rulesForRange } from '../model/placement/rules.ts';
 import type { PlacementRule } from '../model/placement/rules.ts';
-import { isTiflash, replicasOf } from './cluster.ts';
+import { isTiflash, replicaStoresOf } from './cluster.ts';
 import type { ImportedCluster } from './cluster.ts';
 import { maxByPerKey } from './lists.ts';
 import type { Region, Store } from './read/reading.ts';
-import { silentStoresOf } from './voting.ts';
+import { unresponsiveStoresOf } from './voting.ts';
 
 /** Fits the Regions of an imported cluster to its placement rules. */
 
@@ -35,7 +35,7 @@ export function labelledStore(id: number, imported: ImportedCluster): Labelled &
  * spans a rule's boundary. If the rules were not pasted, the Region's learners on TiFlash show how many TiDB has asked for.
  */
 export function rulesOfRegion(region: Region, imported: ImportedCluster): readonly PlacementRule[] {
-  const rules = rulesFor(imported.ruleList, { startKey: region.start ?? '', endKey: region.end ?? '' });
+  const rules = rulesForRange(imported.ruleList, { startKey: region.start ?? '', endKey: region.end ?? '' });
   if (imported.hasRules || rules.length === 0 || rules.some(({ group }) => group === 'tiflash')) return rules;
   const learners = region.learners.filter((id) => isTiflash(imported.stores.get(id)));
   if (learners.length === 0) return rules;
@@ -58,7 +58,7 @@ export function ruleShapeKey({
 }
 
 /** Returns each distinct set of placement rules that applies to some key range. */
-export function ruleSetsOf({ ruleList }: ImportedCluster): (readonly PlacementRule[])[] {
+export function distinctPlacementRuleSets({ ruleList }: ImportedCluster): (readonly PlacementRule[])[] {
   return maxByPerKey(
     ruleList.map(({ rules }) => rules).toReversed(),
     (rules) => rules.map(ruleShapeKey).join(),
@@ -75,7 +75,9 @@ export function tiflashRule(count: number): PlacementRule {
  * Returns a function that fits a Region to its placement rules. The fit is null if the rules are unknown, or the labels of a store that
  * they refer to. Regions with the same placement share one result.
  */
-export function regionFitter(imported: ImportedCluster): (region: Region) => RegionFit<StoreReplica> | null {
+export function placementRuleFitter(
+  imported: ImportedCluster,
+): (region: Region) => RegionFit<StoreReplica> | null {
   const known = fitsOf.get(imported) ?? new Map<string, RegionFit<StoreReplica> | null>();
   fitsOf.set(imported, known);
   const shapes = new Map<PlacementRule, number>();
@@ -87,7 +89,7 @@ export function regionFitter(imported: ImportedCluster): (region: Region) => Reg
   }
   return (region) => {
     const rules = rulesOfRegion(region, imported);
-    const silent = silentStoresOf(region, imported);
+    const silent = unresponsiveStoresOf(region, imported);
     const { voters, learners, leader } = region;
     const key = [
       rules.map((rule) => `${shapes.get(rule)}*${rule.count}`),
@@ -102,7 +104,7 @@ export function regionFitter(imported: ImportedCluster): (region: Region) => Reg
 }
 
 /** The role of a Region's replica on this store. */
-export function roleOf(
+export function replicaRoleOnStore(
   store: number,
   leader: number | undefined,
   voters: readonly number[],
@@ -117,7 +119,7 @@ function fit(
   silent: readonly number[],
   imported: ImportedCluster,
 ) {
-  const ids = replicasOf(region);
+  const ids = replicaStoresOf(region);
   const needsLabels = rules.some(({ constraints = [] }) => constraints.length > 0);
   if (rules.length === 0 || ids.length > REPLICAS_MAX) return null;
   if (needsLabels && !imported.whole.has('store') && ids.some((id) => !imported.stores.has(id))) return null;
@@ -128,7 +130,7 @@ function fit(
     .map((id): StoreReplica => ({
       id,
       labels: labelledStore(id, imported).labels,
-      role: roleOf(id, region.leader, region.voters),
+      role: replicaRoleOnStore(id, region.leader, region.voters),
     }));
   return fitRegion(replicas, rules);
 }

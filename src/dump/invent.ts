@@ -1,11 +1,11 @@
 import { Rng } from '../base/rng.ts';
 import { placeRegion } from '../model/placement/choose.ts';
-import { rulesFor } from '../model/placement/rules.ts';
+import { rulesForRange } from '../model/placement/rules.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
-import { rowKey } from './compose.ts';
+import { encodedTidbRowKey } from './compose.ts';
 import { addCount, maxBy } from './lists.ts';
-import { rulesOf } from './placement.ts';
-import type { Reading, Region, Store } from './read/reading.ts';
+import { placementRulesInForce } from './placement.ts';
+import type { ParsedText, Region, Store } from './read/reading.ts';
 import { importedSettingsOf } from './settings.ts';
 
 /** Invented Regions per store: enough that each way in which PD may place a Region is likely to occur. */
@@ -16,13 +16,13 @@ const REGIONS_MIN = 60;
  * Makes up Regions for stores that do not exist yet. Each Region goes on the emptiest stores that the rules allow, as PD places them in the
  * long run.
  */
-export function inventedRegions(readings: readonly Reading[], stores: readonly Store[]): Region[] {
+export function inventedRegions(readings: readonly ParsedText[], stores: readonly Store[]): Region[] {
   const version = readings.findLast((each) => each.version !== '')?.version ?? '';
   const settings = importedSettingsOf(new Map(readings.flatMap(({ config }) => [...config])), version, 3);
-  const { ruleList } = rulesOf(readings, settings);
+  const { ruleList } = placementRulesInForce(readings, settings);
   const sites = stores.map(({ id, labels }) => ({ id, labels: Object.fromEntries(labels) }));
   const count = Math.min(LIMITS.regions, Math.max(REGIONS_MIN, REGIONS_A_STORE * stores.length));
-  const keyOf = (i: number): string => (i === 0 || i === count ? '' : rowKey(1, i));
+  const keyOf = (i: number): string => (i === 0 || i === count ? '' : encodedTidbRowKey(1, i));
   const rng = Rng.fromSeed(1);
   const [replicas, leaders] = [new Map<number, number>(), new Map<number, number>()];
   const regions: Region[] = [];
@@ -32,7 +32,7 @@ export function inventedRegions(readings: readonly Reading[], stores: readonly S
       .map((site) => ({ site, load: 100 * (replicas.get(site.id) ?? 0) + rng.below(300) }))
       .sort((a, b) => a.load - b.load);
     const [start, end] = [keyOf(i), keyOf(i + 1)];
-    const rules = rulesFor(ruleList, { startKey: start, endKey: `${start}\0` }).map((rule) => ({
+    const rules = rulesForRange(ruleList, { startKey: start, endKey: `${start}\0` }).map((rule) => ({
       ...rule,
       count: Math.min(rule.count, LIMITS.replicas),
     }));

@@ -1,10 +1,10 @@
 import { maxByPerKey, groupBy, maxBy, withKnownFields, sum } from './lists.ts';
 import { inventedRegions } from './invent.ts';
-import { emptyReading, isTiflash } from './read/reading.ts';
+import { emptyParsedText, isTiflash } from './read/reading.ts';
 import type {
-  Completeness,
-  ContentKind,
-  Reading,
+  ListCompleteness,
+  PastedContentKind,
+  ParsedText,
   Region,
   RegionDetail,
   Server,
@@ -16,14 +16,14 @@ import { storesLackLeaders } from './unreported.ts';
 /** Merges texts that each describe part of a store or a Region. Stores and Regions are matched by id, and servers by address. */
 
 /** Returns the host of an address, such as `10.0.0.1` for `10.0.0.1:20160`. */
-export const machineOf = ({ address }: Pick<Store, 'address'>): string =>
+export const hostOfAddress = ({ address }: Pick<Store, 'address'>): string =>
   address.replace(/:\d+$/, '').toLowerCase();
 
 /**
  * Returns the newest report of each store, or the last one pasted. Missing fields are filled from the other reports; sizes and counts only
  * from reports that are not known to be older.
  */
-export function newestStores<S extends Store>(reports: readonly S[], keyOf: (store: S) => unknown): S[] {
+export function mergeStoreReports<S extends Store>(reports: readonly S[], keyOf: (store: S) => unknown): S[] {
   return [...groupBy(reports, keyOf).values()].map((group) =>
     group
       .toSorted((a, b) => (a.heartbeatMs ?? 0) - (b.heartbeatMs ?? 0))
@@ -62,7 +62,7 @@ function figuresOf(store: Store, fallback: Store) {
 }
 
 /** The kinds of text that name no store and no Region by id, so that ids can be made up without colliding. */
-const WITHOUT_IDS: readonly ContentKind[] = [
+const WITHOUT_IDS: readonly PastedContentKind[] = [
   'layout',
   'config',
   'rules',
@@ -81,16 +81,18 @@ const LAYOUT_DEFAULTS = [
  * Returns the parsed texts with two synthetic ones around them: the first holds what any pasted text overrides, and the last holds what was
  * merged from several texts.
  */
-export function joinReadings(pasted: readonly Reading[]) {
-  const [first, last] = [emptyReading(''), emptyReading('')];
+export function mergeParsedTexts(pasted: readonly ParsedText[]) {
+  const [first, last] = [emptyParsedText(''), emptyParsedText('')];
   const { members, servers, extent } = serversOf(pasted);
-  const listed = newestStores(
+  const listed = mergeStoreReports(
     pasted.flatMap(({ stores }) => stores),
     ({ id }) => id,
   );
-  const isWhole = (kind: ContentKind): boolean => [...pasted, last].some(({ whole }) => whole.has(kind));
-  const isLikely = (kind: ContentKind): boolean => pasted.some(({ likelyWhole }) => likelyWhole.has(kind));
-  const judge = (kind: 'store' | 'region', verdict: Completeness): void => {
+  const isWhole = (kind: PastedContentKind): boolean =>
+    [...pasted, last].some(({ whole }) => whole.has(kind));
+  const isLikely = (kind: PastedContentKind): boolean =>
+    pasted.some(({ likelyWhole }) => likelyWhole.has(kind));
+  const judge = (kind: 'store' | 'region', verdict: ListCompleteness): void => {
     if (verdict !== 'part') last.whole.add(kind);
     if (verdict === 'likely') last.assumed.push([`assumed.all-${kind}s`]);
   };
@@ -103,7 +105,7 @@ export function joinReadings(pasted: readonly Reading[]) {
     last.assumed.push(['assumed.unmatched', unmatched[0].address, unmatched.length - 1]);
   if (!isWhole('store')) judge('store', areAllStores(isCovered ? extent : 'part', isLikely('store')));
 
-  const stores = newestStores([...first.stores, ...listed], ({ id }) => id);
+  const stores = mergeStoreReports([...first.stores, ...listed], ({ id }) => id);
   const details = mergedDetails(pasted.flatMap((each) => each.details));
   const regions = maxByPerKey(
     pasted.flatMap((each) => each.regions.filter(({ lacks }) => lacks !== undefined)),
@@ -128,7 +130,7 @@ export function joinReadings(pasted: readonly Reading[]) {
 }
 
 /** True if a pasted text refers to stores by id, so that made-up store ids could collide with real ones. */
-function namesStores(pasted: readonly Reading[]): boolean {
+function namesStores(pasted: readonly ParsedText[]): boolean {
   return pasted.some(
     ({ kinds, evicted, granted }) =>
       kinds.has('region') || kinds.has('operator') || kinds.has('hot') || evicted.length + granted.length > 0,
@@ -163,7 +165,7 @@ function matchServers(servers: readonly Server[], listed: readonly Store[], mayN
 }
 
 /** Returns whether the stores are complete: the more confident of what the list of servers and the list of stores say. */
-function areAllStores(ofServers: Completeness, isListLikely: boolean): Completeness {
+function areAllStores(ofServers: ListCompleteness, isListLikely: boolean): ListCompleteness {
   return ofServers === 'part' && isListLikely ? 'likely' : ofServers;
 }
 
@@ -171,14 +173,17 @@ export function isAtServerAddress(store: Store, server: Pick<Server, 'address' |
   const { address } = store;
   // In Kubernetes, a store's address starts with its pod's name.
   if (address === server.address || address.startsWith(`${server.address}.`)) return true;
-  return server.ports.some((port) => address.endsWith(`:${port}`)) && machineOf(store) === machineOf(server);
+  return (
+    server.ports.some((port) => address.endsWith(`:${port}`)) &&
+    hostOfAddress(store) === hostOfAddress(server)
+  );
 }
 
 /**
  * Merges the lists of servers. The last complete list decides which servers exist, and a list of running servers wins over a topology file.
  * The other lists fill in missing fields.
  */
-function serversOf(pasted: readonly Reading[]) {
+function serversOf(pasted: readonly ParsedText[]) {
   const lists = pasted
     .flatMap(({ serverLists }) => serverLists)
     .sort((a, b) => Number(b.isPlanned) - Number(a.isPlanned));
@@ -195,7 +200,7 @@ function serversOf(pasted: readonly Reading[]) {
     const keyOf = (server: Server): string | undefined =>
       known.find((each) => isAtServerAddress(server, each))?.address;
     const matched = all.filter((server) => isWanted(server) && keyOf(server) !== undefined);
-    return newestStores(matched, keyOf);
+    return mergeStoreReports(matched, keyOf);
   };
   const ofStores = lists.findLast(
     ({ extent, servers }) => extent !== 'part' && servers.some(({ role }) => role === 'tikv'),
@@ -214,7 +219,7 @@ function serversOf(pasted: readonly Reading[]) {
 const COUNT_SLACK = 0.02;
 
 /** Returns whether a list of Regions without keys is complete, by comparing it with the stores' counts. */
-function areAll(regions: readonly Region[], stores: readonly Store[]): Completeness {
+function areAll(regions: readonly Region[], stores: readonly Store[]): ListCompleteness {
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const agrees = (listed: number, counted: number) =>
     listed >= (1 - COUNT_SLACK) * counted ? 'all' : 'part';

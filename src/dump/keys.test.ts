@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRawKey } from '../model/key.ts';
 import { tableOfBoundary } from '../model/record-key.ts';
-import { encodeHexKey, rowKey } from './compose.ts';
+import { encodeHexKey, encodedTidbRowKey } from './compose.ts';
 import { anonymizedKeys, readableKeys } from './document/boundaries.ts';
-import { decodeHexKey, describeKey, readKey, tableOf } from './keys.ts';
+import { decodeHexKey, describeKey, readKey, tableOfEncodedKey } from './keys.ts';
 import { unique } from './lists.ts';
-import { parseTimeMs, tsoMs, formatUtc } from './time.ts';
+import { parseTimeMs, tsoPhysicalMs, formatUtc } from './time.ts';
 
 const RUNS = { numRuns: 300 };
 const hexOf = (text: string | Uint8Array): string => Buffer.from(text).toString('hex');
@@ -51,7 +51,9 @@ test('any text is a key of whole bytes, or none', () => {
 });
 
 test('boundaries keep their order and their tables, and leave room for the load', () => {
-  const ofTidb = fc.tuple(id, fc.oneof(fc.constant(0), id)).map(([table, row]) => rowKey(table, row));
+  const ofTidb = fc
+    .tuple(id, fc.oneof(fc.constant(0), id))
+    .map(([table, row]) => encodedTidbRowKey(table, row));
   const prefix = fc.constantFrom(
     '61',
     '6d',
@@ -70,7 +72,7 @@ test('boundaries keep their order and their tables, and leave room for the load'
         const withLoad = ['!31', ...names.flatMap((name) => [name, `${name}!31`])];
         expect(withLoad.filter((name) => !/^[!-~]{1,128}$/.test(name))).toEqual([]);
         expect(sorted(withLoad.map(encodeRawKey))).toEqual(withLoad.map(encodeRawKey));
-        expect(borders(names.map(tableOfBoundary))).toEqual(borders(keys.map(tableOf)));
+        expect(borders(names.map(tableOfBoundary))).toEqual(borders(keys.map(tableOfEncodedKey)));
       }
     }),
     RUNS,
@@ -99,7 +101,7 @@ test('times agree with the platform', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1.5e12, max: 4e12 }), fc.nat(262_143), (ms, logical) => {
       const iso = new Date(ms).toISOString();
-      expect(tsoMs(String(BigInt(ms) * 262_144n + BigInt(logical)))).toBe(ms);
+      expect(tsoPhysicalMs(String(BigInt(ms) * 262_144n + BigInt(logical)))).toBe(ms);
       expect(parseTimeMs(iso.replace('Z', '-05:30'))).toBe(ms + 19_800_000);
       expect(formatUtc(ms)).toBe(`${iso.slice(0, 19).replace('T', ' ')} UTC`);
     }),

@@ -45,7 +45,7 @@ export interface TableKey {
 }
 
 /** Reads a decoded key of TiDB: `t`, and the table's id with its sign bit flipped. */
-export function tableKey(userKey: string): TableKey | null {
+export function parseTableKey(userKey: string): TableKey | null {
   const found = /^(?:78(.{6}))?74800(.{13})(.*)$/.exec(userKey);
   if (found === null) return null;
   const [, keyspace = '', table = '', rest = ''] = found;
@@ -59,15 +59,15 @@ export function tableKey(userKey: string): TableKey | null {
 }
 
 /** Returns an id of the key's table, equal for all keys of one table; '' for a key outside of tables. */
-export function tableOf(key: string): string {
-  const found = tableKey(decodeHexKey(key));
+export function tableOfEncodedKey(key: string): string {
+  const found = parseTableKey(decodeHexKey(key));
   return found === null ? '' : `${found.keyspace}/${found.table}`;
 }
 
 /** Formats a key for display as TiDB does, such as `t60_r120000`. */
 export function describeKey(key: string): string {
   const userKey = decodeHexKey(key);
-  const found = tableKey(userKey);
+  const found = parseTableKey(userKey);
   if (found === null) return printableText(userKey) ?? userKey;
   const rest = found.rest.replace(/^5f72/, '_r').replace(/^5f69/, '_i');
   return `t${found.table}${found.row === null ? rest : `_r${found.row}`}`;

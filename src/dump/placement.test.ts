@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { ruleName } from '../model/placement/rules.ts';
-import { pdCtlOutput, regionText, rowKey, storeText } from './compose.ts';
-import { EXAMPLE } from './example.ts';
+import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './compose.ts';
+import { EXAMPLE_CLUSTER } from './example.ts';
 import { rulesOfRegion } from './fit.ts';
-import { importedFrom, storesWith } from './testing.ts';
-import { isFull } from './room.ts';
+import { clusterFromTexts, storeOutputWithStatuses } from './testing.ts';
+import { isStoreFull } from './room.ts';
 
 const SHOW = 'config placement-rules show';
 const USUAL = { group_id: 'pd', id: 'default', start_key: '', end_key: '', role: 'voter', count: 3 };
-const RANGE = { start_key: rowKey(108).toUpperCase(), end_key: rowKey(110) };
-const CLUSTER = storeText(EXAMPLE) + regionText(EXAMPLE);
+const RANGE = { start_key: encodedTidbRowKey(108).toUpperCase(), end_key: encodedTidbRowKey(110) };
+const CLUSTER = pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER);
 
 /** Returns the names of the rules of one Region outside of `RANGE`, and of one inside. */
 function inForce(...texts: string[]): string[] {
-  const imported = importedFrom(CLUSTER, ...texts);
+  const imported = clusterFromTexts(CLUSTER, ...texts);
   return imported.regions
     .filter(({ id }) => id === 48 || id === 52)
     .map((region) => rulesOfRegion(region, imported).map(ruleName).join());
@@ -21,7 +21,7 @@ function inForce(...texts: string[]): string[] {
 
 test('without rules, the settings make the default rule', () => {
   const replication = { 'max-replicas': 5, 'location-labels': 'zone,host', 'isolation-level': 'zone' };
-  expect(importedFrom(pdCtlOutput('config show', { replication }))).toMatchObject({
+  expect(clusterFromTexts(pdCtlOutput('config show', { replication }))).toMatchObject({
     hasRules: false,
     rules: [{ id: 'default', count: 5, locationLabels: ['zone', 'host'], isolationLevel: 'zone' }],
   });
@@ -44,10 +44,10 @@ test('bundles and groups say which group overrides', () => {
     { group_id: 'pd', rules: [USUAL] },
     { group_id: 'own', group_index: 2, group_override: true, rules: [own] },
   ]);
-  expect(importedFrom(rules).unknownGroups).toEqual(['own']);
+  expect(clusterFromTexts(rules).unknownGroups).toEqual(['own']);
   for (const texts of [[rules, groups], [bundles]]) {
     expect(inForce(...texts)).toEqual(['pd/default', 'own/a']);
-    expect(importedFrom(...texts)).toMatchObject({ hasRules: true, unknownGroups: [] });
+    expect(clusterFromTexts(...texts)).toMatchObject({ hasRules: true, unknownGroups: [] });
   }
 });
 
@@ -57,7 +57,7 @@ test.each([
   ['a list that leaves keys without a voter', pdCtlOutput(SHOW, [{ ...USUAL, ...RANGE }])],
   ['a rule with an unknown role', pdCtlOutput(SHOW, [USUAL, { ...USUAL, role: 'witness' }])],
 ])('%s is not all rules', (_, text) => {
-  expect(importedFrom(text).hasRules).toBe(false);
+  expect(clusterFromTexts(text).hasRules).toBe(false);
 });
 
 test('a bundle that is cut gives the rules before the cut', () => {
@@ -70,13 +70,15 @@ test('a bundle that is cut gives the rules before the cut', () => {
       ],
     },
   ]);
-  expect(importedFrom(text.slice(0, -20))).toMatchObject({ hasRules: false, rules: [{ count: 5 }] });
+  expect(clusterFromTexts(text.slice(0, -20))).toMatchObject({ hasRules: false, rules: [{ count: 5 }] });
 });
 
 test('store limits come from their command or from the settings, else they are the default', () => {
   const limits = { 2: { 'add-peer': 40, 'remove-peer': 50 } };
   for (const value of [limits, { schedule: { 'store-limit': limits } }])
-    expect([...importedFrom(storesWith({}, {}), JSON.stringify(value)).storeLimits.values()]).toEqual([
+    expect([
+      ...clusterFromTexts(storeOutputWithStatuses({}, {}), JSON.stringify(value)).storeLimits.values(),
+    ]).toEqual([
       { addPeer: 15, removePeer: 15, isPasted: false },
       { addPeer: 40, removePeer: 50, isPasted: true },
     ]);
@@ -86,24 +88,24 @@ test('DR auto-sync is read from its own answer and from all settings', () => {
   const sites = { 'label-key': 'DC', primary: 'east', dr: 'west', 'wait-store-timeout': '30s' };
   const mode = { 'replication-mode': 'dr-auto-sync', 'dr-auto-sync': sites };
   for (const value of [mode, { schedule: {}, 'replication-mode': mode }])
-    expect(importedFrom(JSON.stringify(value)).replicationMode).toMatchObject({
+    expect(clusterFromTexts(JSON.stringify(value)).replicationMode).toMatchObject({
       labelKey: 'dc',
       dr: 'west',
       waitStoreMs: 30_000,
     });
   expect(
-    importedFrom(JSON.stringify({ ...mode, 'replication-mode': 'majority' })).replicationMode,
+    clusterFromTexts(JSON.stringify({ ...mode, 'replication-mode': 'majority' })).replicationMode,
   ).toBeNull();
 });
 
 test('a store is full by its free share, unless it is nearly empty', () => {
-  const imported = importedFrom(
-    storesWith(
+  const imported = clusterFromTexts(
+    storeOutputWithStatuses(
       { capacity: '40GiB', available: '30GiB', region_score: 4e9 },
       { capacity: '100GiB', available: '10GiB', region_count: 20 },
       { capacity: '100GiB', available: '10GiB' },
       { capacity: '100GiB', available: '7GiB', region_count: 20 },
     ),
   );
-  expect(imported.tikv.map((store) => isFull(store, imported))).toEqual([false, false, true, true]);
+  expect(imported.tikv.map((store) => isStoreFull(store, imported))).toEqual([false, false, true, true]);
 });

@@ -1,12 +1,18 @@
-import { buildRuleList, defaultRule, groupOf, isDefaultRule, ruleName } from '../model/placement/rules.ts';
+import {
+  buildRuleList,
+  defaultRule,
+  ruleGroupOf,
+  isDefaultRule,
+  ruleName,
+} from '../model/placement/rules.ts';
 import type { PlacementRule, RuleGroup } from '../model/placement/rules.ts';
 import { maxByPerKey, unique } from './lists.ts';
-import { numberOf } from './read/json.ts';
+import { asNonNegativeNumber } from './read/json.ts';
 import type { StoreLimit } from './read/placement.ts';
-import { isTiflash, type Reading, type Store } from './read/reading.ts';
+import { isTiflash, type ParsedText, type Store } from './read/reading.ts';
 import type { ImportedSettings } from './settings.ts';
 import { LIFTED_STORE_LIMIT } from './store-limit.ts';
-import { durationMs, MINUTE } from './time.ts';
+import { parseDurationMs, MINUTE } from './time.ts';
 
 /** The settings of DR Auto-Sync, in which writes are acknowledged only when both sites have them (pd: pkg/replication/replication_mode.go). */
 export interface DrAutoSync {
@@ -36,7 +42,7 @@ const lastOfEach = <T>(items: readonly T[], keyOf: (item: T) => string): T[] =>
   maxByPerKey(items, keyOf, () => 0);
 
 /** Returns the placement rules that PD applies. Rules carry no time, so a later list of all rules replaces those pasted before it. */
-export function rulesOf(readings: readonly Reading[], settings: ImportedSettings) {
+export function placementRulesInForce(readings: readonly ParsedText[], settings: ImportedSettings) {
   const from = readings.findLastIndex(({ whole }) => whole.has('rules'));
   const pasted = lastOfEach(
     settings.usesRules ? readings.slice(Math.max(0, from)).flatMap(({ placement }) => placement.rules) : [],
@@ -46,7 +52,7 @@ export function rulesOf(readings: readonly Reading[], settings: ImportedSettings
     readings.flatMap(({ placement }) => placement.groups),
     ({ id }) => id,
   );
-  const others = unique(pasted.map(groupOf)).filter((group) => !given.some(({ id }) => id === group));
+  const others = unique(pasted.map(ruleGroupOf)).filter((group) => !given.some(({ id }) => id === group));
   const ruleGroups = [...given, ...others.map((id) => usualGroup(id, pasted))];
   // PD refuses rules that leave a range without a voter, so a list that does so must be incomplete.
   const hasRules =
@@ -82,19 +88,19 @@ export function rulesOf(readings: readonly Reading[], settings: ImportedSettings
 /** Infers a rule group that was not pasted. The group of a TiDB partition takes the index of its rules, which is higher than a table's. */
 function usualGroup(id: string, rules: readonly PlacementRule[]): RuleGroup {
   const override = TIDB_GROUP.test(id);
-  const own = rules.find((rule) => groupOf(rule) === id)?.index ?? 0;
+  const own = rules.find((rule) => ruleGroupOf(rule) === id)?.index ?? 0;
   return { id, index: GROUP_INDEX.get(id) ?? (override ? Math.max(TABLE_INDEX, own) : 0), override };
 }
 
 /** Returns each store's limits. A store without a pasted limit gets PD's default, with `remove-peer` lifted if the store is Offline. */
 export function storeLimitsOf(
-  readings: readonly Reading[],
+  readings: readonly ParsedText[],
   stores: readonly Store[],
   config: ReadonlyMap<string, string>,
 ): ReadonlyMap<number, StoreLimit & { readonly isPasted: boolean }> {
   const pasted = new Map(readings.flatMap(({ placement }) => [...placement.limits]));
   // Up to v4.0.1, one setting gives the limit of all stores.
-  const rate = numberOf(config.get('store-balance-rate')) || null;
+  const rate = asNonNegativeNumber(config.get('store-balance-rate')) || null;
   return new Map(
     stores.map((store) => {
       const usual = rate ?? (isTiflash(store) ? TIFLASH_LIMIT : TIKV_LIMIT);
@@ -110,14 +116,14 @@ export function storeLimitsOf(
 }
 
 /** Returns the settings of DR Auto-Sync; null in the default replication mode, in which a majority of voters is enough. */
-export function replicationModeOf(readings: readonly Reading[]): DrAutoSync | null {
+export function replicationModeOf(readings: readonly ParsedText[]): DrAutoSync | null {
   const mode = new Map(readings.flatMap(({ placement }) => [...placement.mode]));
   if (mode.get('mode') !== 'dr-auto-sync') return null;
   return {
     labelKey: (mode.get('label-key') ?? '').toLowerCase(),
     primary: mode.get('primary') ?? '',
     dr: mode.get('dr') ?? '',
-    waitStoreMs: durationMs(mode.get('wait-store-timeout')) ?? MINUTE,
+    waitStoreMs: parseDurationMs(mode.get('wait-store-timeout')) ?? MINUTE,
     state: mode.get('state') ?? '',
   };
 }

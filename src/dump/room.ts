@@ -1,4 +1,4 @@
-import { isSpecialUse } from '../model/placement/labels.ts';
+import { isSpecialUseStore } from '../model/placement/labels.ts';
 import type { Disk } from '../model/placement/score.ts';
 import { MIB } from '../model/settings/setting.ts';
 import type { ImportedCluster } from './cluster.ts';
@@ -11,7 +11,7 @@ import type { ImportedSettings } from './settings.ts';
 const ENOUGH_MIB = 8 * 1_024;
 
 /** Returns a store's disk; null if the texts do not give its capacity. Without `used_size`, all files on the disk count as the store's own. */
-export function diskOf(id: number, imported: ImportedCluster): Disk | null {
+export function diskOfStore(id: number, imported: ImportedCluster): Disk | null {
   const { capacity = 0, available = 0, used = null } = imported.stores.get(id) ?? {};
   if (capacity === 0) return null;
   const usedMib = Math.max(0, used ?? capacity - available) / MIB;
@@ -27,11 +27,11 @@ export function isLowOnSpace(disk: Disk | null, replicas: number, settings: Impo
   return disk.availableMib < disk.capacityMib * (1 - settings.lowSpaceRatio);
 }
 
-export function isFull({ id, replicas }: Store, imported: ImportedCluster): boolean {
-  return isLowOnSpace(diskOf(id, imported), replicas ?? Infinity, imported.settings);
+export function isStoreFull({ id, replicas }: Store, imported: ImportedCluster): boolean {
+  return isLowOnSpace(diskOfStore(id, imported), replicas ?? Infinity, imported.settings);
 }
 
 /** True if PD may send replicas to the store while it has room. That includes a store that is only Disconnected, for which PD waits. */
 export function mayReceiveReplicas({ id, state }: Store, imported: ImportedCluster): boolean {
-  return (state === 'Up' || state === 'Disconnected') && !isSpecialUse(labelledStore(id, imported));
+  return (state === 'Up' || state === 'Disconnected') && !isSpecialUseStore(labelledStore(id, imported));
 }

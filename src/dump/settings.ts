@@ -1,5 +1,5 @@
-import { numberOf } from './read/json.ts';
-import { durationMs, HOUR, MINUTE } from './time.ts';
+import { asNonNegativeNumber } from './read/json.ts';
+import { parseDurationMs, HOUR, MINUTE } from './time.ts';
 
 /** PD's settings, from `config show` or else the defaults of the cluster's version. */
 export type ImportedSettings = ReturnType<typeof importedSettingsOf>;
@@ -9,7 +9,7 @@ export type ImportedSettings = ReturnType<typeof importedSettingsOf>;
  * default for `max-replicas`.
  */
 export function importedSettingsOf(config: ReadonlyMap<string, string>, version: string, voters: number) {
-  const figure = (name: string, usual: number): number => numberOf(config.get(name)) ?? usual;
+  const figure = (name: string, usual: number): number => asNonNegativeNumber(config.get(name)) ?? usual;
   const flag = (name: string, usual: boolean): boolean =>
     (config.get(name) ?? String(usual)).toLowerCase() === 'true';
   const defaults = defaultsOf(version);
@@ -30,8 +30,8 @@ export function importedSettingsOf(config: ReadonlyMap<string, string>, version:
       flag('enable-cross-table-merge', defaults.crossTableMerge) ||
       (config.get('key-type') ?? 'table') !== 'table',
     oneWayMerge: flag('enable-one-way-merge', false),
-    splitMergeMs: durationMs(config.get('split-merge-interval')) ?? HOUR,
-    storeDownMs: durationMs(config.get('max-store-down-time')) ?? 30 * MINUTE,
+    splitMergeMs: parseDurationMs(config.get('split-merge-interval')) ?? HOUR,
+    storeDownMs: parseDurationMs(config.get('max-store-down-time')) ?? 30 * MINUTE,
     lowSpaceRatio: figure('low-space-ratio', 0.8),
     highSpaceRatio: figure('high-space-ratio', 0.7),
     // A cluster that was upgraded from v4 has an empty score formula, which PD treats as v1.
@@ -73,7 +73,7 @@ const REPAIR_SWITCHES = {
 export type RepairKind = keyof typeof REPAIR_SWITCHES;
 
 /** Returns the name and value of the setting that prevents this kind of repair; null if none does (pd: pkg/schedule/checker). */
-export function settingThatBlocks(
+export function settingThatBlocksRepair(
   repair: RepairKind,
   settings: ImportedSettings,
 ): readonly [name: string, value: string] | null {

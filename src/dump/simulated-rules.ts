@@ -4,7 +4,7 @@ import { rulesOfRegion } from './fit.ts';
 import type { Region } from './read/reading.ts';
 
 /** Whether the texts say by which labels PD isolates replicas. */
-export function knowsIsolation({ config, hasRules }: ImportedCluster): boolean {
+export function areLocationLabelsKnown({ config, hasRules }: ImportedCluster): boolean {
   return hasRules || config.has('location-labels');
 }
 
@@ -13,10 +13,12 @@ export function knowsIsolation({ config, hasRules }: ImportedCluster): boolean {
  * Region that spans a rule's boundary gets the rules of its first key, and replicas are spread over zones unless the texts say otherwise.
  * Equal rules are the same object.
  */
-export function simulatedRules(imported: ImportedCluster): (region: Region) => readonly PlacementRule[] {
+export function assumedPlacementRules(
+  imported: ImportedCluster,
+): (region: Region) => readonly PlacementRule[] {
   const byShape = new Map<string, PlacementRule>();
   const known = new Map<PlacementRule, PlacementRule>();
-  const assumed = knowsIsolation(imported) || imported.zoneLabel === null ? [] : [imported.zoneLabel];
+  const assumed = areLocationLabelsKnown(imported) || imported.zoneLabel === null ? [] : [imported.zoneLabel];
   const canonical = (rule: PlacementRule): PlacementRule => {
     const { role, count, constraints = [], locationLabels = [], isolationLevel = '' } = rule;
     const labels = locationLabels.length === 0 && isDefaultRule(rule) ? assumed : locationLabels;

@@ -1,20 +1,20 @@
 import { formatStatement } from '../model/words/statement.ts';
-import { pdCtlOutput, regionText, storeText } from './compose.ts';
+import { pdCtlOutput, pdCtlRegionOutput, pdCtlStoreOutput } from './compose.ts';
 import { importCluster } from './cluster.ts';
 import type { ImportedCluster } from './cluster.ts';
-import { EXAMPLE, exampleText } from './example.ts';
-import { findingsOf } from './questions/index.ts';
-import { readText } from './read/text.ts';
+import { EXAMPLE_CLUSTER, examplePdCtlOutput } from './example.ts';
+import { diagnoseCluster } from './questions/index.ts';
+import { parsePastedText } from './read/text.ts';
 import { english } from './words/index.ts';
 import type { Sentence } from './words/index.ts';
 
 /** Invented outputs in the formats of pd-ctl, cdc and the servers' logs. For tests only. */
 
-export const importedFrom = (...texts: string[]): ImportedCluster =>
-  importCluster(texts.map((text) => readText('text', text)));
+export const clusterFromTexts = (...texts: string[]): ImportedCluster =>
+  importCluster(texts.map((text) => parsePastedText('text', text)));
 
-export function sentencesOf(imported: ImportedCluster): Sentence[] {
-  const { summary, problems, sections } = findingsOf(imported);
+export function findingSentencesOf(imported: ImportedCluster): Sentence[] {
+  const { summary, problems, sections } = diagnoseCluster(imported);
   return [
     ...summary,
     ...problems,
@@ -24,15 +24,15 @@ export function sentencesOf(imported: ImportedCluster): Sentence[] {
 
 /** Returns all findings about the pasted texts as one English string. */
 export const findingsText = (...texts: string[]): string =>
-  sentencesOf(importedFrom(...texts))
+  findingSentencesOf(clusterFromTexts(...texts))
     .map((sentence) => formatStatement(sentence, english).replaceAll('`', ''))
     .join(' ');
 
-/** The current time in tests, in seconds: 2025-03-04 10:00:00 UTC, as in `storeText`. */
+/** The current time in tests, in seconds: 2025-03-04 10:00:00 UTC, as in `pdCtlStoreOutput`. */
 export const NOW_S = 1_741_082_400;
 
 /** Returns PD's timestamp for `agoS` seconds before `NOW_S`. */
-export const tso = (agoS: number, logical = 0): string =>
+export const tsoSecondsAgo = (agoS: number, logical = 0): string =>
   `${(NOW_S - agoS) * 262_144}${String(logical).padStart(3, '0')}`;
 
 export function logLine(
@@ -53,11 +53,16 @@ export function logLine(
 export function slowTableLine(checkpoint: number, resolved: number, stages: readonly number[] = []): string {
   const names = ['puller-ingress', 'puller-egress', 'sorter-egress'];
   return logLine('schedulerv3: slow table', {
-    ...{ changefeed: 'payroll-copy', tableID: 108, checkpointTs: tso(checkpoint), resolvedTs: tso(resolved) },
+    ...{
+      changefeed: 'payroll-copy',
+      tableID: 108,
+      checkpointTs: tsoSecondsAgo(checkpoint),
+      resolvedTs: tsoSecondsAgo(resolved),
+    },
     tableStatus: stages
       .map(
         (age, i) =>
-          `stage_checkpoints:<key:"${names[i]}" value:<checkpoint_ts:${tso(checkpoint)} resolved_ts:${tso(age)} > >`,
+          `stage_checkpoints:<key:"${names[i]}" value:<checkpoint_ts:${tsoSecondsAgo(checkpoint)} resolved_ts:${tsoSecondsAgo(age)} > >`,
       )
       .join(' '),
   });
@@ -80,17 +85,17 @@ export const changefeedText = (
 {
   "id": "payroll-copy",
   "sink_uri": "mysql://writer:hunter2@ledger.example:3306/",
-  "resolved_ts": ${tso(2)},
-  "checkpoint_tso": ${tso(agoS)},
+  "resolved_ts": ${tsoSecondsAgo(2)},
+  "checkpoint_tso": ${tsoSecondsAgo(agoS)},
   "state": "${state}"
 }
 `;
 
 /** Returns the output of `store` for stores 1, 2, 3 …, with 900 replicas each and the given status fields. */
-export const storesWith = (
+export const storeOutputWithStatuses = (
   ...figures: { readonly state?: string; readonly [name: string]: unknown }[]
 ): string =>
-  storeText({
+  pdCtlStoreOutput({
     regions: [],
     stores: figures.map(({ state = 'Up', ...status }, i) => ({
       id: i + 1,
@@ -119,55 +124,60 @@ Actor 9: \`totals\` [912.4s]
 `;
 
 /** Typical questions of operators, each with a text that they would paste and the expected answer. */
-export const QUESTIONS: readonly (readonly [question: string, text: string, answer: string])[] = [
+export const OPERATOR_QUESTION_CASES: readonly (readonly [question: string, text: string, answer: string])[] =
   [
-    'who holds the checkpoint',
-    slowTableLine(600, 595, [1, 591, 595]),
-    'Table 108 is 10 min behind. The puller adds 9 min 50 s.',
-  ],
-  ['why empty Regions stay', exampleText(), 'It lies in another table, and enable-cross-table-merge is off.'],
-  [
-    'why leaders are uneven',
-    storesWith({ leader_count: 450 }, { leader_count: 0 }, { leader_count: 450 }) +
-      pdCtlOutput('scheduler config evict-leader-scheduler', { 'store-id-ranges': { 2: [] } }),
-    'evict-leader-scheduler keeps leaders off store 2.',
-  ],
-  [
-    'why a store stays Offline',
-    storesWith({}, {}, { state: 'Offline' }),
-    'Store 3 stays Offline: no store can take its replicas. It needs 3 other stores Up, and has 2.',
-  ],
-  [
-    'what stops when a zone dies',
-    storeText(EXAMPLE) + regionText(EXAMPLE),
-    'If north dies, 1 Region stops and 3 leaders move.',
-  ],
-  [
-    'what crosses zones',
-    regionText(EXAMPLE) + storeText(EXAMPLE),
-    'Replication sends 304 MB a minute between zones, for 154 MB written.',
-  ],
-  [
-    'why one node slows everybody',
-    logLine('[store 5] handle 9 pending peers include 9 ready, 4 entries, 20 messages and 0 snapshots', {
-      takes: 5_200,
-    }),
-    'Store 5 stood still for 5.2 s over 4 log entries: its disk or its CPU stalled.',
-  ],
-  [
-    'who holds garbage collection',
-    safePointText(['gc_worker', tso(600)], ['ticdc-7', tso(7_200), 3_600]),
-    'ticdc-7 holds garbage collection at 2025-03-04 08:00:00 UTC.',
-  ],
-  [
-    'how long the lag lasts after a restart',
-    storesWith({ leader_count: 300 }, { leader_count: 540 }) +
-      logLine('cdc resolver initialized and schedule resolver ready', { takes: '40.2s', region_id: 52 }),
-    'After a restart of store 2, TiCDC scans up to 540 Regions again: 1 min 30 s of lag if a scan takes one second.',
-  ],
-  [
-    'which actor holds the barrier',
-    AWAIT_TREE,
-    'Actor 8 holds the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
-  ],
-];
+    [
+      'who holds the checkpoint',
+      slowTableLine(600, 595, [1, 591, 595]),
+      'Table 108 is 10 min behind. The puller adds 9 min 50 s.',
+    ],
+    [
+      'why empty Regions stay',
+      examplePdCtlOutput(),
+      'It lies in another table, and enable-cross-table-merge is off.',
+    ],
+    [
+      'why leaders are uneven',
+      storeOutputWithStatuses({ leader_count: 450 }, { leader_count: 0 }, { leader_count: 450 }) +
+        pdCtlOutput('scheduler config evict-leader-scheduler', { 'store-id-ranges': { 2: [] } }),
+      'evict-leader-scheduler keeps leaders off store 2.',
+    ],
+    [
+      'why a store stays Offline',
+      storeOutputWithStatuses({}, {}, { state: 'Offline' }),
+      'Store 3 stays Offline: no store can take its replicas. It needs 3 other stores Up, and has 2.',
+    ],
+    [
+      'what stops when a zone dies',
+      pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER),
+      'If north dies, 1 Region stops and 3 leaders move.',
+    ],
+    [
+      'what crosses zones',
+      pdCtlRegionOutput(EXAMPLE_CLUSTER) + pdCtlStoreOutput(EXAMPLE_CLUSTER),
+      'Replication sends 304 MB a minute between zones, for 154 MB written.',
+    ],
+    [
+      'why one node slows everybody',
+      logLine('[store 5] handle 9 pending peers include 9 ready, 4 entries, 20 messages and 0 snapshots', {
+        takes: 5_200,
+      }),
+      'Store 5 stood still for 5.2 s over 4 log entries: its disk or its CPU stalled.',
+    ],
+    [
+      'who holds garbage collection',
+      safePointText(['gc_worker', tsoSecondsAgo(600)], ['ticdc-7', tsoSecondsAgo(7_200), 3_600]),
+      'ticdc-7 holds garbage collection at 2025-03-04 08:00:00 UTC.',
+    ],
+    [
+      'how long the lag lasts after a restart',
+      storeOutputWithStatuses({ leader_count: 300 }, { leader_count: 540 }) +
+        logLine('cdc resolver initialized and schedule resolver ready', { takes: '40.2s', region_id: 52 }),
+      'After a restart of store 2, TiCDC scans up to 540 Regions again: 1 min 30 s of lag if a scan takes one second.',
+    ],
+    [
+      'which actor holds the barrier',
+      AWAIT_TREE,
+      'Actor 8 holds the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
+    ],
+  ];

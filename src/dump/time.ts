@@ -16,7 +16,7 @@ export const plausibleTimeOrNull = (ms: number): number | null => (ms >= EARLIES
  * Returns the physical part of a PD timestamp; null if it is not plausible. The timestamp exceeds a safe integer, so this uses long
  * division.
  */
-export function tsoMs(digits: string | undefined): number | null {
+export function tsoPhysicalMs(digits: string | undefined): number | null {
   if (digits === undefined || !/^\d{1,20}$/.test(digits)) return null;
   let ms = 0;
   let rest = 0;
@@ -29,8 +29,8 @@ export function tsoMs(digits: string | undefined): number | null {
 }
 
 /** Returns the age of a PD timestamp at the time `atMs`, in milliseconds; null if either is unknown. */
-export function ageOf(tso: string | undefined, atMs: number | null): number | null {
-  const ms = tsoMs(tso);
+export function tsoAgeMs(tso: string | undefined, atMs: number | null): number | null {
+  const ms = tsoPhysicalMs(tso);
   return ms === null || atMs === null ? null : Math.max(0, atMs - ms);
 }
 
@@ -67,7 +67,7 @@ export function formatUtc(ms: number): string {
 const UNITS: Readonly<Record<string, number>> = { h: HOUR, m: MINUTE, s: SECOND, ms: 1, ns: 1e-6 };
 
 /** Parses a duration as Go and Rust print it, such as `5h15m47.1s` or `389.6ms`. A bare number is in milliseconds, as TiKV logs it. */
-export function durationMs(text = ''): number | null {
+export function parseDurationMs(text = ''): number | null {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   const parts = [...text.matchAll(/(\d{1,15}(?:\.\d+)?)(h|[mnuµμ]?s|m)/gy)];
   if (parts.length === 0) return null;

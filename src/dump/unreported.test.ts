@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { regionText, rowKey, storeText } from './compose.ts';
-import { planOf } from './plan/index.ts';
-import { findingsOf } from './questions/index.ts';
-import { findingsText, importedFrom } from './testing.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './compose.ts';
+import { planClusterChange } from './plan/index.ts';
+import { diagnoseCluster } from './questions/index.ts';
+import { findingsText, clusterFromTexts } from './testing.ts';
 
 /** Returns the texts of a cluster with ten Regions, of which only the first `reported` have a leader. */
 function restarted(reported: number, thirdStore = 'Up'): [stores: string, regions: string] {
@@ -14,14 +14,14 @@ function restarted(reported: number, thirdStore = 'Up'): [stores: string, region
   const regions = Array.from({ length: 10 }, (_, i) => ({
     id: 10 + i,
     voters: [1, 2, 3],
-    start: i === 0 ? '' : rowKey(100 + i),
+    start: i === 0 ? '' : encodedTidbRowKey(100 + i),
     ...(i < reported ? { written: 5_000 } : { leader: 0, mib: 0, keys: 0 }),
   }));
-  return [storeText({ stores, regions }), regionText({ regions })];
+  return [pdCtlStoreOutput({ stores, regions }), pdCtlRegionOutput({ regions })];
 }
 
 const factsOf = (texts: string[]) =>
-  findingsOf(importedFrom(...texts)).sections.flatMap(({ facts }) => facts);
+  diagnoseCluster(clusterFromTexts(...texts)).sections.flatMap(({ facts }) => facts);
 
 test.each([0, 2])('a PD that knows %i of 10 leaders may have restarted', (reported) => {
   const both = restarted(reported);
@@ -30,7 +30,10 @@ test.each([0, 2])('a PD that knows %i of 10 leaders may have restarted', (report
     expect(findingsText(...texts)).toMatch(/PD may have restarted.*too few of the leaders/);
   }
   expect(findingsText(...both)).toContain('If z2 dies, no Region stops. How many leaders move is unknown.');
-  expect(planOf(importedFrom(...both), 'restart')).toEqual({ ok: false, error: ['plan.unreported'] });
+  expect(planClusterChange(clusterFromTexts(...both), 'restart')).toEqual({
+    ok: false,
+    error: ['plan.unreported'],
+  });
 });
 
 test('traffic is a lower bound until the leaders have reported', () => {

@@ -1,12 +1,12 @@
 import { sum } from './lists.ts';
-import type { ContentKind, Region, Store } from './read/reading.ts';
+import type { PastedContentKind, Region, Store } from './read/reading.ts';
 
 /** PD persists a Region's replicas, but not its leader, size or load. After a restart, PD lacks those until the Region reports again. */
 
 interface Listed {
   readonly tikv: readonly Store[];
   readonly regions: readonly Region[];
-  readonly whole: ReadonlySet<ContentKind>;
+  readonly whole: ReadonlySet<PastedContentKind>;
 }
 
 /** If a greater share of the leaders is missing, the known leaders do not represent the cluster. */

@@ -1,4 +1,4 @@
-import { type ImportedCluster, isDead, replicasOf } from './cluster.ts';
+import { type ImportedCluster, isStoreDead, replicaStoresOf } from './cluster.ts';
 import { unique } from './lists.ts';
 import type { Region } from './read/reading.ts';
 
@@ -13,13 +13,13 @@ export type ReplicaHealth = 'votes' | 'lags' | 'silent';
 type Dies = (store: number) => boolean;
 
 export function replicaHealthOf(store: number, region: Region, imported: ImportedCluster): ReplicaHealth {
-  if (region.down.includes(store) || isDead(store, imported)) return 'silent';
+  if (region.down.includes(store) || isStoreDead(store, imported)) return 'silent';
   return region.pending.includes(store) ? 'lags' : 'votes';
 }
 
 /** Returns the stores on which the Region's replica does not respond. */
-export const silentStoresOf = (region: Region, imported: ImportedCluster): number[] =>
-  replicasOf(region).filter((store) => replicaHealthOf(store, region, imported) === 'silent');
+export const unresponsiveStoresOf = (region: Region, imported: ImportedCluster): number[] =>
+  replicaStoresOf(region).filter((store) => replicaHealthOf(store, region, imported) === 'silent');
 
 /** Returns a Region's voters; during a joint change, those of both configurations. */
 export const votersOf = ({ voters, outgoing }: Region): readonly number[] =>
@@ -41,14 +41,20 @@ export function hasMajority(region: Region, imported: ImportedCluster, dies: Die
 }
 
 /** True if enough of a Region's voters can acknowledge a write. */
-export function canCommit(region: Region, imported: ImportedCluster, dies: Dies = () => false): boolean {
+export function canRegionCommit(
+  region: Region,
+  imported: ImportedCluster,
+  dies: Dies = () => false,
+): boolean {
   return isQuorum(region, (store) => !dies(store) && replicaHealthOf(store, region, imported) === 'votes');
 }
 
 /** True if a Region would keep a majority without the stores in `dies`, but only with a lagging replica. */
 export function needsLaggingReplica(region: Region, imported: ImportedCluster, dies: Dies): boolean {
   return (
-    region.pending.length > 0 && hasMajority(region, imported, dies) && !canCommit(region, imported, dies)
+    region.pending.length > 0 &&
+    hasMajority(region, imported, dies) &&
+    !canRegionCommit(region, imported, dies)
   );
 }
 
@@ -66,6 +72,6 @@ export function storesNeededToCommit(region: Region, imported: ImportedCluster):
 }
 
 /** True if a Region has a leader and a majority. PD can change a Region only through its leader (pd: pkg/schedule/checker/rule_checker.go). */
-export function isServing(region: Region, imported: ImportedCluster): boolean {
+export function isRegionServing(region: Region, imported: ImportedCluster): boolean {
   return region.leader !== 0 && hasMajority(region, imported);
 }

@@ -5,7 +5,7 @@ import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
-import type { MarkRow, SeriesWindow } from '../model/series.ts';
+import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
@@ -17,8 +17,8 @@ import type { SimTime } from '../model/time.ts';
 import type { TraceKind, TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { Experiment } from './experiment/experiment.ts';
-import type { WriteFollower } from './experiment/follow-write.ts';
+import type { WithAndWithoutExperiment } from './experiment/experiment.ts';
+import type { NextWriteLookahead } from './experiment/follow-write.ts';
 import type { Scrape } from './metrics/families.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 
@@ -188,7 +188,7 @@ export interface Engine {
 
   frame(): Frame;
   /** The marks of the timeline up to `newest`, even when the cursor is earlier. */
-  marks(): readonly MarkRow[];
+  marks(): readonly TimeAxisMark[];
   caption(): Caption;
   /** Latencies, lags and rates up to `newest`, even when the cursor is earlier. */
   series(from: SimTime, to: SimTime, points: number): SeriesWindow;
@@ -203,9 +203,9 @@ export interface Engine {
    */
   delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[];
   /** Compares the run with and without some commands, on two copies; needs `history`. */
-  experiment(spec: ExperimentSpec): Experiment;
+  experiment(spec: ExperimentSpec): WithAndWithoutExperiment;
   /** Follows the first put to a Region after `from`, on a copy of the run; needs `history`. */
-  followWrite(from: SimTime, region: RegionId): WriteFollower;
+  followWrite(from: SimTime, region: RegionId): NextWriteLookahead;
   /** Every item handled in `[from, to]`, with its cause. Replays that interval on a copy of the run, and so needs `history`. */
   spaceTime(from: SimTime, to: SimTime): SpaceTime;
   /** The full details of one entity, in English; null if it does not exist. */

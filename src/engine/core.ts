@@ -6,7 +6,7 @@ import type { Action } from '../model/command.ts';
 import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
-import type { MarkRow, SeriesWindow } from '../model/series.ts';
+import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec, CommandWriteProgress } from '../model/experiment.ts';
@@ -15,14 +15,18 @@ import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { CoverageListener } from '../model/coverage-points.ts';
 import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
-import type { Summary } from '../model/summary.ts';
+import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
-import { isContinuation, keepsFromDraining, interactiveEndOf } from '../scenario/document/continuation.ts';
+import {
+  isContinueRun,
+  keepsRunFromFinishing,
+  interactiveEndTime,
+} from '../scenario/document/continuation.ts';
 import { waitThresholdUs } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import { firstDifference, sortCommands } from '../scenario/document/commands.ts';
+import { firstDifferingTime, sortCommands } from '../scenario/document/commands.ts';
 import type {
   AdvanceResult,
   Caption,
@@ -34,43 +38,43 @@ import type {
 } from './api.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
-import { hasReaders, hasTransactions } from '../scenario/workloads/traits.ts';
+import { hasReadWorkloads, hasTransactions } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
-import { Experiment } from './experiment/experiment.ts';
-import { CommandFollower } from './experiment/follow-command.ts';
+import { WithAndWithoutExperiment } from './experiment/experiment.ts';
+import { CommandWriteLookahead } from './experiment/follow-command.ts';
 import { committedTxnsIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
-import { WriteFollower } from './experiment/follow-write.ts';
-import { SORTER_FILTER, sorterViewOf } from './frames/sorter.ts';
-import { type MessageView, spaceTimeOf } from './frames/spacetime.ts';
+import { NextWriteLookahead } from './experiment/follow-write.ts';
+import { SORTER_TRACE_FILTER, sorterViewOf } from './frames/sorter.ts';
+import { type MessageDisplayOptions, buildSpaceTimeDiagram } from './frames/spacetime.ts';
 import { RecentRaftBatches } from './journal/recent-batches.ts';
-import { Journal } from './journal/journal.ts';
+import { WriteAndLagJournal } from './journal/journal.ts';
 import { KEYFRAME_SPACING, SPARSE_KEYFRAME_SPACING, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { FingerprintLog } from './history/fingerprint-log.ts';
 import { whySinkIsUnfit } from '../scenario/document/sinks.ts';
 import { whyFaultIsFutile } from './actions/futile.ts';
-import { whyDiscouraged, whyImpossible } from './actions/index.ts';
-import { withRolesFilled } from './actions/roles.ts';
+import { whyRefusedFromUser, whyImpossible } from './actions/index.ts';
+import { resolveProcessRoles } from './actions/roles.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
-import type { Analysis } from './analysis/analysis.ts';
+import type { RunAnalysis } from './analysis/analysis.ts';
 import { NEVER_IDLE } from './outcome/idle.ts';
-import { readerSamples, ReadHistory } from './reads/index.ts';
+import { readClientMetrics, ReadHistory } from './reads/index.ts';
 import { withCaptionText } from './run/caption-tracker.ts';
 import type { Run } from './run/run.ts';
-import { unequalRegions } from './servers/replicas.ts';
+import { regionsWithUnequalReplicas } from './servers/replicas.ts';
 import type { Scrape } from './metrics/families.ts';
 import { startRun } from './run/start.ts';
 import { TraceHistory } from './history/trace-history.ts';
 import type { DescribeEvent } from './history/trace-store.ts';
 import { ConditionWatcher } from './history/run-until.ts';
 import { TXN_TIMELINE_KINDS } from '../model/txn-timeline-reader.ts';
-import { Meter } from './figures/meter.ts';
+import { RunMeter } from './figures/meter.ts';
 import { measureRange } from './figures/range.ts';
-import { summaryOf, type RunWithMeasurements } from './figures/summary.ts';
+import { summarizeTimeRange, type RunWithMeasurements } from './figures/summary.ts';
 import { findMergeFreeze } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
-import type { LagId, LagWaterfall, WriteId } from '../model/waterfall.ts';
+import type { LagSampleRef, LagWaterfall, WriteId } from '../model/waterfall.ts';
 
 /** The most queue items that one `step` handles in search of the next message or tick, before it assumes that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -80,12 +84,12 @@ interface History {
   readonly replayCheck: ReplayCheck;
   readonly trace: TraceHistory;
   readonly selfTest: ReplaySelfTest;
-  readonly journal: Journal;
+  readonly journal: WriteAndLagJournal;
   readonly delivered: RecentRaftBatches;
 }
 
 /** Builds the cluster of a document, and returns an engine core at time 0. Fails with a one-line message if the cluster cannot be built. */
-export function createCore(scenario: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
+export function createEngineCore(scenario: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
   const started = startRun(scenario, options.history, options.memoryBytes);
   return started.ok ? ok(new EngineCore(started.value, options)) : started;
 }
@@ -108,7 +112,7 @@ export class EngineCore implements Omit<
   private readonly prints = new FingerprintLog();
   private given: ScenarioDoc;
   /** Caches the timeline marks with their caption text filled in, because the page is sent the marks whenever the array's identity changes. */
-  private wordedMarks = new WeakMap<readonly MarkRow[], readonly MarkRow[]>();
+  private wordedMarks = new WeakMap<readonly TimeAxisMark[], readonly TimeAxisMark[]>();
   /** The condition that `advanceUntil` is waiting for; null outside that call. */
   private waiting: ConditionWatcher | null = null;
   onRecord: ((record: TraceRecord) => void) | null = null;
@@ -133,10 +137,10 @@ export class EngineCore implements Omit<
             ...(hasTransactions(run.scenario) ? [TXN_TIMELINE_KINDS] : []),
           ),
           selfTest: new ReplaySelfTest(),
-          journal: new Journal(
+          journal: new WriteAndLagJournal(
             waitThresholdUs(run.scenario),
-            new Meter(run),
-            hasReaders(run.scenario) ? new ReadHistory(run.scenario) : null,
+            new RunMeter(run),
+            hasReadWorkloads(run.scenario) ? new ReadHistory(run.scenario) : null,
           ),
           delivered: new RecentRaftBatches(),
         }
@@ -200,7 +204,7 @@ export class EngineCore implements Omit<
   }
 
   get unequalRegions(): readonly RegionId[] {
-    return this.run.conductor.lost ? [] : unequalRegions(this.run.world);
+    return this.run.conductor.lost ? [] : regionsWithUnequalReplicas(this.run.world);
   }
 
   get memoryBytes(): number {
@@ -310,7 +314,7 @@ export class EngineCore implements Omit<
     };
     this.setCommands(commands.toSpliced(executed, 0, command));
     // The document now has a command left at the moment when the run drained, so its replay will not drain there.
-    if (drained && keepsFromDraining(command)) this.redo(lastQuietAt ?? 0, executed + 1);
+    if (drained && keepsRunFromFinishing(command)) this.redo(lastQuietAt ?? 0, executed + 1);
     else if (this.ended) this.redo(this.at, executed + 1);
     else run.performNext();
     this.note();
@@ -333,7 +337,7 @@ export class EngineCore implements Omit<
     for (const { at, do: what } of commands)
       if (!Number.isInteger(at) || at < 0 || at > untilUs) return fail(['no.moment', what, at, untilUs]);
     const sorted = sortCommands(commands);
-    const differsAt = firstDifference(document.commands, sorted);
+    const differsAt = firstDifferingTime(document.commands, sorted);
     const { at } = this;
     this.setCommands(sorted);
     // The time of the last command decides when the run drains, so a change to it can change earlier records.
@@ -343,7 +347,7 @@ export class EngineCore implements Omit<
         ? Infinity
         : Math.max(this.rest.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
     // Adding or removing `continueRun` changes whether and when the run ends.
-    const isEndMoved = document.commands.some(isContinuation) !== sorted.some(isContinuation);
+    const isEndMoved = document.commands.some(isContinueRun) !== sorted.some(isContinueRun);
     const endsAt = isEndMoved
       ? Math.min(this.rest.firstQuietAt ?? Infinity, this.newestAt, untilUs)
       : Infinity;
@@ -369,7 +373,7 @@ export class EngineCore implements Omit<
   /** True if `action` continues a run that has ended. A run that a violation or the memory budget stopped cannot be continued. */
   private revives(action: Action): boolean {
     return (
-      isContinuation(action) &&
+      isContinueRun(action) &&
       this.state === 'ended' &&
       this.at < this.documentWith([{ ...action, at: this.at }]).untilUs
     );
@@ -377,7 +381,7 @@ export class EngineCore implements Omit<
 
   private documentWith(commands: readonly ScenarioCommand[]): ScenarioDoc {
     const next = commands === this.given.commands ? this.given : { ...this.given, commands };
-    const untilUs = this.options.isOpenEnded === true ? interactiveEndOf(next) : next.untilUs;
+    const untilUs = this.options.isOpenEnded === true ? interactiveEndTime(next) : next.untilUs;
     return untilUs === next.untilUs ? next : { ...next, untilUs };
   }
 
@@ -388,12 +392,12 @@ export class EngineCore implements Omit<
 
   impossible(given: Action): RefusalStatement | null {
     const { conductor, world } = this.run;
-    const action = withRolesFilled(given, world);
+    const action = resolveProcessRoles(given, world);
     const at = conductor.situation(this.document, world);
     const unfit = whySinkIsUnfit(action, world.now, this.document);
     return (
       whyImpossible(action, at) ??
-      whyDiscouraged(action, at) ??
+      whyRefusedFromUser(action, at) ??
       (unfit === null ? whyFaultIsFutile(action, world) : ['no.sink', unfit])
     );
   }
@@ -404,7 +408,7 @@ export class EngineCore implements Omit<
     return frameOf(this.run);
   }
 
-  marks(): readonly MarkRow[] {
+  marks(): readonly TimeAxisMark[] {
     const { marks } = this.analysisHistory.analysis;
     const worded = this.wordedMarks.get(marks) ?? withCaptionText(marks, this.document.beats);
     this.wordedMarks.set(marks, worded);
@@ -424,8 +428,8 @@ export class EngineCore implements Omit<
     };
   }
 
-  summary(from: SimTime, to: SimTime): Summary {
-    return summaryOf(this.recorded, from, to);
+  summary(from: SimTime, to: SimTime): RunRangeSummary {
+    return summarizeTimeRange(this.recorded, from, to);
   }
 
   measureRange(range: TimeRange): RangeFigures {
@@ -459,11 +463,11 @@ export class EngineCore implements Omit<
     return this.past.journal.slowestWrite(from, to);
   }
 
-  worstLag(from: SimTime, to: SimTime, only: string | null): LagId | null {
+  worstLag(from: SimTime, to: SimTime, only: string | null): LagSampleRef | null {
     return this.past.journal.worstLag(from, to, only);
   }
 
-  lagWaterfall(lag: LagId): LagWaterfall | null {
+  lagWaterfall(lag: LagSampleRef): LagWaterfall | null {
     return lag.at > this.newestAt ? null : this.past.journal.lagWaterfall(lag);
   }
 
@@ -471,19 +475,24 @@ export class EngineCore implements Omit<
     return this.history?.delivered.since(after, favourite) ?? [];
   }
 
-  experiment(spec: ExperimentSpec): Experiment {
+  experiment(spec: ExperimentSpec): WithAndWithoutExperiment {
     const first = must(this.document.commands[spec.commands[0] ?? -1], 'first command of an experiment');
     const origin = {
       copy: () => this.copyAt(first.at - 1),
       journal: this.past.journal,
       harmAt: (at: SimTime) => this.analysisHistory.harmAt(at),
     };
-    return new Experiment(origin, spec);
+    return new WithAndWithoutExperiment(origin, spec);
   }
 
-  followWrite(from: SimTime, region: RegionId): WriteFollower {
+  followWrite(from: SimTime, region: RegionId): NextWriteLookahead {
     // The copy that follows the write computes beyond the newest moment in slices, so that the main run does not wait for it.
-    return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
+    return new NextWriteLookahead(
+      this.copyAt(Math.min(from, this.newestAt)),
+      this.past.journal,
+      from,
+      region,
+    );
   }
 
   findCaptions(): CaptionFinder {
@@ -494,8 +503,8 @@ export class EngineCore implements Omit<
     return findMergeFreeze(this.copyAt(this.at), region);
   }
 
-  followCommand(write: CommandWriteProgress['write']): CommandFollower {
-    return new CommandFollower(this.copyAt(write.at - 1), write);
+  followCommand(write: CommandWriteProgress['write']): CommandWriteLookahead {
+    return new CommandWriteLookahead(this.copyAt(write.at - 1), write);
   }
 
   sorter(changefeed: ChangefeedId, key: string): SorterView {
@@ -503,7 +512,7 @@ export class EngineCore implements Omit<
       this.run,
       changefeed,
       key,
-      this.search({ ...SORTER_FILTER, before: this.at }, undefined),
+      this.search({ ...SORTER_TRACE_FILTER, before: this.at }, undefined),
     );
   }
 
@@ -515,12 +524,15 @@ export class EngineCore implements Omit<
     from: SimTime,
     to: SimTime,
     region: RegionId = 0,
-    contentOf?: MessageView['contentOf'],
+    contentOf?: MessageDisplayOptions['contentOf'],
   ): SpaceTime {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot draw the past');
     const copy = this.givenUp(history.keyframes.nearest(Math.max(0, from - 1), this.document));
-    return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at), { region, contentOf });
+    return buildSpaceTimeDiagram(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at), {
+      region,
+      contentOf,
+    });
   }
 
   committed(process: ProcessId, since: SqlHistoryPosition): SqlHistory | null {
@@ -532,7 +544,7 @@ export class EngineCore implements Omit<
     const { at, samples } = this.analysisHistory.analysis.collector.scrape(run.world);
     return {
       at,
-      samples: hasReaders(run.scenario) ? [...samples, ...readerSamples(run)] : samples,
+      samples: hasReadWorkloads(run.scenario) ? [...samples, ...readClientMetrics(run)] : samples,
     };
   }
 
@@ -540,7 +552,7 @@ export class EngineCore implements Omit<
     return this.run;
   }
 
-  analysisAtCursor(): Analysis {
+  analysisAtCursor(): RunAnalysis {
     const { analysisHistory, history, run } = this;
     return history === null ? analysisHistory.analysis : analysisHistory.chronicleAt(run, history.keyframes);
   }
@@ -552,7 +564,7 @@ export class EngineCore implements Omit<
   differsFrom(print: LinkFingerprint): SimTime | null {
     const until = Math.min(
       this.document.untilUs,
-      firstDifference(this.given.commands, this.document.commands),
+      firstDifferingTime(this.given.commands, this.document.commands),
     );
     return this.prints.differsFrom(print, until, this.ended ? this.at : null);
   }
@@ -688,6 +700,6 @@ export class EngineCore implements Omit<
 
 /** The time of the last command that the run must carry out before it can drain; −1 if there is none. */
 function lastCommandAt({ commands, untilUs }: ScenarioDoc): SimTime {
-  const end = commands.findIndex((command) => command.at > untilUs || !keepsFromDraining(command));
+  const end = commands.findIndex((command) => command.at > untilUs || !keepsRunFromFinishing(command));
   return commands[(end < 0 ? commands.length : end) - 1]?.at ?? -1;
 }

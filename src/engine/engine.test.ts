@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Rng } from '../base/rng.ts';
-import { engineAt, engineOf, FIRST_LIGHT, SHORT_STORY, storyOf } from './testing.ts';
+import { engineAt, engineOf, FULL_CLUSTER_SCENARIO, SHORT_STORY, storyOf } from './testing.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -41,19 +41,19 @@ describe('determinism', () => {
   });
 
   test('at a given moment the frame is the same whether one went there or came back to it', () => {
-    const engine = engineAt(FIRST_LIGHT, 4 * S);
+    const engine = engineAt(FULL_CLUSTER_SCENARIO, 4 * S);
     engine.seek(2_345 * MS);
     const there = engine.frame();
     engine.seek(3_900 * MS);
     engine.seek(100 * MS);
     engine.seek(2_345 * MS);
     expect(engine.frame()).toEqual(there);
-    expect(engineOf(FIRST_LIGHT).advance(2_345 * MS).at).toBe(2_345 * MS);
+    expect(engineOf(FULL_CLUSTER_SCENARIO).advance(2_345 * MS).at).toBe(2_345 * MS);
     expect(engine.newest).toBe(4 * S);
   });
 
   test('another seed gives another run', () => {
-    const prints = [1, 2].map((seed) => engineAt({ ...FIRST_LIGHT, seed }, S).fingerprint);
+    const prints = [1, 2].map((seed) => engineAt({ ...FULL_CLUSTER_SCENARIO, seed }, S).fingerprint);
     expect(prints[0]).not.toBe(prints[1]);
   });
 });

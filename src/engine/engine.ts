@@ -9,7 +9,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine, EngineOptions, TraceFilter } from './api.ts';
 import { EngineCore } from './core.ts';
 import { ClientHistory } from './export/client-history.ts';
-import { describe, details, report, written } from './readings.ts';
+import { describe, inspectEntity, reportAtCursor, writtenFilesOf } from './readings.ts';
 import { startRun } from './run/start.ts';
 
 /** Builds the cluster of a document, and returns an engine at time 0. Fails with a one-line message if the cluster cannot be built. */
@@ -21,16 +21,16 @@ export function createEngine(scenario: ScenarioDoc, options: EngineOptions): Res
 /** The engine core together with the queries of `readings.ts`. The page's worker has only the core, and loads those queries on first use. */
 class WholeEngine extends EngineCore implements Engine {
   inspect(ref: EntityRef): ReturnType<Engine['inspect']> {
-    const found = details(this, ref);
+    const found = inspectEntity(this, ref);
     return found === null ? null : formatInspection(found, english);
   }
 
   details(ref: EntityRef): ReturnType<Engine['details']> {
-    return details(this, ref);
+    return inspectEntity(this, ref);
   }
 
   written(): ReturnType<Engine['written']> {
-    return written(this);
+    return writtenFilesOf(this);
   }
 
   clientHistory(): ClientHistory {
@@ -38,7 +38,7 @@ class WholeEngine extends EngineCore implements Engine {
   }
 
   report(): ReturnType<Engine['report']> {
-    return report(this);
+    return reportAtCursor(this);
   }
 
   trace(filter: TraceFilter): ReturnType<Engine['trace']> {

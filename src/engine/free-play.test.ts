@@ -3,7 +3,7 @@ import { must } from '../base/assert.ts';
 import type { Action } from '../model/command.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { click } from './free-play.ts';
+import { performClickedAction } from './free-play.ts';
 import { createEngine } from './index.ts';
 import type { Engine } from './index.ts';
 import { changedScenario } from './outcome/testing.ts';
@@ -53,7 +53,7 @@ describe.each([
 
   test('ends as before after an undo, and goes on again after a redo', () => {
     const engine = openAt(scenario, clickAt);
-    click(engine, { do: 'kill', process: 'store-3' }, ALONE);
+    performClickedAction(engine, { do: 'kill', process: 'store-3' }, ALONE);
     engine.advance(7 * US_PER_S);
     const { doc, fingerprint } = engine;
     engine.rewrite(scenario.commands);
@@ -68,7 +68,7 @@ describe.each([
 test('no other action continues a run, and a refused click changes nothing', () => {
   const engine = openAt(DRAINS, Infinity);
   expect(engine.act({ do: 'kill', process: 'store-1' })).toEqual({ ok: false, error: ['no.run-left'] });
-  expect(click(engine, { do: 'restart', process: 'store-1' }, ALONE).ok).toBe(false);
+  expect(performClickedAction(engine, { do: 'restart', process: 'store-1' }, ALONE).ok).toBe(false);
   expect([engine.state, scriptOf(engine)]).toEqual(['ended', []]);
 });
 
@@ -109,7 +109,7 @@ describe('a click stops the script', () => {
   test.each([0.5, 6])('with its repairs, after playing to %s s', (seconds) => {
     const engine = openAt(scenario, seconds * US_PER_S);
     engine.seek(US_PER_S / 2);
-    click(engine, { do: 'pause', process: 'store-1' }, ALONE);
+    performClickedAction(engine, { do: 'pause', process: 'store-1' }, ALONE);
     expect(scriptOf(engine)).toEqual([...PAST, '0.5 pause']);
   });
 });

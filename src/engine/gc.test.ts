@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { libraryDoc } from '../scenario/library/index.ts';
-import { setPaths } from '../scenario/document/set.ts';
+import { setScenarioFields } from '../scenario/document/set.ts';
 import type { Action } from '../model/command.ts';
 import { createEngine } from './index.ts';
 import { english } from '../model/words/index.ts';
@@ -20,7 +20,7 @@ function run(
 ): Told {
   const story = libraryDoc('collected-too-early');
   if (story === null) throw new Error('no such story');
-  const scenario = setPaths(story, settings);
+  const scenario = setScenarioFields(story, settings);
   if (!scenario.ok) throw new Error(scenario.error);
   const all = [...scenario.value.commands, ...commands].sort((a, b) => a.at - b.at);
   const built = createEngine({ ...scenario.value, commands: all }, { history: false });

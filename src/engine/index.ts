@@ -3,9 +3,9 @@
 export { createEngine } from './engine.ts';
 export type * from './api.ts';
 export { doHuntJob } from './hunt/job.ts';
-export { shrink, type ShrinkResult } from './hunt/shrink.ts';
+export { shrinkFailingScenario, type ShrinkResult } from './hunt/shrink.ts';
 export { playLayoutJob } from './layouts/play.ts';
-export { exhibitRun, type ExhibitResult } from './sweep/exhibit.ts';
-export { runTrial, type Failure, type Trial, type TrialOptions } from './sweep/trial.ts';
-export { runToCompletion, Drill } from './drill/drill.ts';
-export { effectsBetween, type ComparedRun } from './outcome/comparison.ts';
+export { playUntilViolation, type RuleOffRunResult } from './sweep/exhibit.ts';
+export { runTrial, type TrialFailure, type SeedTrialResult, type TrialOptions } from './sweep/trial.ts';
+export { runToCompletion, DisasterDrill } from './drill/drill.ts';
+export { differencesBetweenRuns, type ComparedRun } from './outcome/comparison.ts';

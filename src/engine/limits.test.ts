@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { partOf } from '../../tests/matrix.ts';
 import { LIMIT_IDS, type LimitId, SERVER_LIMITS } from '../model/server-limits.ts';
 import { US_PER_MS } from '../model/time.ts';
-import { parseTimed } from '../scenario/actions/parse-action.ts';
+import { parseTimedCommand } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { setPaths } from '../scenario/document/set.ts';
-import { firstMarksOf } from './sweep/marks.ts';
+import { setScenarioFields } from '../scenario/document/set.ts';
+import { trackFirstCoverageHits } from './sweep/marks.ts';
 import { engineOf, storyOf } from './testing.ts';
 
 /** A story in which some limits matter. */
@@ -165,7 +165,7 @@ const CASES: readonly Case[] = [
 
 function documentOf({ limits, story, set = [], script }: Case, value: number): ScenarioDoc {
   const commands = script?.map((line) => {
-    const parsed = parseTimed(`at=${line}`);
+    const parsed = parseTimedCommand(`at=${line}`);
     if (!parsed.ok) throw new Error(parsed.error);
     return { at: parsed.value.at, ...parsed.value.action };
   });
@@ -173,7 +173,7 @@ function documentOf({ limits, story, set = [], script }: Case, value: number): S
     const { least, usual } = SERVER_LIMITS[id];
     return `limits.${id}=${Math.min(usual, Math.max(least, value))}`;
   });
-  const doc = setPaths(storyOf(story, commands && { commands }), [
+  const doc = setScenarioFields(storyOf(story, commands && { commands }), [
     ...set,
     ...lowered,
     'untilUs=60s',
@@ -190,7 +190,7 @@ test('every limit has a case', () => {
 describe.each(CASES)('$story with $limits', (each) => {
   test.each(partOf([1, 2, 7]))('at %i keeps every check and comes to rest', (value) => {
     const engine = engineOf(documentOf(each, value), false);
-    const marks = firstMarksOf(engine);
+    const marks = trackFirstCoverageHits(engine);
     engine.advance(engine.doc.commands.at(-1)?.at ?? 0);
     do engine.advance(engine.at + 200 * US_PER_MS);
     while (!engine.ended && !(engine.atRest && engine.unequalRegions.length === 0));

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../model/trace.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import { describe, expect, it } from 'vitest';
-import { parseTimed } from '../scenario/actions/parse-action.ts';
+import { parseTimedCommand } from '../scenario/actions/parse-action.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
 import { engineOf, storyOf, refusalText } from './testing.ts';
 
@@ -25,7 +25,7 @@ function parsed(cluster: object, pd: object = {}, store: object = {}) {
 function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
   if (!scenario.ok) throw new Error(scenario.error);
   const commands = script.map((line) => {
-    const timed = parseTimed(`at=${line}`);
+    const timed = parseTimedCommand(`at=${line}`);
     if (!timed.ok) throw new Error(timed.error);
     return { at: timed.value.at, ...timed.value.action };
   });

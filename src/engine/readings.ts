@@ -1,6 +1,6 @@
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { Report } from '../model/report.ts';
-import { reportOf } from './analysis/report.ts';
+import { buildRunReport } from './analysis/report.ts';
 import type { WrittenFile } from './api.ts';
 import type { EngineCore } from './core.ts';
 import { inspect } from './frames/inspect.ts';
@@ -10,14 +10,14 @@ import { writtenFilesIn } from './frames/servers.ts';
 
 export { describe } from '../model/describe.ts';
 
-export function details(core: EngineCore, ref: EntityRef): Inspection | null {
+export function inspectEntity(core: EngineCore, ref: EntityRef): Inspection | null {
   return inspect(ref, core.runAtCursor);
 }
 
-export function written(core: EngineCore): readonly WrittenFile[] {
+export function writtenFilesOf(core: EngineCore): readonly WrittenFile[] {
   return writtenFilesIn(core.runAtCursor.world);
 }
 
-export function report(core: EngineCore): Report {
-  return reportOf(core.runAtCursor, core.analysisAtCursor());
+export function reportAtCursor(core: EngineCore): Report {
+  return buildRunReport(core.runAtCursor, core.analysisAtCursor());
 }

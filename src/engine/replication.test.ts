@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { must } from '../base/assert.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { TraceRecord } from '../model/trace.ts';
-import { engineOf, loadedUntil, storyOf } from './testing.ts';
+import { engineOf, withLoadEndingAt, storyOf } from './testing.ts';
 
 const MS = 1_000;
 const S = 1_000 * MS;
@@ -11,7 +11,7 @@ const FAULT = 600 * MS;
 
 /** A story without its script. Its load outlasts the last repair, and the replicas then have time to catch up. */
 function briefly(id: string): ScenarioDoc {
-  return loadedUntil(storyOf(id, { commands: [], beats: [], untilUs: FAULT + 4 * S }), FAULT + 2.6 * S);
+  return withLoadEndingAt(storyOf(id, { commands: [], beats: [], untilUs: FAULT + 4 * S }), FAULT + 2.6 * S);
 }
 
 /** The healthy scenario: two voters in each of zones 1 and 2, and one in zone 3. Store 1 leads, and store 3 relays to store 4. */
@@ -277,7 +277,7 @@ describe('a zone whose replicas were away for longer than the log reaches back',
 
 describe('group commit', () => {
   /** A scenario with three voters, two of them in the leader's zone, so that a majority needs no other zone. */
-  const NEAR = loadedUntil({ ...CALM, untilUs: 2 * S }, 1.5 * S);
+  const NEAR = withLoadEndingAt({ ...CALM, untilUs: 2 * S }, 1.5 * S);
   const cluster = {
     ...NEAR.cluster,
     stores: [{ az: 'az-1' }, { az: 'az-1' }, { az: 'az-2' }],

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../model/trace.ts';
 import { parseAction } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from '../scenario/library/table-parts.ts';
-import { FIRST_LIGHT, engineOf, storyOf, refusalText } from './testing.ts';
+import { FULL_CLUSTER_SCENARIO, engineOf, storyOf, refusalText } from './testing.ts';
 
 const S = 1_000_000;
 const MYSQL = 'mysql://mysql-1/';
@@ -125,7 +125,11 @@ describe('schema changes', () => {
   });
 
   test('a document without tables refuses them', () => {
-    const acted = engineOf(FIRST_LIGHT, false).act({ do: 'ddl', op: 'createTable', table: 'journal' });
+    const acted = engineOf(FULL_CLUSTER_SCENARIO, false).act({
+      do: 'ddl',
+      op: 'createTable',
+      table: 'journal',
+    });
     expect(acted.ok ? '' : refusalText(acted.error)).toContain('cluster.tables');
   });
 });

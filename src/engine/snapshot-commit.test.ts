@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { replayIncident, WRITERS } from './incidents/testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './incidents/testing.ts';
 
 test('a follower traces the commit of entries that arrive together with a snapshot', () => {
   // The snapshot is so slow that the leader stops waiting and sends the next entry. Pausing the store makes it receive both in one poll.
   const { all, first, engine } = replayIncident({
     seconds: 12,
-    workload: [{ ...WRITERS, endAtUs: '1.5s' }],
+    workload: [{ ...WRITE_ONLY_WORKLOAD, endAtUs: '1.5s' }],
     set: ['raft.logGcCountLimit=8', 'raft.logGcTickUs=300ms', 'net.keepaliveTimeoutUs=13s'],
     script: [
       '0.5s kill process=store-3',

@@ -2,7 +2,7 @@ import { must } from '../base/assert.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
-import { parseTimed } from '../scenario/actions/parse-action.ts';
+import { parseTimedCommand } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import type { Engine } from './api.ts';
@@ -24,7 +24,7 @@ export function withLighterLoad(scenario: ScenarioDoc, times: number): ScenarioD
 }
 
 /** Returns the scenario with a load that ends at `endAtUs`. Tests only. */
-export function loadedUntil(scenario: ScenarioDoc, endAtUs: number): ScenarioDoc {
+export function withLoadEndingAt(scenario: ScenarioDoc, endAtUs: number): ScenarioDoc {
   return { ...scenario, workload: scenario.workload.map((load) => ({ ...load, endAtUs })) };
 }
 
@@ -43,9 +43,9 @@ export function engineAt(scenario: ScenarioDoc, until: number): Engine {
 }
 
 /** A scenario with a whole cluster and no commands. Tests only. */
-export const FIRST_LIGHT = storyOf('first-light', { commands: [] });
+export const FULL_CLUSTER_SCENARIO = storyOf('first-light', { commands: [] });
 
-/** The cluster of `FIRST_LIGHT` with a script that fits into three seconds. Tests only. */
+/** The cluster of `FULL_CLUSTER_SCENARIO` with a script that fits into three seconds. Tests only. */
 export const SHORT_STORY = storyOf('first-light', {
   commands: [
     { at: 1_500 * MS, do: 'transferLeader', region: 2, store: 3 },
@@ -76,7 +76,7 @@ export function refusalText(reason: RefusalStatement | null): string {
 /** Plays a story with another script for `seconds`. Lines are written as for `--do`, without `at=`. Tests only. */
 export function playScript(id: string, seconds: number, script: readonly string[]): Engine {
   const commands = script.map((line) => {
-    const parsed = parseTimed(`at=${line}`);
+    const parsed = parseTimedCommand(`at=${line}`);
     if (!parsed.ok) throw new Error(parsed.error);
     return { at: parsed.value.at, ...parsed.value.action };
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine } from './api.ts';
-import { engineOf, FIRST_LIGHT } from './testing.ts';
+import { engineOf, FULL_CLUSTER_SCENARIO } from './testing.ts';
 
 const S = 1_000_000;
 
@@ -9,7 +9,7 @@ function engineWith(
   commands: readonly ScenarioCommand[] = [],
   words: Partial<Pick<ScenarioDoc, 'beats'>> = {},
 ): Engine {
-  return engineOf({ ...FIRST_LIGHT, commands, ...words });
+  return engineOf({ ...FULL_CLUSTER_SCENARIO, commands, ...words });
 }
 
 const kill = (at: number, process = 'store-1'): ScenarioCommand => ({ at, do: 'kill', process });
@@ -66,7 +66,7 @@ describe('other commands for the same run', () => {
   test('moments outside of the run are refused and change nothing', () => {
     const engine = engineWith([split(S)]);
     engine.advance(2 * S);
-    for (const at of [-1, FIRST_LIGHT.untilUs + 1, 0.5]) {
+    for (const at of [-1, FULL_CLUSTER_SCENARIO.untilUs + 1, 0.5]) {
       expect(engine.rewrite([kill(at)])).toMatchObject({ ok: false });
       expect(engine.doc.commands).toEqual([split(S)]);
     }

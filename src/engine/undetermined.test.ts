@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { replayIncident, WRITERS } from './incidents/testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './incidents/testing.ts';
 
 /** Store 1 leads, proposes `write` at 1 s, and hears from no follower until 4 s. The followers get the entry if `cutAt` is after 1 s. */
 function deposed(write: string, cutAt: string, meanwhile: readonly string[] = [], logEntries = 8) {
   const others = ['store-2', 'store-3'];
   return replayIncident({
     seconds: 6,
-    workload: [{ ...WRITERS, startAtUs: '2.5s' }],
+    workload: [{ ...WRITE_ONLY_WORKLOAD, startAtUs: '2.5s' }],
     set: ['client.rpcTimeoutUs=8s', `raft.logGcCountLimit=${logEntries}`, 'raft.logGcTickUs=300ms'],
     script: [
       ...others.map(

@@ -1,10 +1,17 @@
 import type { FaultKind } from './fault.ts';
-import { checkParams, paramNumber, numberParam, offsetParam, processParam, paramText } from './fault.ts';
+import {
+  checkParams,
+  paramNumber,
+  numberParam,
+  signedDurationParam,
+  processParam,
+  paramText,
+} from './fault.ts';
 
 /** The limit on drift is 10 %, far beyond anything real: ordinary clock crystals drift by less than 100 ppm. */
 const params = [
   processParam('process', 'whose wall clock'),
-  offsetParam('offsetUs', 'how far it is ahead (negative: behind)', 1_000_000),
+  signedDurationParam('offsetUs', 'how far it is ahead (negative: behind)', 1_000_000),
   numberParam(
     'driftPpm',
     'how much it gains per million',

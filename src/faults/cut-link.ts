@@ -1,6 +1,6 @@
 import type { FaultKind } from './fault.ts';
 import { checkParams } from './fault.ts';
-import { linkParams, endsOf, linkEffects } from './link.ts';
+import { linkParams, linkEndsAndDirection, linkEffects } from './link.ts';
 
 const params = linkParams();
 
@@ -12,6 +12,6 @@ export const cutLink: FaultKind = {
   params,
   example: { from: 'store-1', to: 'store-2' },
   check: (given) => checkParams('cut-link', params, given),
-  says: (given) => ['fault.link-cut', ...endsOf(given)],
+  says: (given) => ['fault.link-cut', ...linkEndsAndDirection(given)],
   effects: (given) => linkEffects(given, (from, to) => ({ type: 'link-cut', from, to })),
 };

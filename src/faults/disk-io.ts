@@ -6,7 +6,7 @@ import { choiceParam } from './fault.ts';
  * whose log alone is stuck serves a light load for minutes. Applying writes to the device too (tikv:
  * components/raftstore/src/store/fsm/apply.rs, write_to_db).
  */
-export const IO_PARAM = choiceParam(
+export const AFFECTED_WRITES_PARAM = choiceParam(
   'io',
   'which writes: those of the log, or on a store also those that apply it',
   ['log', 'all'],
@@ -14,6 +14,6 @@ export const IO_PARAM = choiceParam(
 );
 
 /** Returns `items` if the disk fault affects the whole device (`io=all`), and otherwise an empty list. */
-export function ifAllIo<const T extends unknown[]>(given: FaultParams, ...items: T): T | [] {
+export function ifWholeDiskAffected<const T extends unknown[]>(given: FaultParams, ...items: T): T | [] {
   return given['io'] === 'all' ? items : [];
 }

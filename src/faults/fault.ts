@@ -74,7 +74,7 @@ export function durationParam(name: string, words: string, standard: number): Fa
 }
 
 /** Declares a duration parameter that may be negative. */
-export function offsetParam(name: string, words: string, standard: number): FaultParam {
+export function signedDurationParam(name: string, words: string, standard: number): FaultParam {
   return { ...base, name, type: 'offset', words, standard, min: -HOUR_US, max: HOUR_US };
 }
 

@@ -13,7 +13,9 @@ export function linkParams(): FaultParam[] {
 }
 
 /** Returns a link fault's two ends and direction, as arguments for the message that describes the fault. */
-export function endsOf(params: FaultParams): readonly [from: string, to: string, ways: LinkDirections] {
+export function linkEndsAndDirection(
+  params: FaultParams,
+): readonly [from: string, to: string, ways: LinkDirections] {
   return [
     paramText(params, 'from'),
     paramText(params, 'to'),

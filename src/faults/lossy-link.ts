@@ -1,6 +1,6 @@
 import type { FaultKind } from './fault.ts';
 import { checkParams, paramNumber, numberParam } from './fault.ts';
-import { linkParams, endsOf, linkEffects } from './link.ts';
+import { linkParams, linkEndsAndDirection, linkEffects } from './link.ts';
 
 /** The default loss is one message in a hundred. Over TCP, a permanent loss shows as a reset of the connection. */
 const params = [
@@ -22,7 +22,7 @@ export const lossyLink: FaultKind = {
   params,
   example: { from: 'store-1', to: 'store-2', lossPpm: 10_000 },
   check: (given) => checkParams('lossy-link', params, given),
-  says: (given) => ['fault.link-lossy', ...endsOf(given), paramNumber(given, 'lossPpm')],
+  says: (given) => ['fault.link-lossy', ...linkEndsAndDirection(given), paramNumber(given, 'lossPpm')],
   effects: (given) =>
     linkEffects(given, (from, to) => ({
       type: 'link-lossy',

@@ -1,4 +1,4 @@
-import { ifAllIo, IO_PARAM } from './disk-io.ts';
+import { ifWholeDiskAffected, AFFECTED_WRITES_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, durationParam, paramNumber, processParam, paramText } from './fault.ts';
 
@@ -6,7 +6,7 @@ import { checkParams, durationParam, paramNumber, processParam, paramText } from
 const params = [
   processParam('process', 'whose disk'),
   durationParam('addUs', 'extra time of each fsync', 20_000),
-  IO_PARAM,
+  AFFECTED_WRITES_PARAM,
 ];
 
 export const slowDisk: FaultKind = {
@@ -20,13 +20,13 @@ export const slowDisk: FaultKind = {
     'fault.disk-slow',
     paramText(given, 'process'),
     paramNumber(given, 'addUs'),
-    ...ifAllIo(given, 'all'),
+    ...ifWholeDiskAffected(given, 'all'),
   ],
   effects: (given) => {
     const delay = { process: paramText(given, 'process'), addUs: paramNumber(given, 'addUs') };
     return [
       { type: 'disk-slow', ...delay },
-      ...ifAllIo(given, { type: 'lane-slow', lane: 'apply', ...delay }),
+      ...ifWholeDiskAffected(given, { type: 'lane-slow', lane: 'apply', ...delay }),
     ];
   },
 };

@@ -1,6 +1,6 @@
 import type { FaultKind } from './fault.ts';
 import { checkParams, durationParam, paramNumber } from './fault.ts';
-import { linkParams, endsOf, linkEffects } from './link.ts';
+import { linkParams, linkEndsAndDirection, linkEffects } from './link.ts';
 
 /** The default delay of 20 ms one way is that of a leased line between two distant cities. */
 const params = [...linkParams(), durationParam('addUs', 'extra latency of each message', 20_000)];
@@ -12,7 +12,7 @@ export const slowLink: FaultKind = {
   params,
   example: { from: 'az:az-1', to: 'az:az-2', addUs: 20_000 },
   check: (given) => checkParams('slow-link', params, given),
-  says: (given) => ['fault.link-slow', ...endsOf(given), paramNumber(given, 'addUs')],
+  says: (given) => ['fault.link-slow', ...linkEndsAndDirection(given), paramNumber(given, 'addUs')],
   effects: (given) =>
     linkEffects(given, (from, to) => ({ type: 'link-slow', from, to, addUs: paramNumber(given, 'addUs') })),
 };

@@ -1,8 +1,8 @@
-import { ifAllIo, IO_PARAM } from './disk-io.ts';
+import { ifWholeDiskAffected, AFFECTED_WRITES_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, processParam, paramText } from './fault.ts';
 
-const params = [processParam('process', 'whose disk'), IO_PARAM];
+const params = [processParam('process', 'whose disk'), AFFECTED_WRITES_PARAM];
 
 export const stallDisk: FaultKind = {
   id: 'stall-disk',
@@ -11,12 +11,12 @@ export const stallDisk: FaultKind = {
   params,
   example: { process: 'store-1' },
   check: (given) => checkParams('stall-disk', params, given),
-  says: (given) => ['fault.disk-stalled', paramText(given, 'process'), ...ifAllIo(given, 'all')],
+  says: (given) => ['fault.disk-stalled', paramText(given, 'process'), ...ifWholeDiskAffected(given, 'all')],
   effects: (given) => {
     const process = paramText(given, 'process');
     return [
       { type: 'disk-stalled', process },
-      ...ifAllIo(given, { type: 'lane-stalled', process, lane: 'apply' }),
+      ...ifWholeDiskAffected(given, { type: 'lane-stalled', process, lane: 'apply' }),
     ];
   },
 };

@@ -1,4 +1,4 @@
-import { regionTag } from '../model/effect.ts';
+import { regionWorkTag } from '../model/effect.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, choiceParam, paramNumber, numberParam, processParam, paramText } from './fault.ts';
 
@@ -32,6 +32,6 @@ export const stallLane: FaultKind = {
       process: paramText(given, 'process'),
       lane: paramText(given, 'lane'),
     } as const;
-    return [region === 0 ? effect : { ...effect, tag: regionTag(region) }];
+    return [region === 0 ? effect : { ...effect, tag: regionWorkTag(region) }];
   },
 };

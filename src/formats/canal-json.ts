@@ -1,9 +1,9 @@
 import type { DdlOp, CommittedDdlJob } from '../model/catalogue.ts';
 import { physicalMs } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
-import { ddlStatement, tableOfJob } from './ddl.ts';
+import { ddlStatement, tableAfterDdlJob } from './ddl.ts';
 import type { ColumnInfo, RowChange } from './row-change.ts';
-import { wireMs, wireTs } from '../model/wire-time.ts';
+import { toUnixMs, formatRealTso } from '../model/wire-time.ts';
 
 /** The Canal-JSON format (tiflow: pkg/sink/codec/canal/canal_json_row_event_encoder.go). */
 
@@ -24,8 +24,8 @@ export function canalJson(change: RowChange, sentMs: number, extension: boolean)
     `"pkNames":${JSON.stringify(columns.filter(({ key }) => key).map(({ name }) => name))}`,
     `"isDdl":false`,
     `"type":"${type}"`,
-    `"es":${wireMs(physicalMs(commitTs))}`,
-    `"ts":${wireMs(sentMs)}`,
+    `"es":${toUnixMs(physicalMs(commitTs))}`,
+    `"ts":${toUnixMs(sentMs)}`,
     `"sql":""`,
     `"sqlType":${record(
       names,
@@ -37,7 +37,7 @@ export function canalJson(change: RowChange, sentMs: number, extension: boolean)
     )}`,
     `"old":${old === null ? 'null' : `[${record(names, old)}]`}`,
     `"data":[${record(names, data)}]`,
-    ...(extension ? [`"_tidb":{"commitTs":${wireTs(commitTs)}}`] : []),
+    ...(extension ? [`"_tidb":{"commitTs":${formatRealTso(commitTs)}}`] : []),
   ];
   return `{${fields.join(',')}}`;
 }
@@ -55,14 +55,14 @@ const DDL_TYPES: Readonly<Record<DdlOp, string>> = {
 
 /** Encodes a schema change as Canal-JSON. A renamed table appears under its new name. */
 export function canalDdl(job: CommittedDdlJob, sentMs: number, extension: boolean): string {
-  const { schema, table } = tableOfJob(job);
+  const { schema, table } = tableAfterDdlJob(job);
   const fields = [
     `"id":0,"database":${JSON.stringify(schema)},"table":${JSON.stringify(table)}`,
     `"pkNames":null,"isDdl":true,"type":"${DDL_TYPES[job.op]}"`,
-    `"es":${wireMs(physicalMs(job.ts))}`,
-    `"ts":${wireMs(sentMs)}`,
+    `"es":${toUnixMs(physicalMs(job.ts))}`,
+    `"ts":${toUnixMs(sentMs)}`,
     `"sql":${JSON.stringify(ddlStatement(job))},"sqlType":null,"mysqlType":null,"data":null,"old":null`,
-    ...(extension ? [`"_tidb":{"commitTs":${wireTs(job.ts)}}`] : []),
+    ...(extension ? [`"_tidb":{"commitTs":${formatRealTso(job.ts)}}`] : []),
   ];
   return `{${fields.join(',')}}`;
 }
@@ -71,10 +71,10 @@ export function canalDdl(job: CommittedDdlJob, sentMs: number, extension: boolea
 export function canalWatermark(ts: Ts, sentMs: number): string {
   const fields = [
     `"id":0,"database":"","table":"","pkNames":null,"isDdl":false,"type":"TIDB_WATERMARK"`,
-    `"es":${wireMs(physicalMs(ts))}`,
-    `"ts":${wireMs(sentMs)}`,
+    `"es":${toUnixMs(physicalMs(ts))}`,
+    `"ts":${toUnixMs(sentMs)}`,
     `"sql":"","sqlType":null,"mysqlType":null,"data":null,"old":null`,
-    `"_tidb":{"watermarkTs":${wireTs(ts)}}`,
+    `"_tidb":{"watermarkTs":${formatRealTso(ts)}}`,
   ];
   return `{${fields.join(',')}}`;
 }

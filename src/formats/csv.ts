@@ -1,5 +1,5 @@
 import type { RowChange } from './row-change.ts';
-import { wireTs } from '../model/wire-time.ts';
+import { formatRealTso } from '../model/wire-time.ts';
 
 /**
  * Formats a row change as CSV: `I`, `U` or `D`, table, schema, commit ts, then the columns (docs.pingcap.com: Replicate Data to Storage
@@ -10,7 +10,7 @@ export function csvLine({ type, schema, table, commitTs, data }: RowChange, with
     quoted(type.charAt(0)),
     quoted(table),
     quoted(schema),
-    ...(withTs ? [wireTs(commitTs)] : []),
+    ...(withTs ? [formatRealTso(commitTs)] : []),
   ];
   for (const value of data) cells.push(cellOf(value));
   return cells.join(',');

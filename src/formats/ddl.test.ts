@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { initialTables, withJob } from '../model/catalogue.ts';
+import { initialTables, withCommittedJob } from '../model/catalogue.ts';
 import type { CommittedDdlJob } from '../model/catalogue.ts';
 import { must } from '../base/assert.ts';
-import { firstSchema, planJob } from '../model/schema.ts';
+import { firstSchema, planDdlJob } from '../model/schema.ts';
 import type { DdlRequest } from '../model/schema.ts';
 import { composeTs } from '../model/ts.ts';
-import { wireTs } from '../model/wire-time.ts';
+import { formatRealTso } from '../model/wire-time.ts';
 import { canalDdl } from './canal-json.ts';
-import { ddlStatement, tableOfJob } from './ddl.ts';
+import { ddlStatement, tableAfterDdlJob } from './ddl.ts';
 import { encodeOpenDdl } from './open-protocol.ts';
 import { schemaFile } from './storage-paths.ts';
 
@@ -17,9 +17,9 @@ const ADD_FEE = 'ALTER TABLE `bank`.`journal` ADD COLUMN `fee` BIGINT DEFAULT 7'
 
 function jobOf(request: DdlRequest): CommittedDdlJob {
   const initial = initialTables([{ name: 'journal' }]);
-  const job = planJob(firstSchema(initial), request);
+  const job = planDdlJob(firstSchema(initial), request);
   if (!job.ok) throw new Error(job.error[0]);
-  return must(withJob({ initial, jobs: [] }, job.value, TS).jobs[0], 'job');
+  return must(withCommittedJob({ initial, jobs: [] }, job.value, TS).jobs[0], 'job');
 }
 
 test('a schema change in Canal-JSON has the fields of the example in the documentation, in their order', () => {
@@ -28,7 +28,7 @@ test('a schema change in Canal-JSON has the fields of the example in the documen
     `{"id":0,"database":"bank","table":"journal","pkNames":null,"isDdl":true,"type":"ALTER","es":${start + 1_234},"ts":${start + 2_000},` +
     `"sql":"${ADD_FEE}","sqlType":null,"mysqlType":null,"data":null,"old":null`;
   expect(canalDdl(jobOf(FEE), 2_000, false)).toBe(`${plain}}`);
-  expect(canalDdl(jobOf(FEE), 2_000, true)).toBe(`${plain},"_tidb":{"commitTs":${wireTs(TS)}}}`);
+  expect(canalDdl(jobOf(FEE), 2_000, true)).toBe(`${plain},"_tidb":{"commitTs":${formatRealTso(TS)}}}`);
 });
 
 // The expected statements follow TestAddSpecialComment in tiflow: cdc/owner/ddl_sink_test.go.
@@ -60,7 +60,7 @@ test.each<[DdlRequest, string, number, string]>([
   const canal = JSON.parse(canalDdl(job, 0, false)) as { readonly sql: string };
   expect(canal).toMatchObject({ type, table });
   expect(encodeOpenDdl(job)).toEqual({
-    key: `{"ts":${wireTs(TS)},"scm":"bank","tbl":"${table}","t":2}`,
+    key: `{"ts":${formatRealTso(TS)},"scm":"bank","tbl":"${table}","t":2}`,
     value: JSON.stringify({ q: canal.sql, t: code }),
   });
 });
@@ -68,8 +68,8 @@ test.each<[DdlRequest, string, number, string]>([
 // The documentation's example says ColumnLength where TiCDC writes ColumnPrecision (tiflow: pkg/sink/cloudstorage/table_definition.go).
 test('the schema file of a change has its statement, its commit ts as the version, and the columns after it', () => {
   const job = jobOf(FEE);
-  const { path, body } = schemaFile(tableOfJob(job), 'bucket', job);
-  expect(path).toMatch(new RegExp(`^bucket/bank/journal/meta/schema_${wireTs(TS)}_\\d{10}\\.json$`));
+  const { path, body } = schemaFile(tableAfterDdlJob(job), 'bucket', job);
+  expect(path).toMatch(new RegExp(`^bucket/bank/journal/meta/schema_${formatRealTso(TS)}_\\d{10}\\.json$`));
   const expected = {
     ...{ Table: 'journal', Schema: 'bank', Version: 1, TableVersion: 'D', Query: ADD_FEE, Type: 5 },
     TableColumns: [
@@ -86,5 +86,5 @@ test('the schema file of a change has its statement, its commit ts as the versio
     ],
     TableColumnsTotal: 4,
   };
-  expect(body).toBe(JSON.stringify(expected, null, 4).replace('"D"', wireTs(TS)));
+  expect(body).toBe(JSON.stringify(expected, null, 4).replace('"D"', formatRealTso(TS)));
 });

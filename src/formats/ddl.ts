@@ -1,7 +1,7 @@
 import { must } from '../base/assert.ts';
 import { singleTableJobs } from '../model/catalogue.ts';
 import type { DdlJob, DdlOp, CommittedDdlJob } from '../model/catalogue.ts';
-import { ACCOUNTS } from '../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../model/table-row.ts';
 import type { Table } from '../model/table-row.ts';
 import { columnsOf, tableInfoOf } from './row-change.ts';
 import type { ColumnInfo, TableInfo } from './row-change.ts';
@@ -10,7 +10,7 @@ import { quoteIdentifier } from './sql.ts';
 const TEXT = 'VARCHAR(255)';
 
 /** TiDB's codes for the kinds of DDL job (ActionType). */
-export const ACTION_TYPES: Readonly<Record<DdlOp, number>> = {
+export const TIDB_DDL_ACTION_CODES: Readonly<Record<DdlOp, number>> = {
   createTable: 3,
   dropTable: 4,
   addColumn: 5,
@@ -21,7 +21,7 @@ export const ACTION_TYPES: Readonly<Record<DdlOp, number>> = {
 };
 
 /** Returns the table's definition after a DDL job; for a dropped table, its last definition. */
-export function tableOfJob({ before, after, ts }: CommittedDdlJob): TableInfo {
+export function tableAfterDdlJob({ before, after, ts }: CommittedDdlJob): TableInfo {
   return { ...tableInfoOf(must(after ?? before, 'table of a job')), tableVersion: ts };
 }
 
@@ -57,8 +57,11 @@ export function ddlStatement(job: DdlJob): string {
  * changes (docs.pingcap.com: Replicate Data to MySQL). Text columns are `varchar(255)` as in messages and schema files, unless the bank
  * workload writes `longText`.
  */
-export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText = false): readonly string[] {
-  const schemas = new Set([ACCOUNTS, ...tables].map(({ name }) => name.split('.')[0] ?? ''));
+export function createSchemaStatements(
+  tables: readonly Table[] = [ACCOUNTS_TABLE],
+  longText = false,
+): readonly string[] {
+  const schemas = new Set([ACCOUNTS_TABLE, ...tables].map(({ name }) => name.split('.')[0] ?? ''));
   return [
     ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoteIdentifier(schema)}`),
     ...tables.flatMap((table) => [

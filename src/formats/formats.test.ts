@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { recordKey } from '../model/record-key.ts';
-import { ACCOUNTS, encodeRow } from '../model/table-row.ts';
+import { ACCOUNTS_TABLE, encodeRow } from '../model/table-row.ts';
 import { composeTs } from '../model/ts.ts';
 import { base64 } from './base64.ts';
 import { canalJson, canalWatermark } from './canal-json.ts';
@@ -8,30 +8,30 @@ import { csvLine } from './csv.ts';
 import {
   batchOpenEvents,
   encodeOpenMessage,
-  encodeOpenRaw,
+  encodeOpenRawKvChange,
   encodeOpenRow,
   encodeOpenWatermark,
 } from './open-protocol.ts';
 import { crc32, murmur3, partitionOf, rawPartitionOf } from './partition.ts';
 import { rowChangeOf } from './row-change.ts';
 import type { RowChange } from './row-change.ts';
-import { statementsOf } from './sql.ts';
+import { sqlStatementsForTxns } from './sql.ts';
 import {
-  dataFile,
+  dataFileName,
   dataFolder,
   metadataText,
   dataFileNumber,
   schemaChecksum,
   schemaFile,
 } from './storage-paths.ts';
-import { wireDay, wireTs } from '../model/wire-time.ts';
+import { formatCalendarDay, formatRealTso } from '../model/wire-time.ts';
 
 const TS = composeTs(1_234, 56);
-const before = encodeRow(ACCOUNTS, [97, 'a "note"']);
-const after = encodeRow(ACCOUNTS, [-3, null]);
+const before = encodeRow(ACCOUNTS_TABLE, [97, 'a "note"']);
+const after = encodeRow(ACCOUNTS_TABLE, [-3, null]);
 
 function change(value: string | null, oldValue: string | null): RowChange {
-  const found = rowChangeOf({ key: recordKey(1, 42), value, ts: TS, oldValue, table: ACCOUNTS });
+  const found = rowChangeOf({ key: recordKey(1, 42), value, ts: TS, oldValue, table: ACCOUNTS_TABLE });
   if (found === null) throw new Error('no change');
   return found;
 }
@@ -56,8 +56,8 @@ test('timestamps leave a run as those of 2026, with every digit', () => {
     [86_400_000 * 365, 1],
   ] as const) {
     const expected = (BigInt(Date.UTC(2026, 0, 1) + ms) << 18n) + BigInt(logical);
-    expect(wireTs(composeTs(ms, logical))).toBe(String(expected));
-    expect(wireDay(ms)).toBe(new Date(Date.UTC(2026, 0, 1) + ms).toISOString().slice(0, 10));
+    expect(formatRealTso(composeTs(ms, logical))).toBe(String(expected));
+    expect(formatCalendarDay(ms)).toBe(new Date(Date.UTC(2026, 0, 1) + ms).toISOString().slice(0, 10));
   }
 });
 
@@ -77,9 +77,9 @@ test('Canal-JSON has the fields of the documentation, all values as text', () =>
     mysqlType: { id: 'bigint', balance: 'bigint', note: 'varchar' },
     old: [{ id: '42', balance: '97', note: 'a "note"' }],
     data: [{ id: '42', balance: '-3', note: null }],
-    _tidb: { commitTs: Number(wireTs(TS)) },
+    _tidb: { commitTs: Number(formatRealTso(TS)) },
   });
-  expect(canalJson(change(after, null), 0, true)).toContain(`"commitTs":${wireTs(TS)}}`);
+  expect(canalJson(change(after, null), 0, true)).toContain(`"commitTs":${formatRealTso(TS)}}`);
   expect(JSON.parse(canalJson(change(after, null), 0, false))).toMatchObject({ type: 'INSERT', old: null });
   expect(JSON.parse(canalJson(change(null, before), 0, false))).toMatchObject({
     type: 'DELETE',
@@ -93,10 +93,10 @@ test('Open Protocol frames several events, and raw keys as TiKV-CDC does', () =>
   const { key, value } = encodeOpenMessage([
     encodeOpenRow(change(after, before)),
     encodeOpenRow(change(null, before)),
-    encodeOpenRaw(raw),
+    encodeOpenRawKvChange(raw),
   ]);
   expect(key.slice(0, 8)).toBe('\0\0\0\0\0\0\0\x01');
-  const ts = Number(wireTs(TS));
+  const ts = Number(formatRealTso(TS));
   expect(framesOf(key.slice(8))).toEqual([
     { ts, scm: 'bank', tbl: 'accounts', rid: 42, t: 1 },
     { ts, scm: 'bank', tbl: 'accounts', rid: 42, t: 1 },
@@ -149,10 +149,10 @@ test('a change goes to the partition that its rule names', () => {
 test('files lie where consumers look for them', () => {
   const row = change(after, before);
   expect(dataFolder(row, 'b/p', 0)).toMatch(/^b\/p\/bank\/accounts\/\d{18}\/2026-01-01$/);
-  expect(dataFile(7, 'csv')).toBe('CDC00000000000000000007.csv');
+  expect(dataFileName(7, 'csv')).toBe('CDC00000000000000000007.csv');
   expect(dataFileNumber('CDC00000000000000000007.csv')).toBe(7);
   expect(dataFileNumber('metadata')).toBe(0);
-  expect(metadataText(TS)).toBe(`{"checkpoint-ts":${wireTs(TS)}}`);
+  expect(metadataText(TS)).toBe(`{"checkpoint-ts":${formatRealTso(TS)}}`);
   const schema = schemaFile(row, 'b/p');
   expect(schema.path).toMatch(/^b\/p\/bank\/accounts\/meta\/schema_\d{18}_1230291941\.json$/);
   expect(JSON.parse(schema.body)).toMatchObject({
@@ -166,7 +166,7 @@ test('files lie where consumers look for them', () => {
     ],
   });
   expect(schema.body).toContain(`"TableVersion": ${/schema_(\d+)/.exec(schema.path)?.[1]},`);
-  expect(csvLine(row, true)).toBe(`"U","accounts","bank",${wireTs(TS)},42,-3,\\N`);
+  expect(csvLine(row, true)).toBe(`"U","accounts","bank",${formatRealTso(TS)},42,-3,\\N`);
   expect(csvLine(change(null, before), false)).toBe('"D","accounts","bank",42,97,"a ""note"""');
 });
 
@@ -198,7 +198,7 @@ test('statements of an SQL database are those of TiCDC: one row each, or several
     ...{ txnRowsMax: 256, multiUpdateRowsMax: 40, multiUpdateBytesMax: 1_024 },
   };
   const texts = (changes: readonly RowChange[], more: Partial<typeof options> = {}, replicating = 0) =>
-    statementsOf([{ commitTs: TS, changes }], { ...options, ...more }, replicating as typeof TS).map(
+    sqlStatementsForTxns([{ commitTs: TS, changes }], { ...options, ...more }, replicating as typeof TS).map(
       ({ text }) => text,
     );
   const [insert, update, remove] = [change(before, null), change(after, before), change(null, before)];

@@ -2,9 +2,9 @@ import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
 import { expandPadding } from '../model/value.ts';
 import { base64, utf8 } from './base64.ts';
-import { ACTION_TYPES, ddlStatement, tableOfJob } from './ddl.ts';
-import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
-import { wireMs, wireTs } from '../model/wire-time.ts';
+import { TIDB_DDL_ACTION_CODES, ddlStatement, tableAfterDdlJob } from './ddl.ts';
+import type { KeyValueChange, ColumnInfo, RowChange } from './row-change.ts';
+import { toUnixMs, formatRealTso } from '../model/wire-time.ts';
 
 /**
  * TiCDC's Open Protocol, which packs several events into one message (docs.pingcap.com: TiCDC Open Protocol). Strings here hold one byte
@@ -51,16 +51,16 @@ export function encodeOpenRow(change: RowChange): OpenEvent {
   // Go leaves out a field that is zero or empty.
   const rid = handle === '0' ? '' : `,"rid":${handle}`;
   return {
-    key: `{"ts":${wireTs(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)}${rid},"t":${ROW}}`,
+    key: `{"ts":${formatRealTso(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)}${rid},"t":${ROW}}`,
     value,
   };
 }
 
 export function encodeOpenDdl(job: CommittedDdlJob): OpenEvent {
-  const { schema, table } = tableOfJob(job);
+  const { schema, table } = tableAfterDdlJob(job);
   return {
-    key: `{"ts":${wireTs(job.ts)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${DDL}}`,
-    value: `{"q":${JSON.stringify(ddlStatement(job))},"t":${ACTION_TYPES[job.op]}}`,
+    key: `{"ts":${formatRealTso(job.ts)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${DDL}}`,
+    value: `{"q":${JSON.stringify(ddlStatement(job))},"t":${TIDB_DDL_ACTION_CODES[job.op]}}`,
   };
 }
 
@@ -70,17 +70,17 @@ export function apiV2Key(key: string): string {
 }
 
 /** Encodes a raw key's change as an Open Protocol event of TiKV-CDC (migration: cdc/cdc/sink/codec/json.go). */
-export function encodeOpenRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
-  const ex = expireS === undefined ? '' : `,"ex":${wireMs(expireS * 1_000) / 1_000}`;
+export function encodeOpenRawKvChange({ key, value, ts, expireS }: KeyValueChange): OpenEvent {
+  const ex = expireS === undefined ? '' : `,"ex":${toUnixMs(expireS * 1_000) / 1_000}`;
   const v = value === null || value === '' ? '' : `,"v":"${base64(utf8(expandPadding(value)))}"`;
   return {
-    key: `{"ts":${wireTs(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
+    key: `{"ts":${formatRealTso(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
     value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${v}${ex}}`,
   };
 }
 
 /** The bytes that a producer adds to key and value when it compares a message with `max-message-bytes` (TiCDC: MaxRecordOverhead). */
-export const RECORD_OVERHEAD = 36;
+export const RECORD_OVERHEAD_BYTES = 36;
 
 /**
  * Divides events among messages. A new message begins when the last one is full or the next event would not fit, so only a single
@@ -99,7 +99,7 @@ export function batchOpenEvents<Event extends OpenEvent>(
     if (last !== undefined && last.length < eventsMax && bytes + more <= bytesMax) last.push(event);
     else {
       batches.push([event]);
-      bytes = RECORD_OVERHEAD + U64_BYTES;
+      bytes = RECORD_OVERHEAD_BYTES + U64_BYTES;
     }
     bytes += more;
   }
@@ -115,7 +115,7 @@ export function encodeOpenMessage(events: readonly OpenEvent[]): OpenMessage {
 
 /** Encodes a watermark, which says that everything up to `ts` has been sent at least once. */
 export function encodeOpenWatermark(ts: Ts): OpenMessage {
-  return encodeOpenMessage([{ key: `{"ts":${wireTs(ts)},"t":${RESOLVED}}`, value: '' }]);
+  return encodeOpenMessage([{ key: `{"ts":${formatRealTso(ts)},"t":${RESOLVED}}`, value: '' }]);
 }
 
 function cell(column: ColumnInfo, value: string | null | undefined): string {

@@ -1,5 +1,5 @@
 import type { QueueTarget } from '../model/sink-uri.ts';
-import { wireTs } from '../model/wire-time.ts';
+import { formatRealTso } from '../model/wire-time.ts';
 import { apiV2Key } from './open-protocol.ts';
 import type { RowChange } from './row-change.ts';
 
@@ -12,7 +12,7 @@ const POLYNOMIAL = 0xedb88320;
 export function partitionOf(change: RowChange, dispatcher: Dispatcher, partitions: number): number {
   // In TiKV's format the timestamp is beyond JavaScript's safe integers, so it is divided digit by digit.
   if (dispatcher === 'ts')
-    return wireTs(change.commitTs)
+    return formatRealTso(change.commitTs)
       .split('')
       .reduce((rest, digit) => (rest * 10 + Number(digit)) % partitions, 0);
   const { schema, table, columns, data } = change;

@@ -39,12 +39,17 @@ export function redoFolder(changefeed: ChangefeedId): string {
   return `redo/${changefeed}/`;
 }
 
-export function logFile(capture: CaptureId, changefeed: ChangefeedId, maxTs: Ts, number: number): string {
+export function rowLogFilePath(
+  capture: CaptureId,
+  changefeed: ChangefeedId,
+  maxTs: Ts,
+  number: number,
+): string {
   return `${redoFolder(changefeed)}${capture}_${changefeed}_row_${maxTs}_${number}.log`;
 }
 
 /** Returns the path of a redo log file that holds one schema change. */
-export function ddlFile(capture: CaptureId, changefeed: ChangefeedId, ts: Ts, number: number): string {
+export function ddlLogFilePath(capture: CaptureId, changefeed: ChangefeedId, ts: Ts, number: number): string {
   return `${redoFolder(changefeed)}${capture}_${changefeed}_ddl_${ts}_${number}.log`;
 }
 
@@ -52,7 +57,7 @@ export function isDdlFile(path: string): boolean {
   return /_ddl_\d+_\d+\.log$/.test(path);
 }
 
-export function metaFile(capture: CaptureId, changefeed: ChangefeedId, number: number): string {
+export function metaFilePath(capture: CaptureId, changefeed: ChangefeedId, number: number): string {
   return `${redoFolder(changefeed)}${capture}_default_${changefeed}_meta_${number}.meta`;
 }
 
@@ -66,7 +71,7 @@ export function isMetaFile(path: string): boolean {
 }
 
 /** Returns the largest commit ts in a redo log file, read from its name; null for other files. */
-export function maxTsOf(path: string): Ts | null {
+export function maxCommitTsOfFile(path: string): Ts | null {
   const found = LOG.exec(path)?.[1];
   return found === undefined ? null : (Number(found) as Ts);
 }

@@ -2,7 +2,7 @@ import { jobThatEndedTable, tableAt } from '../model/catalogue.ts';
 import type { Catalogue } from '../model/catalogue.ts';
 import { parseRecordKey, tableOfKey } from '../model/record-key.ts';
 import type { Cell, Column, Table } from '../model/table-row.ts';
-import { decodeRow, isRow } from '../model/table-row.ts';
+import { decodeRow, isEncodedRow } from '../model/table-row.ts';
 import type { Ts } from '../model/ts.ts';
 import { expandPadding } from '../model/value.ts';
 
@@ -35,7 +35,7 @@ export interface ColumnInfo {
 }
 
 /** A changed key-value pair as a capture holds it: the input of the sink formats. */
-export interface ChangedRow {
+export interface KeyValueChange {
   readonly key: string;
   readonly value: string | null;
   readonly ts: Ts;
@@ -52,7 +52,7 @@ const FIRST_VERSION = 1 as Ts;
 const HANDLE: ColumnInfo = { name: 'id', type: 'int', key: true };
 
 /** Attaches to a row the definition that its table had just before the commit. Returns null for a late row whose table was gone by then. */
-export function withTableDefinition<Row extends ChangedRow>(
+export function withTableDefinition<Row extends KeyValueChange>(
   row: Row,
   catalogue: Catalogue,
   ts = row.ts - 1,
@@ -65,11 +65,11 @@ export function withTableDefinition<Row extends ChangedRow>(
 }
 
 /** Decodes a key-value change into a row change. Returns null if it is not a table's row. */
-export function rowChangeOf({ key, value, oldValue = null, ts, table }: ChangedRow): RowChange | null {
+export function rowChangeOf({ key, value, oldValue = null, ts, table }: KeyValueChange): RowChange | null {
   const handle = parseRecordKey(key)?.handle;
   if (table === undefined || handle === undefined) return null;
   const [after = null, before = null] = [value, oldValue].map((row) =>
-    row !== null && isRow(row) ? textsOf(handle, decodeRow(table, row)) : null,
+    row !== null && isEncodedRow(row) ? textsOf(handle, decodeRow(table, row)) : null,
   );
   const data = after ?? before;
   if (data === null) return null;

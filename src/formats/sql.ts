@@ -39,7 +39,7 @@ type Options = Pick<
  *
  * Rows committed after `replicatingTs` are new to the target. Older ones may be there already, so they are deleted and replaced.
  */
-export function statementsOf(
+export function sqlStatementsForTxns(
   txns: readonly SqlTxn[],
   options: Options,
   replicatingTs: Ts,

@@ -1,9 +1,9 @@
 import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
-import { ACTION_TYPES, ddlStatement } from './ddl.ts';
+import { TIDB_DDL_ACTION_CODES, ddlStatement } from './ddl.ts';
 import { crc32 } from './partition.ts';
 import type { ColumnInfo, TableInfo } from './row-change.ts';
-import { wireDay, wireTs } from '../model/wire-time.ts';
+import { formatCalendarDay, formatRealTso } from '../model/wire-time.ts';
 
 /**
  * The paths of a storage sink's files (tiflow: pkg/sink/cloudstorage/path.go):
@@ -15,14 +15,14 @@ import { wireDay, wireTs } from '../model/wire-time.ts';
  */
 
 export function dataFolder({ schema, table, tableVersion }: TableInfo, root: string, ms: number): string {
-  return `${root}/${schema}/${table}/${wireTs(tableVersion)}/${wireDay(ms)}`;
+  return `${root}/${schema}/${table}/${formatRealTso(tableVersion)}/${formatCalendarDay(ms)}`;
 }
 
-export function dataFile(number: number, extension: string): string {
+export function dataFileName(number: number, extension: string): string {
   return `CDC${String(number).padStart(20, '0')}.${extension}`;
 }
 
-/** The number in a name that {@link dataFile} made; 0 for anything else. */
+/** The number in a name that {@link dataFileName} made; 0 for anything else. */
 export function dataFileNumber(name: string): number {
   return Number(/^CDC(\d{6,})\./.exec(name)?.[1] ?? 0);
 }
@@ -34,7 +34,7 @@ export function metadataPath(root: string): string {
 }
 
 export function metadataText(checkpoint: Ts): string {
-  return `{"checkpoint-ts":${wireTs(checkpoint)}}`;
+  return `{"checkpoint-ts":${formatRealTso(checkpoint)}}`;
 }
 
 /**
@@ -47,9 +47,11 @@ export function schemaFile(
   job?: CommittedDdlJob,
 ): { readonly path: string; readonly body: string } {
   const { schema, table, columns } = info;
-  const version = wireTs(info.tableVersion);
+  const version = formatRealTso(info.tableVersion);
   const origin =
-    job === undefined ? { Query: '', Type: 0 } : { Query: ddlStatement(job), Type: ACTION_TYPES[job.op] };
+    job === undefined
+      ? { Query: '', Type: 0 }
+      : { Query: ddlStatement(job), Type: TIDB_DDL_ACTION_CODES[job.op] };
   const fields = columns.map(schemaColumn);
   const definition = {
     ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, ...origin },

@@ -1,9 +1,9 @@
 import type { Refusal } from '../engine/api.ts';
 import { findFault } from '../faults/index.ts';
-import { formatMoment } from '../model/time.ts';
+import { formatTimeToMs } from '../model/time.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
-import { formatAction, formatTimed } from '../scenario/actions/index.ts';
+import { formatAction, formatTimedCommand } from '../scenario/actions/index.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { withTimers } from '../scenario/document/with-timers.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
@@ -12,7 +12,7 @@ import { libraryDoc } from '../scenario/library/index.ts';
  * Validates a scenario's `fault` commands, and returns the first error or null. It is done here because the scenario and fault modules do
  * not import each other.
  */
-export function checkFaults(scenario: ScenarioDoc): string | null {
+export function invalidFaultError(scenario: ScenarioDoc): string | null {
   for (const [i, command] of scenario.commands.entries()) {
     if (command.do !== 'fault') continue;
     const kind = findFault(command.fault);
@@ -34,9 +34,9 @@ export function userCommandTexts(scenario: ScenarioDoc): ReadonlySet<string> {
 }
 
 function timedText(command: ScenarioCommand): string {
-  return formatTimed({ at: command.at, action: command });
+  return formatTimedCommand({ at: command.at, action: command });
 }
 
-export function refusalLine({ at, action, reason }: Refusal): string {
-  return `impossible at ${formatMoment(at)}: ${formatAction(action)}: ${formatStatement(reason, english)}`;
+export function refusedCommandText({ at, action, reason }: Refusal): string {
+  return `impossible at ${formatTimeToMs(at)}: ${formatAction(action)}: ${formatStatement(reason, english)}`;
 }

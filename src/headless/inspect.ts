@@ -3,12 +3,12 @@ import { fail, ok } from '../base/result.ts';
 import type { ImportedCluster } from '../dump/cluster.ts';
 import { importCluster } from '../dump/cluster.ts';
 import { planFacts } from '../dump/plan/facts.ts';
-import { type Plan, planOf } from '../dump/plan/index.ts';
+import { type ClusterChangePlan, planClusterChange } from '../dump/plan/index.ts';
 import { type PlanReport, planReportOf } from '../dump/plan/report.ts';
-import { SYMPTOMS } from '../dump/questions/fact.ts';
-import type { Findings } from '../dump/questions/index.ts';
-import { findingsOf, troubleFindingsOf } from '../dump/questions/index.ts';
-import type { Reading } from '../dump/read/reading.ts';
+import { STORIES_BY_SYMPTOM } from '../dump/questions/fact.ts';
+import type { ClusterFindings } from '../dump/questions/index.ts';
+import { diagnoseCluster, diagnoseProblemsOnly } from '../dump/questions/index.ts';
+import type { ParsedText } from '../dump/read/reading.ts';
 import type { Sentence } from '../dump/words/index.ts';
 import { english } from '../dump/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
@@ -26,7 +26,7 @@ export const sentenceInEnglish = (sentence: Sentence): string => formatStatement
  * error.
  */
 export function importByZoneLabel(
-  readings: readonly Reading[],
+  readings: readonly ParsedText[],
   label: string | null,
   option: string,
 ): Result<ImportedCluster> {
@@ -41,8 +41,12 @@ export function importByZoneLabel(
  * Parses a plan for an imported cluster; `option` names the argument in errors. If the plan lacks data, the error adds the first parse
  * problem of the pasted texts, which is the likely cause.
  */
-export function parsePlanOption(imported: ImportedCluster, text: string, option: string): Result<Plan> {
-  const plan = planOf(imported, text);
+export function parsePlanOption(
+  imported: ImportedCluster,
+  text: string,
+  option: string,
+): Result<ClusterChangePlan> {
+  const plan = planClusterChange(imported, text);
   if (plan.ok) return plan;
   const [problem] =
     plan.error[0] === 'plan.needs-all' ? imported.readings.flatMap(({ problems }) => problems) : [];
@@ -58,19 +62,19 @@ export function parsePlanOption(imported: ImportedCluster, text: string, option:
 export function inspectReport(
   imported: ImportedCluster,
   usdPerGb: number,
-  plan: Plan | null = null,
+  plan: ClusterChangePlan | null = null,
 ): Result<InspectReport> {
   if (plan === null) {
-    const report = worded(findingsOf(imported, usdPerGb));
+    const report = worded(diagnoseCluster(imported, usdPerGb));
     return report.sections.length === 0 ? fail(report.problems.join(' ')) : ok(report);
   }
-  const today = troubleFindingsOf(imported);
+  const today = diagnoseProblemsOnly(imported);
   const own = { topic: 'plan', facts: planFacts(plan, usdPerGb, today) } as const;
   const sections = [own, ...today.sections];
   return ok({ ...worded({ ...today, sections }), plan: planReportOf(plan, usdPerGb) });
 }
 
-function worded({ summary, problems, sections }: Findings) {
+function worded({ summary, problems, sections }: ClusterFindings) {
   return {
     summary: summary.map(sentenceInEnglish).join(', '),
     problems: problems.map(sentenceInEnglish),
@@ -81,7 +85,7 @@ function worded({ summary, problems, sections }: Findings) {
         ...rest,
         words: sentenceInEnglish(rest.says),
         more: more.map(sentenceInEnglish),
-        stories: symptom === undefined ? [] : SYMPTOMS[symptom],
+        stories: symptom === undefined ? [] : STORIES_BY_SYMPTOM[symptom],
       })),
     })),
   };

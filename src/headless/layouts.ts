@@ -1,13 +1,13 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { LayoutLoad, LayoutRun, SeedMinMax, Remedy } from '../model/layouts.ts';
+import type { LayoutWorkload, LayoutRun, SeedMinMax, OperatorRemedy } from '../model/layouts.ts';
 import type { Outcome } from '../model/outcome.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { healthyMetricsOf, cellOf, minMaxOf } from '../scenario/layouts/cells.ts';
+import { healthyMetricsOf, failureCellOf, minMaxOf } from '../scenario/layouts/cells.ts';
 import type { HealthyMetrics, FailureCell, FinishedLayoutRuns } from '../scenario/layouts/cells.ts';
-import { failuresOf } from '../scenario/layouts/failures.ts';
-import { copiesOf, regionCount } from '../scenario/layouts/layout.ts';
-import { cellScenario, layoutRunIds, WATCH_FROM } from '../scenario/layouts/runs.ts';
+import { possibleFailuresOf } from '../scenario/layouts/failures.ts';
+import { dataCopyCountOf, regionCount } from '../scenario/layouts/layout.ts';
+import { failureReplayScenario, layoutRunIds, FAILURE_REPLAY_FROM } from '../scenario/layouts/runs.ts';
 import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import { didYouMean } from '../scenario/nearest.ts';
@@ -17,7 +17,7 @@ export interface LayoutsPlan {
   readonly layouts: readonly ScenarioDoc[];
   /** For each layout, the settings of its scenario document that the comparison ignores. */
   readonly dropped: readonly (readonly string[])[];
-  readonly load: LayoutLoad;
+  readonly load: LayoutWorkload;
   readonly seeds: readonly number[];
   /** The ids of the failures to run; null: all. */
   readonly only: readonly string[] | null;
@@ -26,7 +26,7 @@ export interface LayoutsPlan {
 /** What `raftide layouts --json` prints (docs/guides/layouts.md). */
 export interface LayoutsReport {
   readonly v: 1;
-  readonly load: LayoutLoad;
+  readonly load: LayoutWorkload;
   readonly seeds: readonly number[];
   /** True if no check was violated. An outage is a valid result, and does not make this false. */
   readonly ok: boolean;
@@ -49,7 +49,7 @@ export interface FailureReport {
   readonly from: string;
   readonly needsPerson: boolean;
   /** What an operator must do to restore writes; null if no operator is needed. */
-  readonly remedy: Remedy | null;
+  readonly remedy: OperatorRemedy | null;
   /** The operator's commands that were played, or null if there were none. `writesAfterMs` is null if writes did not resume on some seed. */
   readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: SeedMinMax | null } | null;
   readonly withoutServiceMs: SeedMinMax | null;
@@ -71,13 +71,13 @@ export const LAYOUT_SEEDS_MAX = 200;
 
 /** Returns a one-line error if `only` names a failure that none of the layouts has; otherwise null. */
 export function unknownFailureError({ layouts, only }: LayoutsPlan): string | null {
-  const ids = [...new Set(layouts.flatMap(failuresOf).map(({ id }) => id))];
+  const ids = [...new Set(layouts.flatMap(possibleFailuresOf).map(({ id }) => id))];
   const unknown = only?.find((id) => !ids.includes(id));
   if (unknown === undefined) return null;
   return `no failure ${JSON.stringify(unknown)} in these layouts${didYouMean(unknown, ids) || `; there are ${ids.join(', ')}`}`;
 }
 
-export function jobsOf({ layouts, load, seeds, only }: LayoutsPlan): LayoutJob[] {
+export function layoutJobsOfPlan({ layouts, load, seeds, only }: LayoutsPlan): LayoutJob[] {
   return layouts.flatMap((layout) =>
     seeds.flatMap((seed) => layoutRunIds(layout, only).map((run) => ({ layout, load, seed, run }))),
   );
@@ -105,7 +105,7 @@ export class LayoutResults {
 
   cellsOf(layout: ScenarioDoc): FailureCell[] {
     const known = this.runsOf(layout);
-    return failuresOf(layout).flatMap((failure) => cellOf(failure, known) ?? []);
+    return possibleFailuresOf(layout).flatMap((failure) => failureCellOf(failure, known) ?? []);
   }
 
   /** Builds the layouts report, with links that begin with `base`. */
@@ -115,7 +115,7 @@ export class LayoutResults {
       this.plan.layouts.map(async (layout, i) => ({
         id: layout.id,
         dropped: this.plan.dropped[i] ?? [],
-        copies: copiesOf(layout),
+        copies: dataCopyCountOf(layout),
         regions: regionCount(layout),
         atRest: healthyMetricsOf(layout, this.runsOf(layout)),
         failures: await Promise.all(
@@ -135,8 +135,8 @@ export class LayoutResults {
     const runs = (this.played.get(layout)?.get(failure.id) ?? []).map(async ({ outcome }, i) => {
       const [seed = 0, run = cell.runs[0]] = [seeds[i], cell.runs[i]];
       const link = await writeAddress(
-        runAddress(cellScenario({ layout, load, seed }, failure, run), {
-          at: WATCH_FROM,
+        runAddress(failureReplayScenario({ layout, load, seed }, failure, run), {
+          at: FAILURE_REPLAY_FROM,
           selection: null,
         }),
       );

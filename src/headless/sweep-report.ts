@@ -3,7 +3,7 @@ import type { TimersReport } from '../model/timers.ts';
 import type { WhyNotJudged } from '../model/verdict.ts';
 
 /** An inclusive range of seeds. */
-export interface Seeds {
+export interface SeedRange {
   readonly from: number;
   readonly to: number;
 }
@@ -20,7 +20,7 @@ export interface Shard {
 export const ALL_SEEDS_SHARD: Shard = { index: 0, of: 1 };
 
 /** The seeds, options and scenario that a sweep report covers. Reports can be merged only if they differ in nothing but their seeds. */
-export interface SweepCoverage extends Seeds {
+export interface SweepCoverage extends SeedRange {
   readonly shard: Shard;
   /** True if no seed of the range belongs to the shard. */
   readonly empty: boolean;
@@ -47,7 +47,7 @@ export interface FailedSeed {
   readonly link: string;
 }
 
-export type Seeded<T> = T & { readonly seed: number };
+export type WithSeed<T> = T & { readonly seed: number };
 type Counts = Readonly<Record<string, number>>;
 
 /** The combined results of some seeds of a sweep. */
@@ -55,10 +55,10 @@ export interface SweepFindings {
   readonly seeds: number;
   readonly events: number;
   readonly failures: readonly FailedSeed[];
-  readonly damage: readonly Seeded<DamageReport>[];
-  readonly notJudged: readonly Seeded<NotJudgedReport>[];
+  readonly damage: readonly WithSeed<DamageReport>[];
+  readonly notJudged: readonly WithSeed<NotJudgedReport>[];
   /** The commands of the scenario's script that were refused, with their seeds. */
-  readonly refused: readonly Seeded<{ readonly command: string }>[];
+  readonly refused: readonly WithSeed<{ readonly command: string }>[];
   readonly deeds: Counts;
   readonly agents: Counts;
   readonly paths: Counts;
@@ -96,12 +96,12 @@ export function provesNothing({ seeds, notJudged, coverage }: SweepReport): bool
 }
 
 /** The first seed from `from` on that belongs to the shard. */
-export function firstSeed(from: number, { index, of }: Shard): number {
+export function firstSeedOfShard(from: number, { index, of }: Shard): number {
   return from + ((index - (from % of) + of) % of);
 }
 
-export function seedCount({ from, to }: Seeds, shard: Shard): number {
-  return Math.floor((to - firstSeed(from, shard)) / shard.of) + 1;
+export function seedCount({ from, to }: SeedRange, shard: Shard): number {
+  return Math.floor((to - firstSeedOfShard(from, shard)) / shard.of) + 1;
 }
 
 /** Adds up the results of seeds, or of whole shards, into a sweep report. The report does not depend on their order. */
@@ -109,8 +109,8 @@ export class SweepTotals {
   seeds = 0;
   readonly failures: FailedSeed[] = [];
   private events = 0;
-  private readonly damage: Seeded<DamageReport>[] = [];
-  private readonly notJudged: Seeded<NotJudgedReport>[] = [];
+  private readonly damage: WithSeed<DamageReport>[] = [];
+  private readonly notJudged: WithSeed<NotJudgedReport>[] = [];
   private readonly refused: SweepFindings['refused'][number][] = [];
   private readonly counts = {
     deeds: new Map<string, number>(),
@@ -160,7 +160,7 @@ export class SweepTotals {
   }
 }
 
-function bySeed<T>(list: readonly Seeded<T>[]): Seeded<T>[] {
+function bySeed<T>(list: readonly WithSeed<T>[]): WithSeed<T>[] {
   return list.toSorted((a, b) => a.seed - b.seed);
 }
 

@@ -2,10 +2,10 @@ import { must } from '../base/assert.ts';
 import { Fingerprint } from '../base/hash.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import type { Trial } from '../engine/index.ts';
-import { runTrial, shrink } from '../engine/index.ts';
+import type { SeedTrialResult } from '../engine/index.ts';
+import { runTrial, shrinkFailingScenario } from '../engine/index.ts';
 import { US_PER_MS } from '../model/time.ts';
-import { formatTimed } from '../scenario/actions/index.ts';
+import { formatTimedCommand } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { timersReport } from '../scenario/document/timers.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
@@ -13,14 +13,14 @@ import type {
   SweepCoverage,
   FailedSeed,
   SweepFindings,
-  Seeds,
+  SeedRange,
   SweepReport,
   SweepTotals,
 } from './sweep-report.ts';
-import { firstSeed, seedCount } from './sweep-report.ts';
+import { firstSeedOfShard, seedCount } from './sweep-report.ts';
 
 /** A request for a sweep: the scenario, seeds and options. */
-export interface Sweep extends Seeds, Pick<SweepCoverage, 'shard' | 'options'> {
+export interface SweepRequest extends SeedRange, Pick<SweepCoverage, 'shard' | 'options'> {
   readonly scenario: ScenarioDoc;
   readonly nemesis: boolean;
   readonly mix: boolean;
@@ -39,25 +39,33 @@ export interface SweepTask {
 }
 
 /** Yields a sweep's tasks lazily, because there may be millions. */
-export function* tasksOf({ scenario, from, to, shard, nemesis, mix, options }: Sweep): Generator<SweepTask> {
+export function* sweepTasks({
+  scenario,
+  from,
+  to,
+  shard,
+  nemesis,
+  mix,
+  options,
+}: SweepRequest): Generator<SweepTask> {
   const how = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
-  for (let seed = firstSeed(from, shard); seed <= to; seed += shard.of)
+  for (let seed = firstSeedOfShard(from, shard); seed <= to; seed += shard.of)
     yield { kind: 'sweep', scenario: { ...scenario, seed }, ...how };
 }
 
 /** Runs one seed, and shrinks its failure if asked to. The `Result` fails only if the cluster cannot be built. */
-export function runSweepTask(task: SweepTask): Result<Trial> {
+export function runSweepTask(task: SweepTask): Result<SeedTrialResult> {
   const trial = runTrial(task.scenario, task);
   if (!trial.ok || !task.shrink) return trial;
   const { failure, scenario } = trial.value;
   if (failure === null || scenario === null) return trial;
-  const small = shrink(scenario, failure, task.checks);
+  const small = shrinkFailingScenario(scenario, failure, task.checks);
   const again = runTrial(small.scenario, { nemesis: false, checks: task.checks });
   const { print } = again.ok ? again.value : trial.value;
   return ok({ ...trial.value, failure: small.failure, scenario: small.scenario, print });
 }
 
-export async function findingsOf(trial: Trial, base: string): Promise<SweepFindings> {
+export async function sweepFindingsOfTrial(trial: SeedTrialResult, base: string): Promise<SweepFindings> {
   const { seed, events, actions, agents, paths } = trial;
   return {
     ...{ seeds: 1, events, deeds: actions, agents, paths },
@@ -69,7 +77,7 @@ export async function findingsOf(trial: Trial, base: string): Promise<SweepFindi
   };
 }
 
-async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
+async function failedSeed(trial: SeedTrialResult, base: string): Promise<FailedSeed> {
   const failure = must(trial.failure, 'the failure of a trial');
   const scenario = must(trial.scenario, 'the document of a trial that failed');
   const link = await writeAddress(runAddress(scenario, { at: failure.at, selection: null }, trial.print));
@@ -78,18 +86,18 @@ async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
     failure: failure.id,
     words: failure.words,
     atMs: failure.at / US_PER_MS,
-    commands: scenario.commands.map(({ at, ...action }) => formatTimed({ at, action })),
+    commands: scenario.commands.map(({ at, ...action }) => formatTimedCommand({ at, action })),
     // If the scenario is too large for a link, the error takes its place. `sweep --json` still lists the commands.
     link: link.ok ? `${base}${link.value}` : link.error,
   };
 }
 
 /** Builds a sweep's report. `totals` holds all its seeds, or the first ones if the sweep is incomplete. */
-export function sweepReport(sweep: Sweep, totals: SweepTotals, version: string): SweepReport {
+export function sweepReport(sweep: SweepRequest, totals: SweepTotals, version: string): SweepReport {
   const { scenario, from, to, shard, nemesis, mix, options } = sweep;
   const count = seedCount(sweep, shard);
   const complete = totals.seeds === count;
-  const next = complete ? null : firstSeed(from, shard) + totals.seeds * shard.of;
+  const next = complete ? null : firstSeedOfShard(from, shard) + totals.seeds * shard.of;
   const document = digestOf(scenario);
   const coverage = { from, to, shard, empty: count === 0, complete, next, options, document, version };
   return totals.report({ scenario: scenario.id, timers: timersReport(scenario), nemesis, mix, coverage });

@@ -1,13 +1,13 @@
 import { fail, type Result } from '../base/result.ts';
 import { english } from '../model/words/index.ts';
-import { pointWords } from '../model/words/point.ts';
+import { tradeOffRemarkWords } from '../model/words/point.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { planVary, type VaryPlan } from '../scenario/trade-off/plan.ts';
 import { varyReport, type PlanResults, type VaryReport } from '../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../scenario/trade-off/request.ts';
-import { checkFaults } from './commands.ts';
-import { baseOf } from './link-base.ts';
+import { invalidFaultError } from './commands.ts';
+import { linkBaseUrl } from './link-base.ts';
 
 /**
  * Plans the runs that vary one setting, and validates each run's fault parameters, which may be what is varied. `planVary` cannot, as it
@@ -21,19 +21,19 @@ export function checkedVaryPlan(
   const plan = planVary(scenario, clicks, request);
   if (!plan.ok) return plan;
   for (const { run, value, line } of plan.value.points) {
-    const faulty = checkFaults(run);
+    const faulty = invalidFaultError(run);
     if (faulty !== null)
       return fail(`${line === 'own' ? `--over ${plan.value.over[0]}=${value}` : '--against'}: ${faulty}`);
   }
   return plan;
 }
 
-export function englishReport(
+export function varyReportInEnglish(
   plan: VaryPlan,
   answers: PlanResults,
   base: string | null,
 ): Promise<VaryReport> {
-  return varyReport(plan, answers, baseOf(base), (why) =>
-    'is' in why ? pointWords[why.is](why.about) : formatStatement(why, english),
+  return varyReport(plan, answers, linkBaseUrl(base), (why) =>
+    'is' in why ? tradeOffRemarkWords[why.is](why.about) : formatStatement(why, english),
   );
 }

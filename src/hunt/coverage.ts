@@ -1,18 +1,18 @@
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import { COVERAGE_POINT_IDS } from '../model/coverage-points.ts';
-import type { Counts, TrialResult } from './job.ts';
+import type { CountsByName, TrialResult } from './job.ts';
 
 /** What the trials of a search for failures have exercised, which shows how much a search that finds nothing is worth. */
 export interface HuntCoverage {
   readonly runs: number;
   /** The number of simulated events, which counts against the search's budget. */
   readonly events: number;
-  readonly deeds: Counts;
-  readonly paths: Counts;
+  readonly deeds: CountsByName;
+  readonly paths: CountsByName;
   /** The number of runs that ended with a verdict of the checks. */
   readonly judged: number;
   /** How many runs reached each coverage point (a counter at a rare branch or a limit). */
-  readonly marks: Counts;
+  readonly marks: CountsByName;
 }
 
 export const EMPTY_COVERAGE: HuntCoverage = {
@@ -47,11 +47,11 @@ export function addCoverage(a: HuntCoverage, b: HuntCoverage): HuntCoverage {
   };
 }
 
-export function marksNotReached({ marks }: HuntCoverage): readonly CoveragePointId[] {
+export function unreachedCoveragePoints({ marks }: HuntCoverage): readonly CoveragePointId[] {
   return COVERAGE_POINT_IDS.filter((id) => !(id in marks));
 }
 
-function sum(a: Counts, b: Counts): Counts {
+function sum(a: CountsByName, b: CountsByName): CountsByName {
   const sums = { ...a };
   for (const [name, count] of Object.entries(b)) sums[name] = (sums[name] ?? 0) + count;
   return sums;

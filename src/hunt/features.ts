@@ -1,19 +1,19 @@
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Feature, RuleSpec } from '../scenario/rules/rule.ts';
-import { hasReaders } from '../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../scenario/workloads/traits.ts';
 
 const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
   hlc: ({ config }) => config.causalTs.generation === 'hlc',
   // In follower replication, an agent relays entries within its zone, so some zone must have two stores.
   relay: ({ config, cluster: { stores } }) =>
     config.replication.mode !== 'leader' && new Set(stores.map(({ az }) => az)).size < stores.length,
-  readers: hasReaders,
+  readers: hasReadWorkloads,
   redo: ({ cluster }) => cluster.changefeeds.some(({ redo }) => redo !== undefined),
   syncpoints: ({ cluster }) =>
     cluster.changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
 };
 
 /** True if the scenario has the feature that at least one of these safety rules needs, or if no rules are given. */
-export function canApply(rules: readonly RuleSpec[], scenario: ScenarioDoc): boolean {
+export function canRulesApplyToScenario(rules: readonly RuleSpec[], scenario: ScenarioDoc): boolean {
   return rules.length === 0 || rules.some(({ needs }) => needs === undefined || HAS[needs](scenario));
 }

@@ -4,10 +4,10 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import { migrationCommandsOf } from '../scenario/document/migration-commands.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { stuckAfterUs } from '../scenario/document/stuck-after.ts';
-import { faultEndsOf, isHealing } from './healing.ts';
+import { faultEndingCommands, isFaultRepairCommand } from './healing.ts';
 import type { HuntJob } from './job.ts';
-import type { Runner } from './runner.ts';
-import type { FuturesAtMoment, FailingRun, Futures, LaterCommands } from './state.ts';
+import type { HuntJobRunner } from './runner.ts';
+import type { FuturesAtMoment, FailingRun, AlternativeFutureResults, LaterCommandsPolicy } from './state.ts';
 
 export const FUTURES_PER_MOMENT = 12;
 const MOMENTS = 12;
@@ -19,15 +19,15 @@ const RESOLUTION_US = 10 * US_PER_MS;
  * Returns a scenario that replays `scenario` up to and including `at`, and continues with other random draws. `future` numbers that
  * continuation, from 0.
  */
-export function futureScenario(
+export function rerolledScenarioFrom(
   scenario: ScenarioDoc,
   at: SimTime,
-  later: LaterCommands,
+  later: LaterCommandsPolicy,
   future: number,
 ): ScenarioDoc {
   const after = later === 'kept' ? scenario.commands : neededToRecover(scenario, at);
   // Allow extra time: the verdict on a hang comes a fixed time after the last progress, which other random draws may delay.
-  const graceUs = mustRecover(scenario) ? stuckAfterUs(scenario) : 0;
+  const graceUs = expectsRecovery(scenario) ? stuckAfterUs(scenario) : 0;
   return {
     ...scenario,
     untilUs: Math.min(LIMITS.untilUs, scenario.untilUs + graceUs),
@@ -43,7 +43,7 @@ export function futureScenario(
  * True if the scenario has an `expectRecovery` command. Shrinking tries to drop that command, so it mainly remains if the failure is a hang
  * or shows only at rest.
  */
-export function mustRecover({ commands }: ScenarioDoc): boolean {
+export function expectsRecovery({ commands }: ScenarioDoc): boolean {
   return commands.some((command) => command.do === 'expectRecovery');
 }
 
@@ -52,16 +52,16 @@ export function mustRecover({ commands }: ScenarioDoc): boolean {
  * Without the healing of the faults begun by then, or the rest of a recovery that is under way, every one would.
  */
 function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
-  if (!mustRecover(scenario)) return [];
+  if (!expectsRecovery(scenario)) return [];
   const { commands } = scenario;
-  const needless = faultEndsOf(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
+  const needless = faultEndingCommands(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
   const earlier = commands.filter((command) => command.at <= at);
   const ending = migrationCommandsOf(scenario);
   const isEnding = ending.some((step) => step.at <= at);
   return commands.filter(
     (command) =>
       command.do === 'expectRecovery' ||
-      (isHealing(command, earlier) && !needless.includes(command)) ||
+      (isFaultRepairCommand(command, earlier) && !needless.includes(command)) ||
       (isEnding && ending.includes(command)),
   );
 }
@@ -70,10 +70,10 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
  * Returns the times at which alternative continuations branch off a failing run: the start, the failure, just before and just after its
  * last few commands, and then the middles of the widest gaps.
  */
-export function branchMomentsOf({ scenario, finding }: FailingRun): readonly SimTime[] {
+export function branchTimesOfFailingRun({ scenario, finding }: FailingRun): readonly SimTime[] {
   const { commands } = scenario;
-  const steps = mustRecover(scenario)
-    ? commands.filter((each) => !isHealing(each, commands) && each.do !== 'expectRecovery')
+  const steps = expectsRecovery(scenario)
+    ? commands.filter((each) => !isFaultRepairCommand(each, commands) && each.do !== 'expectRecovery')
     : commands;
   const given = [...new Set(steps.map(({ at }) => at))].slice(-COMMANDS_MAX);
   const around = given.flatMap((at) => [Math.max(0, at - 1), at]);
@@ -101,25 +101,25 @@ function middleOf(from: SimTime, to: SimTime): SimTime | null {
 export async function exploreFutures(
   run: FailingRun,
   judged: Pick<HuntJob, 'goal' | 'checks'>,
-  runner: Runner,
-  onFutures: (futures: Futures) => void,
+  runner: HuntJobRunner,
+  onFutures: (futures: AlternativeFutureResults) => void,
 ): Promise<void> {
   const { scenario } = run;
-  let futures: Futures = { dropped: [], kept: [], inevitable: null };
-  const update = (change: Partial<Futures>) => {
+  let futures: AlternativeFutureResults = { dropped: [], kept: [], inevitable: null };
+  const update = (change: Partial<AlternativeFutureResults>) => {
     futures = { ...futures, ...change };
     onFutures(futures);
   };
-  const add = (later: LaterCommands, branching: FuturesAtMoment) =>
+  const add = (later: LaterCommandsPolicy, branching: FuturesAtMoment) =>
     update({ [later]: [...futures[later], branching].sort((a, b) => a.at - b.at) });
-  const jobsAt = (at: SimTime, later: LaterCommands): HuntJob[] =>
+  const jobsAt = (at: SimTime, later: LaterCommandsPolicy): HuntJob[] =>
     Array.from({ length: FUTURES_PER_MOMENT }, (_, future) => ({
       ...judged,
-      scenario: futureScenario(scenario, at, later, future),
+      scenario: rerolledScenarioFrom(scenario, at, later, future),
       nemesis: false,
       control: null,
     }));
-  const curve = (moments: readonly SimTime[], later: LaterCommands) => {
+  const curve = (moments: readonly SimTime[], later: LaterCommandsPolicy) => {
     const fails: boolean[] = [];
     return runner.each(
       moments.flatMap((at) => jobsAt(at, later)),
@@ -133,7 +133,7 @@ export async function exploreFutures(
   };
 
   update({});
-  const moments = branchMomentsOf(run);
+  const moments = branchTimesOfFailingRun(run);
   await curve(moments, 'dropped');
   if (runner.halted) return;
 

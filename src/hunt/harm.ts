@@ -1,9 +1,9 @@
 import { Rng } from '../base/rng.ts';
-import { branchOf } from './leads.ts';
-import { TRIALS_PER_ROUND, type Runner } from './runner.ts';
+import { trialBranchingFrom } from './leads.ts';
+import { TRIALS_PER_ROUND, type HuntJobRunner } from './runner.ts';
 import { shrinkFailure } from './shrink.ts';
 import {
-  DEFAULT_BUDGET,
+  DEFAULT_EVENT_BUDGET,
   type FailingRun,
   type FailingTrial,
   type HarmSearch,
@@ -22,16 +22,16 @@ const BUDGET_PERCENT = 25;
  * other trial branches from the run in which the invariant broke, at that moment or earlier, and the rest continue the series from trial
  * `from`.
  */
-export async function huntHarm(
+export async function huntUserVisibleHarm(
   { scenario, finding }: FailingRun,
   from: number,
   plan: HuntPlan,
   trials: TrialPlanner,
-  runner: Runner,
+  runner: HuntJobRunner,
   onHarm: (harm: HarmSearch) => void,
 ): Promise<void> {
   let harm: HarmSearch = { runs: 0, find: null, shrunk: null };
-  let left = (Math.min(plan.budget, DEFAULT_BUDGET) * BUDGET_PERCENT) / 100;
+  let left = (Math.min(plan.budget, DEFAULT_EVENT_BUDGET) * BUDGET_PERCENT) / 100;
   let last: Omit<PlannedTrial, 'hear'> | undefined;
   const update = (change: Partial<HarmSearch>) => {
     harm = { ...harm, ...change };
@@ -45,7 +45,7 @@ export async function huntHarm(
       trial % 2 === 0
         ? trials.next(trial)
         : trials.branching(
-            branchOf(scenario, rng.chance(1, 2) ? moment : { ...moment, at: finding.at }, rng),
+            trialBranchingFrom(scenario, rng.chance(1, 2) ? moment : { ...moment, at: finding.at }, rng),
           );
     return { job: { ...job, harmOnly: true }, plain };
   };

@@ -1,10 +1,10 @@
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 import { REPAIR_ACTIONS, inverseAction } from '../scenario/actions/inverse.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { DEFAULT_VIEW } from '../model/streaming/spec.ts';
 
 /** True if a command repairs an injected fault. Deleting a store counts only if a command in `earlier` has destroyed that store's disk. */
-export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCommand[]): boolean {
+export function isFaultRepairCommand(command: ScenarioCommand, earlier: readonly ScenarioCommand[]): boolean {
   if (command.do === 'evictLeader') return command.state === 'off';
   if (command.do === 'slowView') return command.rowUs <= DEFAULT_VIEW.rowUs;
   if (command.do === 'deleteStore')
@@ -13,12 +13,14 @@ export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCo
 }
 
 /** Returns for each command the later command that ends the fault it began; undefined if there is none. */
-export function faultEndsOf(commands: readonly ScenarioCommand[]): readonly (ScenarioCommand | undefined)[] {
+export function faultEndingCommands(
+  commands: readonly ScenarioCommand[],
+): readonly (ScenarioCommand | undefined)[] {
   return commands.map((command, i) => {
     const end = inverseAction(command);
     if (end === null) return undefined;
     return commands
       .slice(i + 1)
-      .find((later) => later.do === end.do && samePlain(later, { ...end, at: later.at }));
+      .find((later) => later.do === end.do && isDeepEqual(later, { ...end, at: later.at }));
   });
 }

@@ -1,10 +1,10 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { exploreFutures } from './futures.ts';
-import { huntHarm } from './harm.ts';
+import { huntUserVisibleHarm } from './harm.ts';
 import type { TrialResult, RunJobs, StopFlag } from './job.ts';
 import { isHang } from './job.ts';
-import { TRIALS_PER_ROUND, Runner } from './runner.ts';
+import { TRIALS_PER_ROUND, HuntJobRunner } from './runner.ts';
 import { shrinkFailure } from './shrink.ts';
 import type { TrialSummary, FailingRun, FailingTrial, HuntPlan, HuntState } from './state.ts';
 import { isUnchangedTrial } from './state.ts';
@@ -26,7 +26,7 @@ export async function hunt(
 ): Promise<Result<HuntState>> {
   const trials = TrialPlanner.of(plan);
   if (!trials.ok) return trials;
-  const runner = new Runner(runJobs, stop);
+  const runner = new HuntJobRunner(runJobs, stop);
   let state = initialHuntState(plan);
   const update = (change: Partial<HuntState>) => {
     state = { ...state, ...change };
@@ -59,7 +59,9 @@ export async function hunt(
     // The unchanged scenario may break a user-visible guarantee later on, in the part that shrinking to its first violation has cut off.
     const harmFrom = isUnchangedTrial(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
-      await huntHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) => update({ phase: 'harm', harm }));
+      await huntUserVisibleHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) =>
+        update({ phase: 'harm', harm }),
+      );
     if (plan.futures && !runner.halted)
       await exploreFutures(smallest, { goal, checks }, runner, (futures) =>
         update({ phase: 'futures', futures }),
@@ -72,7 +74,11 @@ export async function hunt(
   return ok(state);
 }
 
-async function withNoticed<F extends FailingRun>(failing: F, { goal }: HuntPlan, runner: Runner): Promise<F> {
+async function withNoticed<F extends FailingRun>(
+  failing: F,
+  { goal }: HuntPlan,
+  runner: HuntJobRunner,
+): Promise<F> {
   let noticed: FailingRun['noticed'];
   if (runner.halted) return failing;
   await runner.each(

@@ -32,14 +32,14 @@ export interface HuntJob {
 }
 
 /** The `check` of a finding in which the hunt's goal condition was met, and no guarantee was violated. */
-export const GOAL_MET = 'goal';
+export const GOAL_MET_CHECK_ID = 'goal';
 /** True if a finding says that the cluster did not recover after its faults were healed. */
-export function isHang({ check }: Finding): boolean {
+export function isHang({ check }: RunFailure): boolean {
   return check === 'not-drained' || check === 'replicas-differ';
 }
 
 /** How a run failed. */
-export interface Finding {
+export interface RunFailure {
   /** The id of the violated check, or `goal` or `assertion`. */
   readonly check: string;
   /** The violation's message; null if no check reported the failure. */
@@ -51,7 +51,7 @@ export interface Finding {
   readonly seenAt: SimTime;
 }
 
-export type Counts = Readonly<Record<string, number>>;
+export type CountsByName = Readonly<Record<string, number>>;
 
 /** Returns the kind under which a command is counted: the kind of its fault, or else its action. */
 export function commandKindOf(command: ScenarioCommand): string {
@@ -61,9 +61,9 @@ export function commandKindOf(command: ScenarioCommand): string {
 export interface TrialResult {
   /** A scenario that replays the run without the fault injector. After a failure it has no further command, and ends 2 s later. */
   readonly scenario: ScenarioDoc;
-  readonly finding: Finding | null;
+  readonly finding: RunFailure | null;
   /** How the control run, with the safety rules switched back on, failed; null if it was clean, or was not run. */
-  readonly control: Finding | null;
+  readonly control: RunFailure | null;
   /** The run's fingerprint digits, for the link to the failure. */
   readonly print: LinkFingerprint;
   /** The number of simulated events, summed over every run of the job. */
@@ -71,9 +71,9 @@ export interface TrialResult {
   /** Indexes of the job's commands that were not possible. The scenario of a failure lacks them. */
   readonly refused: readonly number[];
   /** How often each action was carried out and each fault began. */
-  readonly actions: Counts;
+  readonly actions: CountsByName;
   /** How often each rare event happened, such as a merge or a snapshot. */
-  readonly paths: Counts;
+  readonly paths: CountsByName;
   /** The coverage points that the run reached, and where it first reached each. */
   readonly marks: readonly CoverageHit[];
   /** False if the run ended too early for a verdict, or its recovery gave up. */
@@ -86,7 +86,7 @@ export interface TrialResult {
 }
 
 /** The result of a hunt's job. An error means that the cluster cannot be built. */
-export type HuntAnswer = Result<TrialResult>;
+export type HuntJobResult = Result<TrialResult>;
 
 /**
  * Runs jobs, lower indexes first, and reports each answer with the index of its job, in any order. Once `onAnswer` has returned false, no
@@ -94,7 +94,7 @@ export type HuntAnswer = Result<TrialResult>;
  */
 export type RunJobs = (
   jobs: readonly HuntJob[],
-  onAnswer: (answer: HuntAnswer, index: number) => boolean,
+  onAnswer: (answer: HuntJobResult, index: number) => boolean,
 ) => Promise<void>;
 
 /** A flag that stops a hunt. An `AbortSignal` satisfies this type. */

@@ -5,7 +5,7 @@ import { US_PER_S } from '../model/time.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { nemesisTikv } from '../scenario/library/nemesis-tikv.ts';
 import type { TrialResult } from './job.ts';
-import { branchOf, CoverageLeads } from './leads.ts';
+import { trialBranchingFrom, CoverageGuidedCorpus } from './leads.ts';
 
 const S = US_PER_S;
 
@@ -18,7 +18,7 @@ function played(id: string, ...marks: CoveragePointId[]): TrialResult {
 }
 
 test('most branches leave the trial that reached a rare mark, until they have used it up', () => {
-  const leads = new CoverageLeads();
+  const leads = new CoverageGuidedCorpus();
   leads.note(played('rare', 'raft.snapshot-on-merging-peer'));
   for (let i = 0; i < 30; i++) leads.note(played('common', 'raft.snapshot-applied'));
   const ids = Array.from({ length: 200 }, (_, i) => leads.follow(Rng.fromSeed(i)).scenario.id);
@@ -27,7 +27,7 @@ test('most branches leave the trial that reached a rare mark, until they have us
 });
 
 test('marks are rare until one trial in sixteen has reached them', () => {
-  const leads = new CoverageLeads();
+  const leads = new CoverageGuidedCorpus();
   leads.note(played('rare', 'merge.rolled-back'));
   expect(leads.rare).toEqual([]);
   for (let i = 0; i < 30; i++) leads.note(played('common', 'raft.snapshot-applied'));
@@ -44,7 +44,7 @@ test('a branch keeps the commands up to its moment, and of the later ones only t
     { at: 6 * S, do: 'recover', way: 'undo' },
     { at: 7 * S, do: 'expectRecovery' },
   ];
-  const { scenario } = branchOf(
+  const { scenario } = trialBranchingFrom(
     { ...nemesisTikv, commands },
     { at: 2 * S, process: null, region: null },
     Rng.fromSeed(0),

@@ -36,7 +36,7 @@ const RARE_ONE_IN = 16;
  * Keeps for each coverage point the newest trial that reached it. The fewer trials reached a point, the more often new trials branch from
  * there.
  */
-export class CoverageLeads {
+export class CoverageGuidedCorpus {
   private readonly byMark = new Map<CoveragePointId, Lead>();
 
   private readonly reaches = new Map<CoveragePointId, number>();
@@ -65,7 +65,7 @@ export class CoverageLeads {
       });
   }
 
-  follow(rng: Rng): ReturnType<typeof branchOf> {
+  follow(rng: Rng): ReturnType<typeof trialBranchingFrom> {
     const leads = [...this.byMark.values()];
     const weightOf = ({ uses }: Lead): number => Math.ceil(WEIGHT_MAX / (uses * uses));
     let left = rng.below(leads.reduce((sum, lead) => sum + weightOf(lead), 0));
@@ -76,7 +76,7 @@ export class CoverageLeads {
     const lead = must(drawn, 'a lead');
     this.byMark.set(lead.reached.mark, { ...lead, uses: lead.uses + 1 });
     const at = Math.max(0, lead.reached.at - pick(BEFORE_MS, rng) * US_PER_MS);
-    return branchOf(lead.scenario, { ...lead.reached, at }, rng);
+    return trialBranchingFrom(lead.scenario, { ...lead.reached, at }, rng);
   }
 }
 
@@ -84,7 +84,7 @@ export class CoverageLeads {
  * Returns a trial that replays `played` up to a given time. Of the later commands it keeps only those of the final migration or recovery,
  * each step once.
  */
-export function branchOf(
+export function trialBranchingFrom(
   played: ScenarioDoc,
   { at, process, region }: Omit<TrialBranchPoint, 'salt'>,
   rng: Rng,

@@ -1,10 +1,10 @@
-import type { HuntAnswer, HuntJob, TrialResult, RunJobs, StopFlag } from './job.ts';
+import type { HuntJobResult, HuntJob, TrialResult, RunJobs, StopFlag } from './job.ts';
 
 /** The number of trials that are planned at once. It must not depend on the number of workers, or the hunt's result would. */
 export const TRIALS_PER_ROUND = 16;
 
 /** Runs a hunt's jobs and passes the answers on in the order of the jobs, so that nothing depends on which worker was faster. */
-export class Runner {
+export class HuntJobRunner {
   /** Why a job's cluster could not be built; null if all could. */
   problem: string | null = null;
   private abandoned = false;
@@ -25,7 +25,7 @@ export class Runner {
     onPlayed: (played: TrialResult, index: number) => boolean,
   ): Promise<void> {
     if (this.halted || jobs.length === 0) return;
-    const waiting = new Map<number, HuntAnswer>();
+    const waiting = new Map<number, HuntJobResult>();
     let heard = 0;
     let wanted = true;
     await this.runJobs(jobs, (answer, index) => {

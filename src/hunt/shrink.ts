@@ -1,12 +1,12 @@
 import { must } from '../base/assert.ts';
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 import type { SystemConfig } from '../model/config.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
-import { faultEndsOf } from './healing.ts';
-import { type Finding, type HuntJob, isHang, type TrialResult } from './job.ts';
-import type { Runner } from './runner.ts';
+import { faultEndingCommands } from './healing.ts';
+import { type RunFailure, type HuntJob, isHang, type TrialResult } from './job.ts';
+import type { HuntJobRunner } from './runner.ts';
 import type { FailingRun, ShrunkRun } from './state.ts';
 
 /**
@@ -183,7 +183,7 @@ export class Shrinker {
   }
 
   private *lighten(): Steps<void> {
-    if (!samePlain(this.best.scenario.config, this.plain))
+    if (!isDeepEqual(this.best.scenario.config, this.plain))
       yield* this.first([this.changed({ config: this.plain })]);
     const { limits, ...unlimited } = this.best.scenario;
     if (limits !== undefined && (yield* this.first([{ scenario: unlimited, kept: this.best.kept }])) < 0)
@@ -225,7 +225,7 @@ export async function shrinkFailure(
     job: { goal, checks, harmOnly, control },
     plain,
   }: { readonly job: HuntJob; readonly plain: SystemConfig },
-  runner: Runner,
+  runner: HuntJobRunner,
   onBest: (best: ShrunkRun) => void,
 ): Promise<ShrunkRun> {
   const shrinker = new Shrinker(found, { goal, checks, harmOnly, control }, plain);
@@ -244,7 +244,7 @@ export async function shrinkFailure(
  * True if two findings are of the same check. Hangs must also have the same reason, since a run hangs for many, most easily because the
  * command that healed it was dropped.
  */
-function isSameFailure(a: Finding, b: Finding): boolean {
+function isSameFailure(a: RunFailure, b: RunFailure): boolean {
   return a.check === b.check && (!isHang(a) || a.says?.[0] === b.says?.[0]);
 }
 
@@ -273,7 +273,7 @@ export function commandGroupsOf(commands: readonly ScenarioCommand[]): Groups {
 
 /** Like `commandGroupsOf`, but also groups a zone's restart or a changefeed's resumption with the command that it ends. */
 function causesOf(commands: readonly ScenarioCommand[]): Groups {
-  const ends = faultEndsOf(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
+  const ends = faultEndingCommands(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
   const causes: number[][] = [];
   for (const unit of commandGroupsOf(commands)) {
     const ended = causes.find((cause) => cause.some((i) => ends[i] === unit[0]));

@@ -1,7 +1,7 @@
-import { firstDifference } from '../scenario/document/commands.ts';
+import { firstDifferingTime } from '../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { GroupId } from '../scenario/library/catalogue.ts';
-import { CATALOGUE, groupOf } from '../scenario/library/catalogue.ts';
+import type { StoryTopicId } from '../scenario/library/catalogue.ts';
+import { CATALOGUE, topicOfStory } from '../scenario/library/catalogue.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { CAPTURE_RULES } from '../scenario/rules/capture.ts';
 import { CDC_RULES } from '../scenario/rules/cdc.ts';
@@ -12,9 +12,9 @@ import { SCHEMA_RULES } from '../scenario/rules/schemas.ts';
 import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
-import { type ScenarioPlot, PLOTS, plotsFor } from './draw/plots.ts';
+import { type RandomScenarioOutline, RANDOM_SCENARIO_OUTLINES, outlinesForTopics } from './draw/plots.ts';
 import { commandKindOf } from './job.ts';
-import { canApply } from './features.ts';
+import { canRulesApplyToScenario } from './features.ts';
 
 /** A source of a hunt's trials. `share` is its part of the budget, relative to the other sources. */
 export type TrialSource = { readonly share: number } & (
@@ -29,7 +29,7 @@ export type TrialSource = { readonly share: number } & (
   /** Trials on the clusters of these example scenarios, each under a light load and with one random fault or operation, or both. */
   | { readonly use: 'incidents'; readonly scenarios: readonly ScenarioDoc[] }
   /** Trials on random scenarios, drawn from each of these outlines in turn. */
-  | { readonly use: 'drawn'; readonly plots: readonly ScenarioPlot[] }
+  | { readonly use: 'drawn'; readonly plots: readonly RandomScenarioOutline[] }
   /** Trials on small clusters in which operations on Regions overlap with faults. */
   | { readonly use: 'races' }
   /** Trials that continue earlier ones of one kind, from a coverage point that few trials have reached. */
@@ -37,7 +37,7 @@ export type TrialSource = { readonly share: number } & (
 );
 
 /** Pairs each group of rules with the library topic that it is about, regardless of which stories show the rules. */
-const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
+const AREAS: readonly (readonly [StoryTopicId, readonly RuleSpec[]])[] = [
   ['timestamps', TIMESTAMP_RULES],
   ['txn', TXN_RULES],
   ['disaster', RECOVERY_RULES],
@@ -72,13 +72,14 @@ const ADDED_MAX = 2;
 export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSource[] {
   if (rules.length === 0)
     return [
-      ...withLeads({ use: 'drawn', plots: PLOTS, share: 100 - RACES_PERCENT }),
+      ...withLeads({ use: 'drawn', plots: RANDOM_SCENARIO_OUTLINES, share: 100 - RACES_PERCENT }),
       ...withLeads({ use: 'races', share: RACES_PERCENT }),
     ];
 
   const own = scenariosOf(rules.map(({ story }) => story));
   const allowed = (scenario: ScenarioDoc) =>
-    canApply(rules, scenario) && !own.some((story) => story === scenario || copies(scenario, story));
+    canRulesApplyToScenario(rules, scenario) &&
+    !own.some((story) => story === scenario || copies(scenario, story));
   const topics = rules.flatMap(topicsOf);
 
   const isByFeature = rules.every(({ needs }) => needs !== undefined);
@@ -101,7 +102,7 @@ export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSourc
     ...stories('script'),
     ...stories('nemesis'),
     ...(scenarios.length === 0 ? [] : [{ use: 'incidents', scenarios, share: PERCENT.incidents } as const]),
-    ...withLeads({ use: 'drawn', plots: plotsFor(topics), share: PERCENT.drawn }),
+    ...withLeads({ use: 'drawn', plots: outlinesForTopics(topics), share: PERCENT.drawn }),
   ];
 }
 
@@ -112,9 +113,9 @@ function withLeads(base: TrialSource & { readonly use: 'drawn' | 'races' }): rea
   ];
 }
 
-function topicsOf(rule: RuleSpec): readonly GroupId[] {
+function topicsOf(rule: RuleSpec): readonly StoryTopicId[] {
   const area = AREAS.flatMap(([topic, rules]) => (rules.includes(rule) ? topic : []));
-  return [...area, groupOf(rule.story) ?? []].flat();
+  return [...area, topicOfStory(rule.story) ?? []].flat();
 }
 
 /**
@@ -136,7 +137,7 @@ function scenariosOf(ids: readonly string[]): readonly ScenarioDoc[] {
 /** True if `scenario` has the commands of the given story, or the same kinds of command in the same order and little else. */
 function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
   if (commands.length < TELLING_COMMANDS)
-    return commands.length > 0 && firstDifference(scenario.commands, commands) === Infinity;
+    return commands.length > 0 && firstDifferingTime(scenario.commands, commands) === Infinity;
   const kinds = commands.map(commandKindOf);
   const matched = scenario.commands.reduce(
     (count, command) => count + Number(commandKindOf(command) === kinds[count]),
@@ -149,7 +150,7 @@ function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
  * Returns the example scenario that is known to fail without the one safety rule that a hunt switches off, and that {@link trialSourcesFor}
  * leaves out; null if there is none.
  */
-export function storyLeftOut({
+export function storyExcludedFromHunt({
   off,
   scenario,
 }: {

@@ -2,7 +2,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
-import type { Finding } from './job.ts';
+import type { RunFailure } from './job.ts';
 import type { HuntCoverage } from './coverage.ts';
 
 /** The parameters of a hunt. Its result depends on nothing else. */
@@ -24,14 +24,14 @@ export interface HuntPlan {
 }
 
 /** A hunt's default budget in simulated events: about 60 s of CPU. */
-export const DEFAULT_BUDGET = 2_000_000;
+export const DEFAULT_EVENT_BUDGET = 2_000_000;
 
-export const DEFAULT_PLAN: HuntPlan = {
+export const DEFAULT_HUNT_PLAN: HuntPlan = {
   scenario: null,
   off: [],
   goal: { on: 'violation' },
   seed: 0,
-  budget: DEFAULT_BUDGET,
+  budget: DEFAULT_EVENT_BUDGET,
   from: 0,
   futures: false,
   harm: false,
@@ -57,13 +57,13 @@ export interface TrialSummary {
   readonly outcome: 'clean' | 'failed' | 'unrelated' | 'not-at-rest';
   /** A scenario that replays the trial. */
   readonly scenario: ScenarioDoc;
-  readonly finding: Finding | null;
+  readonly finding: RunFailure | null;
 }
 
 /** A run that fails. */
 export interface FailingRun {
   readonly scenario: ScenarioDoc;
-  readonly finding: Finding;
+  readonly finding: RunFailure;
   readonly print: LinkFingerprint;
   /** The checks that the run violates by its end and that a client or a target's reader can see; absent until that is known. */
   readonly noticed?: readonly string[] | undefined;
@@ -86,10 +86,10 @@ export interface ShrunkRun extends FailingRun {
 }
 
 /** Whether the alternative continuations that branch off a run at some time keep or drop its later commands. */
-export type LaterCommands = 'dropped' | 'kept';
+export type LaterCommandsPolicy = 'dropped' | 'kept';
 
 /**
- * The results of the alternative continuations (futures) that branch off a failing run at one time. `futureScenario` gives the scenario of
+ * The results of the alternative continuations (futures) that branch off a failing run at one time. `rerolledScenarioFrom` gives the scenario of
  * each.
  */
 export interface FuturesAtMoment {
@@ -98,7 +98,7 @@ export interface FuturesAtMoment {
   readonly fails: readonly boolean[];
 }
 
-export interface Futures {
+export interface AlternativeFutureResults {
   /**
    * The results of the run's alternative continuations with later commands dropped, for the branch times done so far, in order. `kept` is
    * the same with those commands kept.
@@ -137,5 +137,5 @@ export interface HuntState {
   readonly shrunk: ShrunkRun | null;
   /** The search for harm that users can see. Null unless the plan asks for it and no user would have noticed the failure found. */
   readonly harm: HarmSearch | null;
-  readonly futures: Futures | null;
+  readonly futures: AlternativeFutureResults | null;
 }

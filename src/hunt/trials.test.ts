@@ -5,11 +5,11 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
-import { canApply } from './features.ts';
+import { canRulesApplyToScenario } from './features.ts';
 import { commandKindOf } from './job.ts';
 import type { HuntPlan } from './state.ts';
 import { TrialPlanner } from './trials.ts';
-import { vary, withOneIncident } from './vary.ts';
+import { varyScenarioRandomly, withOneIncident } from './vary.ts';
 
 const PLAN: Omit<HuntPlan, 'off'> = {
   ...{ scenario: null, goal: { on: 'violation' }, seed: 0, from: 0 },
@@ -21,8 +21,12 @@ const seeds = Array.from({ length: 200 }, (_, seed) => seed);
 
 test('the story of a rule has the feature that the rule needs', () => {
   const shown = NEEDY.filter((rule) => rule.story !== '');
-  expect(shown.filter((rule) => !canApply([rule], story(rule.story))).map(({ id }) => id)).toEqual([]);
-  expect(NEEDY.filter((rule) => canApply([rule], story('first-light'))).map(({ id }) => id)).toEqual([]);
+  expect(
+    shown.filter((rule) => !canRulesApplyToScenario([rule], story(rule.story))).map(({ id }) => id),
+  ).toEqual([]);
+  expect(
+    NEEDY.filter((rule) => canRulesApplyToScenario([rule], story('first-light'))).map(({ id }) => id),
+  ).toEqual([]);
 });
 
 test.each([...new Map(NEEDY.map((rule) => [rule.needs, rule]))])(
@@ -32,7 +36,9 @@ test.each([...new Map(NEEDY.map((rule) => [rule.needs, rule]))])(
     if (!trials.ok) throw new Error(trials.error);
     const scenarios = seeds.slice(0, 40).map((trial) => trials.value.next(trial).job.scenario);
     expect(scenarios.filter(({ id }) => id.startsWith('drawn-')).length).toBeGreaterThan(0);
-    expect(scenarios.filter((scenario) => !canApply([rule], scenario)).map(({ id }) => id)).toEqual([]);
+    expect(
+      scenarios.filter((scenario) => !canRulesApplyToScenario([rule], scenario)).map(({ id }) => id),
+    ).toEqual([]);
   },
 );
 
@@ -54,7 +60,9 @@ test.each([
 });
 
 test('a varied script may have another operation in place of its own', () => {
-  const varied = seeds.map((seed) => vary(story('hlc-merge'), [story('hlc-merge')], Rng.fromSeed(seed)));
+  const varied = seeds.map((seed) =>
+    varyScenarioRandomly(story('hlc-merge'), [story('hlc-merge')], Rng.fromSeed(seed)),
+  );
   expect(varied.map(validate).filter((problem) => problem !== null)).toEqual([]);
   const kinds = varied.map(({ commands }) => commands.map(commandKindOf).join());
   expect(kinds).toContain('slow-link,put,splitRegion,transferLeader,put,get');

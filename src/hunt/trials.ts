@@ -1,28 +1,28 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { Rng } from '../base/rng.ts';
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 import type { RuleSet, SystemConfig } from '../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { setPaths } from '../scenario/document/set.ts';
+import { setScenarioFields } from '../scenario/document/set.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
-import { RULE_IDS, RULES, withRule } from '../scenario/rules/index.ts';
+import { RULE_IDS, RULES, withRuleSwitched } from '../scenario/rules/index.ts';
 import type { TrialSource } from './sources.ts';
 import { trialSourcesFor } from './sources.ts';
 import { drawScenario } from './draw/index.ts';
-import { drawRace } from './draw/race.ts';
+import { drawRegionRaceScenario } from './draw/race.ts';
 import type { HuntJob, TrialResult } from './job.ts';
-import { type branchOf, CoverageLeads } from './leads.ts';
+import { type trialBranchingFrom, CoverageGuidedCorpus } from './leads.ts';
 import { TRIALS_PER_ROUND } from './runner.ts';
 import { type HuntPlan, isUnchangedTrial } from './state.ts';
 import { withStressedSettings } from './stress.ts';
-import { forNemesis, vary, withOneIncident } from './vary.ts';
+import { prepareForFaultInjection, varyScenarioRandomly, withOneIncident } from './vary.ts';
 import { must } from '../base/assert.ts';
 import { FAST_TIMERS_CONFIG } from '../scenario/document/defaults.ts';
-import { canApply } from './features.ts';
-import type { ScenarioPlot } from './draw/plots.ts';
+import { canRulesApplyToScenario } from './features.ts';
+import type { RandomScenarioOutline } from './draw/plots.ts';
 import { pick } from './chance.ts';
 
 /** The longest that an example scenario runs in a trial. Some allow two minutes, but have shown everything after a few seconds. */
@@ -68,7 +68,7 @@ export class TrialPlanner {
    * The earlier trials to branch from, kept apart for random scenarios and for races of Region operations: among the many cheap races,
    * every coverage point of a capture or a sink would count as rare.
    */
-  private readonly leads = { drawn: new CoverageLeads(), races: new CoverageLeads() };
+  private readonly leads = { drawn: new CoverageGuidedCorpus(), races: new CoverageGuidedCorpus() };
 
   private constructor(
     private readonly plan: HuntPlan,
@@ -112,7 +112,7 @@ export class TrialPlanner {
 
   /** Returns a trial that continues from a moment of an earlier trial. */
   branching(
-    { scenario, branch }: ReturnType<typeof branchOf>,
+    { scenario, branch }: ReturnType<typeof trialBranchingFrom>,
     { rare } = this.leads.drawn,
   ): Omit<PlannedTrial, 'hear'> {
     return {
@@ -176,23 +176,23 @@ export class TrialPlanner {
    */
   private varied(base: Exclude<TrialSource, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
     if (base.use === 'drawn') return this.drawn(base.plots, turn, rng);
-    if (base.use === 'races') return drawRace(rng);
+    if (base.use === 'races') return drawRegionRaceScenario(rng);
     if (base.use === 'incidents') return withOneIncident(pick(base.scenarios, rng), rng);
     const { scenario, use } = base;
     if (use === 'steady') return scenario;
-    if (use === 'nemesis') return forNemesis(shortened(scenario), rng);
+    if (use === 'nemesis') return prepareForFaultInjection(shortened(scenario), rng);
     const others = this.accounts.flatMap(({ base: other }) => (other.use === 'script' ? other.scenario : []));
-    return turn === 0 ? shortened(scenario) : vary(shortened(scenario), others, rng);
+    return turn === 0 ? shortened(scenario) : varyScenarioRandomly(shortened(scenario), others, rng);
   }
 
   /** Draws a random scenario, and draws again from the next outline as long as the scenario lacks the feature that the disabled rules need. */
-  private drawn(plots: readonly ScenarioPlot[], turn: number, rng: Rng): ScenarioDoc {
+  private drawn(plots: readonly RandomScenarioOutline[], turn: number, rng: Rng): ScenarioDoc {
     // The first outline of a random scenario depends on the seed, since a short hunt does not use all outlines equally often.
     const first = this.plan.seed + this.plan.from + turn;
     for (let again = 0; ; again++) {
       const plot = must(plots[(first + again) % plots.length], 'a plot');
       const scenario = drawScenario(plot, rng.fork(again === 0 ? 'draw' : `draw/${again}`));
-      if (canApply(this.rules, scenario) || again === REDRAWS_MAX) return scenario;
+      if (canRulesApplyToScenario(this.rules, scenario) || again === REDRAWS_MAX) return scenario;
     }
   }
 
@@ -203,12 +203,12 @@ export class TrialPlanner {
   private prepared(story: ScenarioDoc): ScenarioDoc {
     const scenario = { ...story, rules: { ...story.rules, off: [] } };
     const given = this.rules.flatMap((rule) => rule.given ?? []);
-    const set = given.length === 0 ? ok(scenario) : setPaths(scenario, given);
+    const set = given.length === 0 ? ok(scenario) : setScenarioFields(scenario, given);
     return set.ok ? set.value : scenario;
   }
 
   private switched(rules: RuleSet, on: boolean): RuleSet {
-    return this.rules.reduce((each, { id }) => withRule(each, id, on), rules);
+    return this.rules.reduce((each, { id }) => withRuleSwitched(each, id, on), rules);
   }
 }
 
@@ -220,8 +220,8 @@ export function disabledRulesOf({ off }: HuntPlan): Result<readonly RuleSpec[]> 
 }
 
 function hasSettings(scenario: ScenarioDoc, settings: readonly string[]): boolean {
-  const set = setPaths(scenario, settings);
-  return set.ok && samePlain(set.value.config, scenario.config);
+  const set = setScenarioFields(scenario, settings);
+  return set.ok && isDeepEqual(set.value.config, scenario.config);
 }
 
 /**

@@ -6,7 +6,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import { validate } from '../scenario/document/validate.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
 import { pick, randomDurationUs } from './chance.ts';
-import { drawIncident, drawReplacement } from './incidents/index.ts';
+import { drawIncident, drawReplacementCommands } from './incidents/index.ts';
 import { commandGroupsOf } from './shrink.ts';
 
 type Change = (scenario: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
@@ -23,7 +23,11 @@ const LIGHT = { threads: 2, thinkUs: 150 * US_PER_MS };
  * Makes a few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the scenario invalid
  * is left out; a command that proves impossible is refused in the run, and does nothing.
  */
-export function vary(scenario: ScenarioDoc, others: readonly ScenarioDoc[], rng: Rng): ScenarioDoc {
+export function varyScenarioRandomly(
+  scenario: ScenarioDoc,
+  others: readonly ScenarioDoc[],
+  rng: Rng,
+): ScenarioDoc {
   let varied = scenario.workload.length === 0 && rng.chance(1, 3) ? addLoad(scenario, rng) : scenario;
   for (let left = rng.between(1, CHANGES_MAX); left > 0; left--)
     varied = ifValid(pick(CHANGES, rng)(varied, rng, others), varied);
@@ -73,7 +77,7 @@ function addBurst(scenario: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
  * Prepares a scenario for random fault injection: all or the first of its commands, with a load, and twice as long, since faults are
  * injected only in the first half of a run.
  */
-export function forNemesis(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+export function prepareForFaultInjection(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = scenario.commands.slice(
     0,
     rng.chance(1, 2) ? undefined : rng.below(scenario.commands.length + 1),
@@ -153,7 +157,7 @@ const replace: Change = (scenario, rng) => {
   const unit = someUnit(scenario, rng);
   const [first] = unit;
   if (first === undefined) return scenario;
-  const instead = drawReplacement(unit, scenario, rng);
+  const instead = drawReplacementCommands(unit, scenario, rng);
   if (instead.length === 0) return scenario;
   const longerUs = 'region' in first ? (instead.at(-1)?.at ?? 0) : 0;
   const rest = scenario.commands

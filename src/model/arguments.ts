@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from './condition.ts';
-import { conditionOf, LAGS } from './condition.ts';
+import { parseStopCondition, WATCHED_LAGS } from './condition.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
 
 /**
@@ -45,18 +45,18 @@ export function orThrow<T>(result: Result<T>): T {
   return result.value;
 }
 
-export function choiceOf<const T extends string>(choices: readonly T[]): Validator<T> {
+export function choiceValidator<const T extends string>(choices: readonly T[]): Validator<T> {
   return makeValidator(`one of ${choices.join(', ')}`, (input) => choices.find((choice) => choice === input));
 }
 
-export function wholeNumber(min: number, max: number): Validator<number> {
+export function wholeNumberValidator(min: number, max: number): Validator<number> {
   return makeValidator(`a whole number from ${min} to ${max}`, (input) =>
     typeof input === 'number' && Number.isInteger(input) && input >= min && input <= max ? input : undefined,
   );
 }
 
 /** Makes a validator optional: both null and an omitted argument give null. */
-export function orNull<T>(shape: Validator<T>): Validator<T | null> {
+export function nullableValidator<T>(shape: Validator<T>): Validator<T | null> {
   return (name, input) => (input === null || input === undefined ? ok(null) : shape(name, input));
 }
 
@@ -71,7 +71,7 @@ export const objectValidator = makeValidator('an object', (input) =>
 );
 
 /** Builds a validator for an object with the given fields. Other fields are dropped. */
-export function objectOf<T extends object>(shapes: {
+export function fieldsValidator<T extends object>(shapes: {
   readonly [Field in keyof T]: Validator<T[Field]>;
 }): Validator<T> {
   return (name, input) => {
@@ -87,9 +87,9 @@ export function objectOf<T extends object>(shapes: {
   };
 }
 
-export const ENGINE_STEPS = ['event', 'message', 'tick'] as const;
+export const ENGINE_STEP_KINDS = ['event', 'message', 'tick'] as const;
 
-const region = orNull(wholeNumber(1, 1_000_000_000));
+const region = nullableValidator(wholeNumberValidator(1, 1_000_000_000));
 
 const millis = makeValidator('milliseconds or a time such as "1.5s"', (input) => {
   if (typeof input === 'number') return input >= 0 ? input : undefined;
@@ -102,23 +102,23 @@ type Kind = RunCondition['on'];
 
 const CONDITION_FIELDS: { readonly [On in Kind]: Validator<Omit<Extract<RunCondition, { on: On }>, 'on'>> } =
   {
-    leader: objectOf({ region }),
-    violation: objectOf({}),
-    lag: objectOf({ of: choiceOf(LAGS), aboveMs: millis }),
-    caption: objectOf({}),
-    log: objectOf({ words: textValidator }),
-    thing: objectOf({ region, process: orNull(textValidator) }),
+    leader: fieldsValidator({ region }),
+    violation: fieldsValidator({}),
+    lag: fieldsValidator({ of: choiceValidator(WATCHED_LAGS), aboveMs: millis }),
+    caption: fieldsValidator({}),
+    log: fieldsValidator({ words: textValidator }),
+    thing: fieldsValidator({ region, process: nullableValidator(textValidator) }),
   };
 
-const conditionKind = objectOf({ on: choiceOf(Object.keys(CONDITION_FIELDS) as Kind[]) });
+const conditionKind = fieldsValidator({ on: choiceValidator(Object.keys(CONDITION_FIELDS) as Kind[]) });
 
 const conditionText = makeValidator(
   'leader, leader region=3, violation, caption, lag checkpoint 500ms or log WORDS',
-  (input) => (typeof input === 'string' ? (conditionOf(input) ?? undefined) : undefined),
+  (input) => (typeof input === 'string' ? (parseStopCondition(input) ?? undefined) : undefined),
 );
 
 /** Validates a stop condition, given as text or as an object. */
-export const runCondition: Validator<RunCondition> = (name, input) => {
+export const runConditionValidator: Validator<RunCondition> = (name, input) => {
   if (typeof input !== 'object' || input === null) return conditionText(name, input);
   const kind = conditionKind(name, input);
   if (!kind.ok) return kind;

@@ -1,6 +1,6 @@
 import type { ChangefeedDdlFields } from './events/ddl.ts';
-import { LIST_TABLE } from './record-key.ts';
-import { ACCOUNTS, INITIAL_COLUMNS } from './table-row.ts';
+import { APPEND_LIST_TABLE_ID } from './record-key.ts';
+import { ACCOUNTS_TABLE, INITIAL_COLUMNS } from './table-row.ts';
 import type { Table } from './table-row.ts';
 import type { Ts } from './ts.ts';
 
@@ -51,7 +51,7 @@ export interface Catalogue {
 }
 
 /** The catalogue of a scenario without `cluster.tables`: only the accounts table. */
-export const ACCOUNTS_ONLY: Catalogue = { initial: [ACCOUNTS], jobs: [] };
+export const ACCOUNTS_ONLY_HISTORY: Catalogue = { initial: [ACCOUNTS_TABLE], jobs: [] };
 
 export function qualifiedTableName(name: string): string {
   return `bank.${name}`;
@@ -59,13 +59,13 @@ export function qualifiedTableName(name: string): string {
 
 /** Returns the tables that a run starts with. The accounts table always exists; `specs` lists it only to set its `rows`. */
 export function initialTables(specs: readonly TableSpec[] = []): readonly Table[] {
-  const tables = [ACCOUNTS];
+  const tables = [ACCOUNTS_TABLE];
   for (const { name, rows } of specs) {
     const size = rows === undefined ? {} : { rows };
-    if (qualifiedTableName(name) === ACCOUNTS.name) tables[0] = { ...ACCOUNTS, ...size };
+    if (qualifiedTableName(name) === ACCOUNTS_TABLE.name) tables[0] = { ...ACCOUNTS_TABLE, ...size };
     else
       tables.push({
-        id: LIST_TABLE + tables.length,
+        id: APPEND_LIST_TABLE_ID + tables.length,
         name: qualifiedTableName(name),
         columns: INITIAL_COLUMNS,
         ...size,
@@ -87,12 +87,12 @@ export function singleTableJobs({ more = [], ...first }: DdlJob): readonly DdlJo
   return [first, ...more.map((step, i) => ({ ...first, ...step, version: first.version + 1 + i }))];
 }
 
-export function lastVersionOf({ version, more = [] }: DdlJob): number {
+export function lastSchemaVersionOf({ version, more = [] }: DdlJob): number {
   return version + more.length;
 }
 
 /** Returns the catalogue with `job` committed at `ts`. Adding the same job again changes nothing. */
-export function withJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
+export function withCommittedJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
   if (catalogue.jobs.some(({ version }) => version === job.version)) return catalogue;
   const done = singleTableJobs(job).map((step) => ({
     ...step,
@@ -128,7 +128,7 @@ export function tableAt({ initial, jobs }: Catalogue, id: number, ts: number): T
 }
 
 /** The newest definition of the table with this id, also if it was dropped or truncated since. */
-export function lastDefinition({ initial, jobs }: Catalogue, id: number): Table | undefined {
+export function lastTableDefinition({ initial, jobs }: Catalogue, id: number): Table | undefined {
   return jobs.findLast(({ after }) => after?.id === id)?.after ?? initial.find((table) => table.id === id);
 }
 
@@ -138,7 +138,7 @@ export function lastDefinition({ initial, jobs }: Catalogue, id: number): Table 
  */
 export function nameOfSpan(catalogue: Catalogue | undefined, span: string): string | null {
   const id = Number(/^\[t(\d+)_r/.exec(span)?.[1]);
-  const table = catalogue && lastDefinition(catalogue, id);
+  const table = catalogue && lastTableDefinition(catalogue, id);
   if (table === undefined) return null;
   return span === `[t${id}_r0, t${id + 1}_r0)` ? table.name : `${table.name} ${span}`;
 }
@@ -177,21 +177,21 @@ export function ddlVerbOf(op: DdlOp): string {
 }
 
 /** Returns the verb and table by which messages name a DDL job, such as `ADD INDEX` and `bank.journal`. */
-export function nameOfJob({ op, before, after }: DdlJob): readonly [verb: string, table: string] {
+export function ddlVerbAndTable({ op, before, after }: DdlJob): readonly [verb: string, table: string] {
   return [VERBS[op], (before ?? after)?.name ?? ''];
 }
 
 /** Returns the pseudo changefeed id under which a capture subscribes to the DDL job table. A real changefeed id has no slash. */
-export function jobChangefeedOf(changefeed: string): string {
+export function ddlFeedIdOf(changefeed: string): string {
   return `${changefeed}/ddl`;
 }
 
-export function isJobChangefeed(name: string): boolean {
+export function isDdlFeedId(name: string): boolean {
   return name.endsWith('/ddl');
 }
 
 /** Returns the fields by which trace events identify a DDL job of a changefeed. */
 export function changefeedDdlFields(changefeed: string, job: CommittedDdlJob): ChangefeedDdlFields {
-  const [verb, table] = nameOfJob(job);
+  const [verb, table] = ddlVerbAndTable(job);
   return { changefeed, version: job.version, verb, table, ts: job.ts };
 }

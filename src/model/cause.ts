@@ -2,8 +2,8 @@ import type { ProcessId } from './ids.ts';
 import type { Outcome } from './outcome.ts';
 import type {
   CauseStatement,
-  ChainLink,
-  RootStatement,
+  WaitChainLink,
+  RootCauseStatement,
   WaiterStatement,
   WaitStatement,
 } from './words/causes.ts';
@@ -21,15 +21,15 @@ export interface Cause {
   readonly fault: string | null;
   /** When the root cause began. For a recovery step that records no start time, when the wait began. */
   readonly sinceMs: number;
-  readonly end: CauseEnd;
+  readonly end: WaitEndKind;
   /** When the timer that ends the wait expires; null if no timer ends it. */
   readonly endsAtMs: number | null;
   /** The waits between the symptom and the root cause, outermost first. */
-  readonly chain: readonly ChainLink[];
+  readonly chain: readonly WaitChainLink[];
 }
 
 /** What can end a wait, each classified as a timer, a step in progress, or an action that somebody must take. */
-export const CAUSE_ENDS = {
+export const WAIT_END_KINDS = {
   election: 'timer',
   'pd-election': 'timer',
   lease: 'timer',
@@ -50,19 +50,19 @@ export const CAUSE_ENDS = {
   unknown: 'unknown',
 } as const;
 
-export type CauseEnd = keyof typeof CAUSE_ENDS;
+export type WaitEndKind = keyof typeof WAIT_END_KINDS;
 
-export function needsAction({ end }: Pick<Cause, 'end'>): boolean {
-  return CAUSE_ENDS[end] === 'action';
+export function waitNeedsUserAction({ end }: Pick<Cause, 'end'>): boolean {
+  return WAIT_END_KINDS[end] === 'action';
 }
 
 /** True if the cause blocks all progress until somebody acts. */
 export function blocksUntilAction(cause: Cause | null): boolean {
-  return cause !== null && needsAction(cause) && cause.end !== 'heal-delay';
+  return cause !== null && waitNeedsUserAction(cause) && cause.end !== 'heal-delay';
 }
 
 /** Returns the root causes of a wait. Only a lost majority has more than one. */
-export function rootsOf({ says }: Pick<Cause, 'says'>): readonly RootStatement[] {
+export function rootCausesOf({ says }: Pick<Cause, 'says'>): readonly RootCauseStatement[] {
   return says[0] === 'cause.several' ? says[1] : [says];
 }
 
@@ -71,8 +71,10 @@ export function haveSameRoot(a: Pick<Cause, 'says'>, b: Pick<Cause, 'says'>): bo
 }
 
 /** Returns the innermost link of the given kind in a cause's chain. */
-export function innermostChainLink<K extends ChainLink[0]>({ chain }: Pick<Cause, 'chain'>, kind: K) {
-  return chain.findLast((link): link is Extract<ChainLink, readonly [K, ...unknown[]]> => link[0] === kind);
+export function innermostChainLink<K extends WaitChainLink[0]>({ chain }: Pick<Cause, 'chain'>, kind: K) {
+  return chain.findLast(
+    (link): link is Extract<WaitChainLink, readonly [K, ...unknown[]]> => link[0] === kind,
+  );
 }
 
 /** Something that is waiting now, such as writes or a changefeed, with the cause. */
@@ -84,7 +86,7 @@ export interface Wait {
 }
 
 /** Returns every current wait, starting with those that the application notices. */
-export function waitsOf({ service, reads, delivery, notCarriedOut }: Outcome): Wait[] {
+export function currentWaitsOf({ service, reads, delivery, notCarriedOut }: Outcome): Wait[] {
   const wait = (what: WaiterStatement, cause: Cause | null) => (cause === null ? [] : [{ what, cause }]);
   return [
     ...service.waits.map(({ regions, ...rest }): Wait => ({ what: ['waiter.writes', regions], ...rest })),

@@ -1,5 +1,5 @@
 /** How an action from the page changes a run's later commands and its end, apart from being added. */
-export interface ClickMode {
+export interface UserActionOptions {
   /**
    * Which of the run's future commands are kept when a user acts: all, the scenario's `script`, or none. An action in the past discards the
    * script too.

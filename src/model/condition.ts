@@ -26,18 +26,18 @@ export type Condition =
   | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: string };
 
 /** Converts a condition from a program into a `RunCondition`; null if its text cannot be parsed. */
-export function readCondition(given: Condition): RunCondition | null {
-  if (typeof given === 'string') return conditionOf(given);
+export function toRunCondition(given: Condition): RunCondition | null {
+  if (typeof given === 'string') return parseStopCondition(given);
   if (given.on !== 'lag' || typeof given.aboveMs !== 'string') return given as RunCondition;
   // A text needs a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
   const aboveUs = /\d\s*$/.test(given.aboveMs) ? null : parseDuration(given.aboveMs);
   return aboveUs === null ? null : { ...given, aboveMs: aboveUs / US_PER_MS };
 }
 
-export const LAGS: readonly WatchedLag[] = ['write', 'resolved-ts', 'checkpoint'];
+export const WATCHED_LAGS: readonly WatchedLag[] = ['write', 'resolved-ts', 'checkpoint'];
 
 /** Parses a stop condition such as `leader`, `leader region=3`, `violation`, `lag checkpoint 500ms` or `log split`; null if it is invalid. */
-export function conditionOf(text: string): RunCondition | null {
+export function parseStopCondition(text: string): RunCondition | null {
   const [word = '', ...rest] = text.trim().split(/\s+/);
   const tail = rest.join(' ');
   switch (word) {
@@ -53,7 +53,7 @@ export function conditionOf(text: string): RunCondition | null {
       if (tail === '') return { on: 'caption' };
       break;
     case 'lag': {
-      const of = LAGS.find((lag) => lag === rest[0]);
+      const of = WATCHED_LAGS.find((lag) => lag === rest[0]);
       const aboveUs = parseDuration(rest[1] ?? '');
       if (of !== undefined && aboveUs !== null && rest.length === 2)
         return { on: 'lag', of, aboveMs: aboveUs / US_PER_MS };

@@ -16,7 +16,7 @@ export type NetConfig = SystemConfig['net'];
 export type DiskConfig = SystemConfig['disk'];
 
 /** The mechanisms that delay a changefeed of RawKV, and that a changefeed of tables does not need. */
-export interface RawDelays {
+export interface RawKvDelays {
   /** Stores cache timestamps from their start, as under API V2. Otherwise they ask PD for each. */
   readonly cachesTimestamps: boolean;
   /** The spans whose resolved ts is lowered by the safe interval; `raw` are those that reach into the raw keys. */
@@ -55,6 +55,6 @@ export function extraRuleOn(rules: RunRules, id: string): boolean {
 }
 
 /** True if Raft leaders need to know the zones of replicas: for follower replication or group commit. */
-export function needsZones({ replication }: SystemConfig): boolean {
+export function leadersNeedZones({ replication }: SystemConfig): boolean {
   return replication.mode !== 'leader' || replication.groupCommit;
 }

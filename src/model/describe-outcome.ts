@@ -1,8 +1,14 @@
-import type { Delivery, Effect, Gap, Outcome, ReaderFigure } from './outcome.ts';
-import { furthestBehind, isLockWait, isStuck, gapLengthMs, DOWNSTREAM_TARGET } from './outcome.ts';
+import type { Delivery, Effect, Gap, Outcome, ReadClientMetric } from './outcome.ts';
+import {
+  mostLaggingDelivery,
+  isLockWaitGap,
+  isDeliveryStuck,
+  gapLengthMs,
+  DOWNSTREAM_TARGET,
+} from './outcome.ts';
 import { isAnyCheckpointRefuted } from './refuted.ts';
-import { isLostUpstream } from './verdict.ts';
-import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from './words/outcome.ts';
+import { isUpstreamWriteLoss } from './verdict.ts';
+import type { DeliveryName, NamedRegions, OutcomeStatement, ReadEffectClause } from './words/outcome.ts';
 
 /**
  * Chooses the sentences that describe a run's outcome. They lead with the lengths of outages rather than percentiles, which hardly move
@@ -15,7 +21,7 @@ import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from 
  */
 export function describeOutcome(outcome: Outcome): OutcomeStatement[] {
   if (outcome.atMs === 0) return [['outcome.nothing-yet']];
-  const service = [...describeService(outcome), ...describeReads(outcome)];
+  const service = [...describeWriteService(outcome), ...describeReads(outcome)];
   const isCalm = service.length === 1 && service[0]?.[0] === 'outcome.all-answered';
   const [first, ...rest] = describeDelivery(outcome);
   const told: OutcomeStatement[] =
@@ -38,9 +44,9 @@ export function describeCommandProblems({ notCarriedOut, discouraged }: Outcome)
   ];
 }
 
-export function describeService(outcome: Outcome): OutcomeStatement[] {
+export function describeWriteService(outcome: Outcome): OutcomeStatement[] {
   const { offered, answered, failed, latency, gaps, lost, blockedThreads, failedReads } = outcome.service;
-  const present = describeOpenGaps(outcome);
+  const present = describeOpenOutages(outcome);
   const told = present.length > 0 ? present : tellClosedGaps(outcome);
   const hasHadGap = told.length > 0;
   const isDisaster = gaps.some(({ cause }) => cause === 'disaster');
@@ -78,26 +84,26 @@ export function describeReads(outcome: Outcome): OutcomeStatement[] {
     : [['outcome.reads-answered', outcome.reads.answered]];
 }
 
-export function readerClause({
+export function readEffectClause({
   figure,
   subject,
   a,
   b,
-}: Effect & { readonly figure: ReaderFigure }): ReaderClause {
+}: Effect & { readonly figure: ReadClientMetric }): ReadEffectClause {
   return [`effect.${figure}`, subject ?? '', b, a];
 }
 
 /** Describes the write outages that are in progress; empty if there are none. */
-export function describeOpenGaps(outcome: Outcome): OutcomeStatement[] {
+export function describeOpenOutages(outcome: Outcome): OutcomeStatement[] {
   const { service, atMs } = outcome;
   const open = service.gaps.filter(({ untilMs }) => untilMs === null);
   const withCause = (...causes: Gap['cause'][]) =>
-    open.filter((gap) => !isLockWait(gap) && causes.includes(gap.cause));
+    open.filter((gap) => !isLockWaitGap(gap) && causes.includes(gap.cause));
   const [down] = withCause('disaster', 'switchover');
   if (down !== undefined) return [['outcome.down', gapLengthMs(down, atMs)]];
   const [client] = withCause('client');
   if (client !== undefined) return [['outcome.client-stopped', gapLengthMs(client, atMs)]];
-  if (open.every(isLockWait)) return tellLockWait(open, atMs);
+  if (open.every(isLockWaitGap)) return tellLockWait(open, atMs);
 
   const stopped = withCause('silence', 'no-majority', 'no-leader', 'refused');
   const allWait = service.threads > 0 && service.waiting + service.blockedThreads >= service.threads;
@@ -116,15 +122,15 @@ function tellStopped(gaps: readonly Gap[], atMs: number): OutcomeStatement {
   if (!areFew || first === undefined)
     return [
       'outcome.gap-open',
-      regionsOfGaps(gaps.filter((gap) => gap !== everywhere)),
+      regionsOfOutages(gaps.filter((gap) => gap !== everywhere)),
       longestMs(gaps, atMs),
     ];
-  if (second === undefined) return ['outcome.silent', regionsOfGaps([first]), gapLengthMs(first, atMs)];
+  if (second === undefined) return ['outcome.silent', regionsOfOutages([first]), gapLengthMs(first, atMs)];
   return [
     'outcome.silent-twice',
-    regionsOfGaps([first]),
+    regionsOfOutages([first]),
     gapLengthMs(first, atMs),
-    regionsOfGaps([second]),
+    regionsOfOutages([second]),
     gapLengthMs(second, atMs),
   ];
 }
@@ -136,11 +142,11 @@ function waitingOf({ service }: Outcome): OutcomeStatement {
 function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[] {
   const moved = gaps.findLast(({ cause }) => cause === 'disaster' || cause === 'switchover');
   if (moved !== undefined) return [['outcome.back', gapLengthMs(moved, atMs)]];
-  const outages = gaps.filter((gap) => !isLockWait(gap));
+  const outages = gaps.filter((gap) => !isLockWaitGap(gap));
   if (outages.length === 0) return tellLockWait(gaps, atMs);
   // Regions with only a short outage are left out, so that they are not reported with the length of the longest.
   const longest = longestMs(outages, atMs);
-  const regions = regionsOfGaps(outages.filter((gap) => 2 * gapLengthMs(gap, atMs) >= longest));
+  const regions = regionsOfOutages(outages.filter((gap) => 2 * gapLengthMs(gap, atMs) >= longest));
   const longer = gaps.filter((gap) => gapLengthMs(gap, atMs) > longest);
   return [['outcome.gap-over', regions, longest], ...tellLockWait(longer, atMs)];
 }
@@ -154,7 +160,7 @@ function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
 }
 
 /** Returns the Regions that the write outages affect, or only their real number for a sampled import. Empty if any outage affects all keys. */
-export function regionsOfGaps(gaps: readonly Gap[]): NamedRegions {
+export function regionsOfOutages(gaps: readonly Gap[]): NamedRegions {
   if (gaps.some(({ regions }) => regions.length === 0)) return [];
   const weights = new Map(
     gaps.flatMap(({ regions, standsFor }) => regions.map((id, i) => [id, standsFor?.[i] ?? 1] as const)),
@@ -172,8 +178,8 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
   const { delivery, atRest } = outcome;
   const changefeeds = delivery.filter(({ kind }) => kind === 'changefeed');
   const views = delivery.filter(({ kind }) => kind === 'view');
-  const stuck = changefeeds.filter(isStuck);
-  const worst = stuck.find(({ state }) => state === 'failed') ?? furthestBehind(stuck, 'changefeed');
+  const stuck = changefeeds.filter(isDeliveryStuck);
+  const worst = stuck.find(({ state }) => state === 'failed') ?? mostLaggingDelivery(stuck, 'changefeed');
   const nameOf = (each: Delivery): DeliveryName =>
     each.target === DOWNSTREAM_TARGET && changefeeds.length === 1
       ? ['name.second-cluster']
@@ -189,7 +195,7 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
   );
   if (views.length > 0) return [...told, ...overtaken, ...tellViews(views, stuck.length === 0)];
 
-  const last = furthestBehind(changefeeds, 'changefeed');
+  const last = mostLaggingDelivery(changefeeds, 'changefeed');
   if (told.length > 0 || last === null) return [...told, ...overtaken];
   if (last.starting) return [['outcome.starting', nameOf(last)]];
   const hasAll =
@@ -213,7 +219,7 @@ export function describeStuckChangefeed(
 }
 
 function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): OutcomeStatement[] {
-  const oldestMs = (some: readonly Delivery[]) => furthestBehind(some, 'view')?.lagMs ?? 0;
+  const oldestMs = (some: readonly Delivery[]) => mostLaggingDelivery(some, 'view')?.lagMs ?? 0;
   const stopped = views.filter(({ state }) => state === 'stopped' || state === 'failed');
   const behind = views.filter(({ state }) => state === 'behind');
   const why = stopped[0]?.why ?? null;
@@ -230,7 +236,7 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
  * unfinished work.
  */
 function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
-  const damaged = damage.find((says) => !isLostUpstream(says));
+  const damaged = damage.find((says) => !isUpstreamWriteLoss(says));
   const unjudged = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');
   const told: OutcomeStatement[] = [];
   if (damaged !== undefined) told.push(['outcome.damage', damaged]);

@@ -1,8 +1,8 @@
 import type { LagPoint } from './journal.ts';
 import type { SimTime } from './time.ts';
-import type { Obstacle } from './waterfall.ts';
+import type { BlockingCause } from './waterfall.ts';
 
-export interface DisruptionCause extends Obstacle {
+export interface DisruptionCause extends BlockingCause {
   /** When this cause of an outage or lag spike first applied. */
   readonly from: SimTime;
   /** True if the cause of the outage or lag spike is something broken or stopped, rather than a recovery step or ordinary work. */
@@ -28,7 +28,7 @@ export interface Disruption {
 }
 
 /** Sorts disruptions in descending order: lag spikes by their peak, and outages by their length. */
-export function greatestFirst(costs: readonly Disruption[]): Disruption[] {
+export function worstDisruptionsFirst(costs: readonly Disruption[]): Disruption[] {
   const sizeOf = ({ peak, from, to }: Disruption) => peak?.us ?? to - from;
   return costs.toSorted((a, b) => sizeOf(b) - sizeOf(a));
 }

@@ -37,7 +37,7 @@ export interface DisasterForecast {
 }
 
 /** The result of one recovery method, simulated to its end on a copy of the run. */
-export interface Rehearsal {
+export interface DrillResult {
   readonly way: DrillMethod;
   /** The recovery's report; null if the recovery could not start. */
   readonly report: RecoveryReport | null;

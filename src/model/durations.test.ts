@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatDuration, formatInstant, parseDuration } from './time.ts';
+import { formatDuration, formatTimeToUs, parseDuration } from './time.ts';
 
 test.each([
   ['1m30s', 90],
@@ -26,7 +26,7 @@ test.each(['', 's', '1,000ms', '1m30', '30s1m', '1s1s', '1 2', '-1s', '1e3', '5 
 test('what Raftide prints it reads again', () => {
   fc.assert(
     fc.property(fc.oneof(fc.nat(1e5), fc.nat(1e7), fc.nat(2e9)), (us) => {
-      expect(parseDuration(formatInstant(us))).toBe(us);
+      expect(parseDuration(formatTimeToUs(us))).toBe(us);
       expect(Math.abs((parseDuration(formatDuration(us)) ?? NaN) - us)).toBeLessThanOrEqual(us / 200);
     }),
     { numRuns: 500 },

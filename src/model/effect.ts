@@ -7,11 +7,21 @@ import type { WriteRefusal } from './target-errors.ts';
  */
 export type Effect =
   /** Nothing passes from `from` to `to`; each is a process or a whole AZ (`az:az-1`). One-way: give both for a cut. */
-  | { readonly type: 'link-cut'; readonly from: Endpoint; readonly to: Endpoint }
+  | { readonly type: 'link-cut'; readonly from: LinkEndpoint; readonly to: LinkEndpoint }
   /** Adds latency to each message from `from` to `to`. */
-  | { readonly type: 'link-slow'; readonly from: Endpoint; readonly to: Endpoint; readonly addUs: number }
+  | {
+      readonly type: 'link-slow';
+      readonly from: LinkEndpoint;
+      readonly to: LinkEndpoint;
+      readonly addUs: number;
+    }
   /** Each message breaks its connection with this chance (loss on a TCP stream shows as a reset). */
-  | { readonly type: 'link-lossy'; readonly from: Endpoint; readonly to: Endpoint; readonly lossPpm: number }
+  | {
+      readonly type: 'link-lossy';
+      readonly from: LinkEndpoint;
+      readonly to: LinkEndpoint;
+      readonly lossPpm: number;
+    }
   /** Every fsync takes this much longer. */
   | { readonly type: 'disk-slow'; readonly process: ProcessId; readonly addUs: number }
   /** No fsync of the process completes while this effect is active. */
@@ -38,9 +48,9 @@ export type Effect =
     };
 
 /** Returns the tag that marks a worker's tasks for one Region, so that a fault can stall only those. */
-export function regionTag(region: RegionId): string {
+export function regionWorkTag(region: RegionId): string {
   return `region:${region}`;
 }
 
 /** One end of a link: a process such as `store-1`, or `az:az-1` for every process of a zone. */
-export type Endpoint = ProcessId | `az:${ZoneId}`;
+export type LinkEndpoint = ProcessId | `az:${ZoneId}`;

@@ -11,31 +11,35 @@ export interface Figure {
 }
 
 /** One side of a comparison: its changes, as command-line flags, and the resulting report. */
-export interface Variant {
+export interface ComparedVariant {
   readonly flags: string;
   readonly report: Report;
 }
 
 /** What `compare --json` prints. */
 export interface CompareReport extends Pick<Report, 'scenario' | 'seed'> {
-  readonly a: Variant;
-  readonly b: Variant;
+  readonly a: ComparedVariant;
+  readonly b: ComparedVariant;
   /** The differences between the two compared runs that exceed chance; empty if there are none. */
   readonly effects: readonly Effect[];
   /** Every number of both reports, with no test of whether a difference is significant. */
   readonly figures: readonly Figure[];
 }
 
-export function compareReport(a: Variant, b: Variant, effects: readonly Effect[]): CompareReport {
+export function compareReport(
+  a: ComparedVariant,
+  b: ComparedVariant,
+  effects: readonly Effect[],
+): CompareReport {
   const { scenario, seed } = a.report;
-  const variantOf = ({ flags, report }: Variant) => ({ flags, report });
+  const variantOf = ({ flags, report }: ComparedVariant) => ({ flags, report });
   return {
     scenario,
     seed,
     a: variantOf(a),
     b: variantOf(b),
     effects,
-    figures: figuresOf(a.report, b.report),
+    figures: compareReportNumbers(a.report, b.report),
   };
 }
 
@@ -43,14 +47,14 @@ export function compareReport(a: Variant, b: Variant, effects: readonly Effect[]
 const APART: readonly string[] = ['seed', 'timers', 'wallMs'];
 
 /** Pairs up every number of two reports by its path, with a reader's numbers under its id. A number that only one report has is included. */
-export function figuresOf(a: Report, b: Report): readonly Figure[] {
+export function compareReportNumbers(a: Report, b: Report): readonly Figure[] {
   const left = numbersOf(a);
   const right = numbersOf(b);
   const names = [...left.keys(), ...[...right.keys()].filter((name) => !left.has(name))];
-  return names.map((name) => figureOf(name, left.get(name) ?? null, right.get(name) ?? null));
+  return names.map((name) => comparedFigure(name, left.get(name) ?? null, right.get(name) ?? null));
 }
 
-export function figureOf(name: string, a: number | null, b: number | null): Figure {
+export function comparedFigure(name: string, a: number | null, b: number | null): Figure {
   return { name, a, b, ratio: a === null || b === null || a === 0 ? null : b / a };
 }
 

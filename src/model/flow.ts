@@ -1,5 +1,5 @@
 import type { Action } from './command.ts';
-import type { FlightFamily, ProcessHealth } from './frame.ts';
+import type { MessageFamily, ProcessHealth } from './frame.ts';
 import type { ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState } from './trace.ts';
@@ -38,7 +38,7 @@ export interface FlowArrow extends FlowEvent {
   readonly to: ProcessId;
   readonly dueAt: SimTime;
   readonly fate: 'arrives' | 'lost' | 'waits';
-  readonly family: FlightFamily;
+  readonly family: MessageFamily;
   readonly content: MessageContent;
   /** The number of messages that this arrow of a sequence diagram represents: its own and the repeats up to the command's next step. */
   readonly count: number;

@@ -9,7 +9,7 @@ import type { ViolationStatement } from './words/violations/index.ts';
 export const ms = (time: number): number => time * US_PER_MS;
 
 /** Parses `KIND FIELD=VALUE…` into an event that has only those fields. A value is JSON, or else a string. */
-export function eventOf(text: string): TraceEvent {
+export function parseTestEvent(text: string): TraceEvent {
   const [kind, ...fields] = must(text.match(/("[^"]*"|\S)+/g), 'an event');
   const entries = fields.map((field) => {
     const [name = '', value = ''] = field.split('=');
@@ -22,7 +22,7 @@ interface CardRecord extends TraceRecord {
   readonly event: CardEvent;
 }
 
-export interface Trace {
+export interface TestTrace {
   readonly records: readonly CardRecord[];
   /** One event card for each line of the test trace that is marked with `*` or `!`. */
   readonly cards: readonly EventCard[];
@@ -32,7 +32,7 @@ export interface Trace {
  * Parses lines of `[MARK] TIME[#ITEM] PROCESS KIND FIELD=VALUE…`. The mark `*` puts a record on a card, and `!` on the card of the
  * rule's step. The process `-` is the simulator itself. By default, a record's queue item is its line number, from 1.
  */
-export function traceOf(text: string): Trace {
+export function parseTestTrace(text: string): TestTrace {
   const cards: EventCard[] = [];
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const records = lines.map((line, n): CardRecord => {
@@ -40,20 +40,20 @@ export function traceOf(text: string): Trace {
       /^\s*([*!])?\s*([\d.]+)(?:#(\d+))?\s+(\S+)\s+(.*)$/.exec(line),
       `a record in "${line}"`,
     );
-    const [by, event] = [process === '-' ? '' : process, eventOf(rest) as CardEvent];
-    if (mark !== undefined) cards.push(cardOf(Number(time), by, { events: [event], isStep: mark === '!' }));
+    const [by, event] = [process === '-' ? '' : process, parseTestEvent(rest) as CardEvent];
+    if (mark !== undefined) cards.push(testCard(Number(time), by, { events: [event], isStep: mark === '!' }));
     return { n, at: ms(Number(time)), by, item: Number(item), cause: 0, event };
   });
   return { records, cards };
 }
 
-export function cardOf(time: number, process: string, more: Partial<EventCard> = {}): EventCard {
+export function testCard(time: number, process: string, more: Partial<EventCard> = {}): EventCard {
   const plain = { events: [], isStep: false, healedAt: null, appliedAt: null, messages: [] };
   return { at: ms(time), process, ...plain, ...more };
 }
 
 /** A violation whose statement has only the leading parameters that a test needs. */
-export function violationOf(
+export function testViolation(
   time: number,
   id: ViolationStatement[0],
   ...parameters: unknown[]
@@ -63,7 +63,7 @@ export function violationOf(
 }
 
 /** Builds a message for a test. `way` names its sender and receiver, as in `store-1>store-2`. */
-export function messageOf(kind: string, way: string, sent: number, arrived: number): SentMessage {
+export function testMessage(kind: string, way: string, sent: number, arrived: number): SentMessage {
   const [from = '', to = ''] = way.split('>');
   return { kind, from, to, sentAt: ms(sent), at: ms(arrived) };
 }

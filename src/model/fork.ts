@@ -20,7 +20,7 @@ export interface TimedViolation {
  * The kinds of trace events that the explanation of a violation ("Why it broke") can show on a card. Each has a plain sentence in every
  * language.
  */
-export type CardKind =
+export type CardEventKind =
   | 'fault.began'
   | 'process.crashed'
   | 'process.paused'
@@ -111,7 +111,7 @@ export type CardKind =
   | 'stream.restarting'
   | 'stream.opening';
 
-export type CardEvent = EventOf<CardKind>;
+export type CardEvent = EventOf<CardEventKind>;
 
 export interface SentMessage {
   readonly kind: string;
@@ -183,7 +183,7 @@ export interface Fork {
 }
 
 /** Which disabled rule would have prevented a violation, as found by rerunning with each rule switched on. */
-export interface RuleVerdict {
+export interface PreventingRuleResult {
   /**
    * The run's first violation, or else the first that a command made expected (damage). Null if it has neither, or if the caller named the
    * rule.
@@ -211,4 +211,5 @@ export const VIOLATION_GRACE_US = 1_000_000;
 /** A message that takes longer than this counts as slow, and becomes part of the explanation of a violation. */
 const SLOW_US = 100_000;
 
-export const isSlow = ({ sentAt, at }: Pick<SentMessage, 'sentAt' | 'at'>): boolean => at - sentAt > SLOW_US;
+export const isSlowMessage = ({ sentAt, at }: Pick<SentMessage, 'sentAt' | 'at'>): boolean =>
+  at - sentAt > SLOW_US;

@@ -1,7 +1,7 @@
 import type { Catalogue } from './catalogue.ts';
 import type { Cause } from './cause.ts';
 import type { PdSchedulerName } from './config.ts';
-import type { ImportedCounts } from './imported-counts.ts';
+import type { ImportedRegionCounts } from './imported-counts.ts';
 import type {
   ZoneId,
   CaptureId,
@@ -32,7 +32,7 @@ import type { OperatorStatement } from './words/operators.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
 import type { QuorumRoundRow, TimerRow } from './waits.ts';
-import type { ReadsRow } from './read-rows.ts';
+import type { ReadClientsState } from './read-rows.ts';
 
 /**
  * Everything the page needs to draw any instant in `[at, validUntil)`, as rows of ids, numbers and short strings. Besides frames,
@@ -51,11 +51,11 @@ export interface Frame {
   readonly peers: readonly PeerRow[];
   /** The upstream Regions in key order, each at the newest epoch among its live peers, followed by the downstream cluster's. */
   readonly regions: readonly RegionRow[];
-  readonly flights: readonly FlightRow[];
+  readonly flights: readonly InFlightMessageRow[];
   /** The total number of messages in flight. `flights` may be capped. */
   readonly flightsTotal: number;
   /** The connections on which messages wait behind a network partition or for a handshake. */
-  readonly backlogs: readonly BacklogRow[];
+  readonly backlogs: readonly ConnectionBacklogRow[];
   readonly pd: readonly PdRow[];
   /** Why the upstream PD is unavailable; null while it serves. */
   readonly pdCause: Cause | null;
@@ -69,7 +69,7 @@ export interface Frame {
   readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
   /** The state of the `reads` workloads; null in a scenario without any. */
-  readonly reads: ReadsRow | null;
+  readonly reads: ReadClientsState | null;
   /** The state of the transactions; null in a scenario without a transactional workload. */
   readonly transactions: TransactionsRow | null;
   readonly downstream: DownstreamRow | null;
@@ -88,7 +88,7 @@ export interface Frame {
   /** The progress of the change to a real cluster that the scenario rehearses; null in any other scenario. */
   readonly rehearsal: RehearsalProgress | null;
   /** The Region and replica counts, scaled to the real cluster; null unless the scenario was imported from one. */
-  readonly census: ImportedCounts | null;
+  readonly census: ImportedRegionCounts | null;
   readonly faults: readonly FaultRow[];
   /** The upstream cluster's running timers and quorum rounds. Both lists are capped, and keep the oldest waits. */
   readonly timers: readonly TimerRow[];
@@ -251,19 +251,19 @@ export interface InFlightWrite {
 }
 
 /** The protocol that a message belongs to. Each has its own colour. */
-export type FlightFamily = 'raft' | 'client' | 'pd' | 'cdc' | 'sink' | 'etcd' | 'capture' | 'check-leader';
+export type MessageFamily = 'raft' | 'client' | 'pd' | 'cdc' | 'sink' | 'etcd' | 'capture' | 'check-leader';
 /** How a message is drawn: filled for a request, hollow with + or − for a reply. */
-export type FlightShape = 'request' | 'accepted' | 'rejected' | 'stream';
+export type MessageShape = 'request' | 'accepted' | 'rejected' | 'stream';
 
-export interface FlightRow {
+export interface InFlightMessageRow {
   /** The message's sequence number in the simulator's queue, which is stable while it is in flight. */
   readonly id: number;
   readonly from: ProcessId;
   readonly to: ProcessId;
   /** The message's type, such as `MsgAppend`, `MsgRequestVote` or `raw.put`. */
   readonly label: string;
-  readonly shape: FlightShape;
-  readonly family: FlightFamily;
+  readonly shape: MessageShape;
+  readonly family: MessageFamily;
   /** The Region that the message concerns; 0 for none or several. */
   readonly region: RegionId;
   /** The number of messages that this in-flight message represents; a Raft batch has many. */
@@ -280,7 +280,7 @@ export interface FlightRow {
 }
 
 /** The messages that wait on one direction of a connection, behind a network partition or for a handshake. */
-export interface BacklogRow {
+export interface ConnectionBacklogRow {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly messages: number;
@@ -440,7 +440,7 @@ export interface TargetRow {
   readonly process: ProcessId;
   readonly kind: TargetKind;
   readonly health: ProcessHealth;
-  readonly parts: readonly TargetPart[];
+  readonly parts: readonly SinkTargetPart[];
   /** The target's tables. Only for a SQL database, in a scenario with `cluster.tables`. */
   readonly tables?: readonly SqlTableRow[];
   /** How the changefeed's target differs from upstream; null before there is anything to compare. */
@@ -452,10 +452,10 @@ export interface TargetRow {
     readonly expected: number;
   } | null;
   /** The consumer that rebuilds tables from the topic; null without one. */
-  readonly reader: ReaderRow | null;
+  readonly reader: TopicConsumerRow | null;
 }
 
-export interface ReaderRow {
+export interface TopicConsumerRow {
   readonly process: ProcessId;
   /** The number of rows that the consumer holds. */
   readonly rows: number;
@@ -467,7 +467,7 @@ export interface ReaderRow {
   readonly beforeDdl: number;
 }
 
-export interface TargetPart {
+export interface SinkTargetPart {
   readonly name: string;
   /** The number of messages in a partition, files in a folder, or rows in a table. */
   readonly count: number;
@@ -560,7 +560,7 @@ export interface ReplicationRow {
   /** The monthly cost of all traffic between zones, in US dollars. */
   readonly usdPerMonth: number;
   /** The follower replication state of the first Region; absent if the leader sends every copy itself. */
-  readonly relaying?: RelayingRow;
+  readonly relaying?: FollowerRelayRow;
 }
 
 /** An inclusive range of Raft log indexes; empty if `last` is less than `first`. */
@@ -569,7 +569,7 @@ interface EntryRange {
   readonly last: number;
 }
 
-export interface RelayingRow {
+export interface FollowerRelayRow {
   /** The stores of each zone, from which the leader chooses its relay agents. */
   readonly zones: readonly { readonly zone: string; readonly stores: readonly StoreId[] }[];
   /**

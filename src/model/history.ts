@@ -7,7 +7,7 @@ import type { EventOf } from './trace.ts';
  * The process states that a race diagram (`RaceHistory`) draws as bars, each with the event that begins it. A leader's lease has no trace
  * record, so it has an event type of its own here.
  */
-export interface StateEvents {
+export interface RaceStateEvents {
   readonly leads: EventOf<'raft.role-changed'>;
   readonly asks: EventOf<'raft.role-changed'>;
   readonly uncommitted: EventOf<'raft.role-changed'>;
@@ -36,11 +36,11 @@ export interface StateEvents {
   readonly 'lost-lock': EventOf<'txn.locked'>;
 }
 
-export type StateId = keyof StateEvents;
+export type RaceStateId = keyof RaceStateEvents;
 
-export interface StateBarOf<State extends StateId> {
+export interface RaceBarOf<State extends RaceStateId> {
   readonly state: State;
-  readonly event: StateEvents[State];
+  readonly event: RaceStateEvents[State];
   /** The process in whose lane the bar is drawn; empty for a fault that affects no single process. */
   readonly lane: ProcessId;
   readonly from: SimTime;
@@ -51,7 +51,7 @@ export interface StateBarOf<State extends StateId> {
 }
 
 /** A bar in a race diagram: one state of one process, for as long as it lasts. */
-export type StateBar = { readonly [State in StateId]: StateBarOf<State> }[StateId];
+export type RaceBar = { readonly [State in RaceStateId]: RaceBarOf<State> }[RaceStateId];
 
 export interface HistoryMessage extends SentMessage {
   /** For a Raft batch, the types of its messages for the Regions that the violation affects. */
@@ -59,18 +59,18 @@ export interface HistoryMessage extends SentMessage {
 }
 
 /** Two bars of a race diagram, by index, whose states overlap in time although they must not. */
-export interface Overlap {
+export interface ForbiddenOverlap {
   readonly bars: readonly [number, number];
   readonly from: SimTime;
   readonly to: SimTime | null;
 }
 
-export type MarkEvent = CardEvent | EventOf<'client.failed'>;
+export type RaceMarkEvent = CardEvent | EventOf<'client.failed'>;
 
 /** One way in which a race diagram changes if the disabled protocol rule is switched on. Bars and event cards are referred to by index. */
 export type RuleDifference =
   /** An event that happens only with the protocol rule on: one from `Fork.instead`, or a different answer to the affected request. */
-  | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: MarkEvent }
+  | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: RaceMarkEvent }
   | { readonly is: 'no-event'; readonly card: number }
   | { readonly is: 'no-answer'; readonly card: number }
   | { readonly is: 'end'; readonly bar: number; readonly at: SimTime }
@@ -79,9 +79,9 @@ export type RuleDifference =
 /** The diagram of a race: the states and messages of processes, over the period that the explanation of a violation covers. */
 export interface RaceHistory {
   readonly lanes: readonly ProcessId[];
-  readonly bars: readonly StateBar[];
+  readonly bars: readonly RaceBar[];
   readonly flights: readonly HistoryMessage[];
-  readonly overlaps: readonly Overlap[];
+  readonly overlaps: readonly ForbiddenOverlap[];
   readonly differences: readonly RuleDifference[];
   /** The key that the violation affects; '' if there is none. */
   readonly key: string;

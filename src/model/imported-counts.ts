@@ -6,7 +6,7 @@ import type { PdIdleReason } from './words/pd-idle.ts';
  * Counts of an imported cluster at the last sample, scaled to the real cluster: a simulated Region counts for all the Regions that it
  * represents.
  */
-export interface ImportedCounts {
+export interface ImportedRegionCounts {
   readonly regions: number;
   /** The replica and leader counts of each store that holds a replica, ordered by id. */
   readonly stores: readonly { readonly id: StoreId; readonly replicas: number; readonly leaders: number }[];
@@ -28,7 +28,7 @@ export interface ImportedCounts {
  * A chart point for an imported cluster: the number of unavailable Regions and of finished steps of the planned change, valid from `at`
  * until the next point.
  */
-export interface CountPoint {
+export interface OutageProgressPoint {
   readonly at: SimTime;
   readonly stopped: number;
   readonly done: number;

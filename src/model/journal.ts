@@ -2,7 +2,7 @@ import type { Disruption } from './disruption.ts';
 import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
-import type { ReaderHistory } from './read-rows.ts';
+import type { ReadClientHistory } from './read-rows.ts';
 import type { FigureValues } from './figure-table.ts';
 
 /** The latency above which a write within one city counts as delayed. */
@@ -30,7 +30,7 @@ export function latencyOf({ at, until }: Pick<WriteRow, 'at' | 'until'>, now: Si
   return Math.min(until ?? now, now) - at;
 }
 
-export function hasFailed({ outcome, isAborted }: WriteRow): boolean {
+export function hasWriteFailed({ outcome, isAborted }: WriteRow): boolean {
   return (outcome === 'failed' && isAborted !== true) || outcome === 'unknown';
 }
 
@@ -99,7 +99,7 @@ export interface JournalWindow {
   /** The encoded key of every split so far, in the order in which they were proposed. */
   readonly splitKeys: readonly string[];
   /** The history of each `reads` workload; absent in a scenario without one. */
-  readonly readers?: readonly ReaderHistory[];
+  readonly readers?: readonly ReadClientHistory[];
 }
 
 /** A Raft message that is no longer in flight. */
@@ -116,7 +116,7 @@ export interface RaftMessageRow {
   readonly doomed: boolean;
   /** True if the message is waiting behind a network partition or for a handshake, and may still arrive. */
   readonly waits?: true;
-  /** True if the message is a rejection, or its receiver would turn it away, as in `FlightRow`. */
+  /** True if the message is a rejection, or its receiver would turn it away, as in `InFlightMessageRow`. */
   readonly refused?: true;
 }
 

@@ -4,7 +4,7 @@ import type { TraceKind } from './trace.ts';
  * The rare trace events that change the course of a run, such as crashes and elections. Code that describes a run requests all of them from
  * its start.
  */
-export const KEY_EVENT_KINDS: readonly TraceKind[] = [
+export const MAJOR_EVENT_KINDS: readonly TraceKind[] = [
   'check.violated',
   'command.applied',
   'fault.began',

@@ -13,7 +13,7 @@ const MARKER = 0xff;
 /** The prefix of every raw key: 'r' and the three bytes of the default keyspace. */
 const RAW_PREFIX = 'r\0\0\0';
 /** End of the range of raw keys, greater than every encoded one. */
-export const RAW_END = 's';
+export const RAW_KEYS_END = 's';
 
 /** A cache of encoded keys, because client, store, capture and checks each encode the key of one write. */
 const ENCODED = new Map<string, string>();

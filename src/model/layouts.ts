@@ -4,17 +4,17 @@ import { US_PER_S } from './time.ts';
 
 /** The results of running a deployment layout (docs/guides/layouts.md). Times are in ms. */
 
-export const LAYOUT_LOADS = ['txn', 'raw'] as const;
-export type LayoutLoad = (typeof LAYOUT_LOADS)[number];
+export const LAYOUT_WORKLOADS = ['txn', 'raw'] as const;
+export type LayoutWorkload = (typeof LAYOUT_WORKLOADS)[number];
 
 export const LAYOUTS_MAX = 4;
 
-/** When the failure happens in a test run of a deployment layout. The run is then watched until `WATCHED_UNTIL`, when an operator would act. */
-export const FAILS_AT = 10 * US_PER_S;
-export const WATCHED_UNTIL = 70 * US_PER_S;
+/** When the failure happens in a test run of a deployment layout. The run is then watched until `LAYOUT_OBSERVED_UNTIL`, when an operator would act. */
+export const LAYOUT_FAILURE_AT = 10 * US_PER_S;
+export const LAYOUT_OBSERVED_UNTIL = 70 * US_PER_S;
 
 /** What an operator must do if writes do not resume by themselves. */
-export type Remedy =
+export type OperatorRemedy =
   /** Start from scratch, because no copy of the data is left. */
   | 'start-over'
   /** Move the application to the downstream cluster. */
@@ -36,7 +36,7 @@ export interface FailureRun {
   /** The checks that were violated. */
   readonly violated: readonly string[];
   /** What an operator must do to restore writes; null if no operator is needed. */
-  readonly remedy: Remedy | null;
+  readonly remedy: OperatorRemedy | null;
   /** The time without write service; null if an operator has to act, since the outage then has no end. */
   readonly withoutServiceMs: number | null;
   /** The number of Regions without service, and the total. If an operator has to act, only the Regions still stopped at the end count. */
@@ -81,7 +81,7 @@ export interface HealthyRun {
 }
 
 /** The median latencies of a leader read and of a stale read in one city; null if no such read was answered. */
-export interface CityReads {
+export interface CityReadLatencies {
   readonly leaderMs: number | null;
   readonly staleMs: number | null;
 }
@@ -90,7 +90,7 @@ export interface CityReads {
 export interface ReadsRun {
   readonly is: 'reads';
   readonly violated: readonly string[];
-  readonly cities: Readonly<Record<string, CityReads>>;
+  readonly cities: Readonly<Record<string, CityReadLatencies>>;
 }
 
 export type LayoutRun = FailureRun | HealthyRun | ReadsRun;

@@ -28,7 +28,7 @@ export interface Outcome {
   readonly damage: readonly CaveatStatement[];
   readonly notJudged: readonly { readonly why: WhyNotJudged; readonly says: CaveatStatement }[];
   /** Commands that were accepted but have not taken effect. They do not change the run's overall `result`. */
-  readonly notCarriedOut: readonly NotCarriedOut[];
+  readonly notCarriedOut: readonly UnfulfilledCommand[];
   /** Commands of a saved scenario that were carried out, although they would be refused if a user gave them now. */
   readonly discouraged: readonly { readonly says: ActionStatement; readonly why: RefusalStatement }[];
   /**
@@ -42,13 +42,13 @@ export interface Outcome {
  * True if a check found a guarantee broken, even one that a command such as a lying disk gave up. Rows that a second changefeed overwrote
  * do not count: their damage entry already names the writer.
  */
-export function hasFindings({ safety, damage }: Outcome): boolean {
+export function hasBrokenGuarantee({ safety, damage }: Outcome): boolean {
   const isFinding = ([name, check]: CaveatStatement) =>
     name === 'damage.findings' && check !== 'target-contents';
   return safety.violated.length > 0 || damage.some(isFinding);
 }
 
-export interface NotCarriedOut {
+export interface UnfulfilledCommand {
   /** The command's index in the document. Null for an order that the run itself gives, such as a changefeed that starts later. */
   readonly command: number | null;
   readonly atMs: number;
@@ -235,17 +235,17 @@ export interface Delivery {
 export const DOWNSTREAM_TARGET = 'second-cluster';
 
 /** True if a changefeed or view should be delivering, but is not. */
-export function isStuck({ state }: Pick<Delivery, 'state'>): boolean {
+export function isDeliveryStuck({ state }: Pick<Delivery, 'state'>): boolean {
   return state === 'behind' || state === 'stopped' || state === 'failed';
 }
 
 /** The changefeed or view with the greatest lag, null if none has one. */
-export function furthestBehind(delivery: readonly Delivery[], kind: Delivery['kind']): Delivery | null {
+export function mostLaggingDelivery(delivery: readonly Delivery[], kind: Delivery['kind']): Delivery | null {
   const lagging = delivery.filter((each) => each.kind === kind && each.lagMs !== null);
   return lagging.toSorted((a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0))[0] ?? null;
 }
 
-export function isLockWait({ lockedKey }: Gap): boolean {
+export function isLockWaitGap({ lockedKey }: Gap): boolean {
   return lockedKey !== undefined;
 }
 
@@ -266,7 +266,7 @@ export interface Effect {
     | 'violation'
     | 'crossZoneBytes'
     | 'viewsRestarted'
-    | ReaderFigure;
+    | ReadClientMetric;
   /**
    * What the metric belongs to: a changefeed or view (lag), a check (violation), a reader, a streaming cluster, or `region:6` or `regions`
    * (the latency of the Regions that were named). Otherwise null.
@@ -284,14 +284,14 @@ export interface Effect {
  * with the other run, its mean latency, and the cross-zone bytes per read.
  */
 const READER_FIGURES = ['readGap', 'failedReads', 'missedReads', 'readLatency', 'readBytes'] as const;
-export type ReaderFigure = (typeof READER_FIGURES)[number];
+export type ReadClientMetric = (typeof READER_FIGURES)[number];
 
-export function isReaderEffect(effect: Effect): effect is Effect & { readonly figure: ReaderFigure } {
+export function isReadClientEffect(effect: Effect): effect is Effect & { readonly figure: ReadClientMetric } {
   return READER_FIGURES.some((figure) => figure === effect.figure);
 }
 
 /** True if this difference between two runs counts after the first pair of runs, without confirmation by further pairs. */
-export function usesFirstPairOnly({ figure }: Effect): boolean {
+export function needsNoConfirmation({ figure }: Effect): boolean {
   return figure === 'violation' || figure === 'lost' || figure === 'failedWrites';
 }
 
@@ -299,7 +299,7 @@ export function usesFirstPairOnly({ figure }: Effect): boolean {
  * The number of pairs of runs, with and without a change, in which a difference must occur in the same direction to count as more than
  * chance.
  */
-export const PAIRS_TO_CONFIRM = 3;
+export const RUN_PAIRS_TO_CONFIRM = 3;
 
 /** The relative change above which the cross-zone traffic of two runs counts as different. */
 export const TRAFFIC_CHANGE_MIN = 0.15;

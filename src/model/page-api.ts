@@ -76,7 +76,7 @@ export interface RaftideApi {
    * Selects a time range in the chart and resolves with its table; null clears the range and its zoom. The times are as for `seek`. A
    * playhead before the range's end moves there. With `zoom` the range fills the chart.
    */
-  selectRange(range: WantedRange | null): Promise<Result<RangeTable | null>>;
+  selectRange(range: RangeSelection | null): Promise<Result<RangeTable | null>>;
   /** The table of the selected range as numbers, with times in microseconds; null if none is selected. */
   range(): Promise<RangeTable | null>;
   report(): Promise<Report>;
@@ -103,7 +103,7 @@ export interface ShowOptions {
   readonly rate?: number;
 }
 
-export interface WantedRange {
+export interface RangeSelection {
   readonly from: string | number;
   readonly to: string | number;
   readonly zoom?: boolean;

@@ -4,20 +4,20 @@ import type { LagPoint } from './journal.ts';
 import type { ReadPolicy, ReadMethod } from './reads.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
-import type { Failure } from './words/clients.ts';
+import type { ClientFailure } from './words/clients.ts';
 import type { HoldReason } from './words/held.ts';
 import type { KeyRange } from './region.ts';
 
 /** The part of a frame that describes the `reads` workloads and the replicas' safe timestamps. */
-export interface ReadsRow {
-  readonly readers: readonly ReaderRow[];
+export interface ReadClientsState {
+  readonly readers: readonly ReadClientRow[];
   /** The safe ts of each upstream replica whose store is not down. */
   readonly replicas: readonly SafeTsRow[];
   /** The interval at which the safe ts is advanced. */
   readonly roundUs: number;
 }
 
-export interface ReaderRow extends ReadPolicy {
+export interface ReadClientRow extends ReadPolicy {
   readonly id: string;
   readonly process: ProcessId;
   readonly az: ZoneId;
@@ -57,7 +57,7 @@ export interface ReadRow {
   /** The age of the read's timestamp when the read was answered. */
   readonly ageUs: number;
   /** The read's latest error; null once it was answered. */
-  readonly trouble: Failure | null;
+  readonly trouble: ClientFailure | null;
 }
 
 export interface SafeTsRow {
@@ -72,7 +72,7 @@ export interface SafeTsRow {
 }
 
 /** What one read client experienced between two moments. */
-export interface ReaderHistory {
+export interface ReadClientHistory {
   readonly id: string;
   /** The reads that have ended; only a sample for a busy read client. */
   readonly reads: readonly ReadRow[];
@@ -89,12 +89,12 @@ export interface ReaderHistory {
 }
 
 /** Returns the time without an answer after which a read client is shown as getting none. `waitsUs` allows for the run's network distances. */
-export function silentAfterUs(waitsUs: number): number {
+export function readOutageThresholdUs(waitsUs: number): number {
   return Math.max(250_000, waitsUs);
 }
 
 export function readerOverlapsRange(
-  { firstKey, lastKey }: ReaderRow,
+  { firstKey, lastKey }: ReadClientRow,
   { startKey, endKey }: KeyRange,
 ): boolean {
   return startKey <= lastKey && (endKey === '' || firstKey < endKey);

@@ -25,11 +25,11 @@ export interface ReadPolicy {
 }
 
 /** Returns the name of a `reads` workload's client process. Each such workload has its own. */
-export function readerProcess(id: string): ProcessId {
+export function readClientProcess(id: string): ProcessId {
   return `reader-${id}`;
 }
 
-export function isReader(process: ProcessId): boolean {
+export function isReadClient(process: ProcessId): boolean {
   return process.startsWith('reader-');
 }
 

@@ -27,22 +27,22 @@ export function parseRecordKey(userKey: string): { readonly table: number; reado
 }
 
 /** The id of the table in which the workload `append` keeps its lists. It has no schema, so table formats skip it like raw keys. */
-export const LIST_TABLE = 2;
+export const APPEND_LIST_TABLE_ID = 2;
 
 /** Whether a user key names a row with columns. */
 export function isRowKey(userKey: string): boolean {
-  return isRecordKey(userKey) && !userKey.startsWith(`t${LIST_TABLE}_`);
+  return isRecordKey(userKey) && !userKey.startsWith(`t${APPEND_LIST_TABLE_ID}_`);
 }
 
 /** The table of schema changes (TiDB: mysql.tidb_ddl_job). The tables of users have smaller ids. */
-export const JOB_TABLE = 998;
+export const DDL_JOB_TABLE_ID = 998;
 
-export function jobKey(version: number): string {
-  return recordKey(JOB_TABLE, version);
+export function ddlJobKey(version: number): string {
+  return recordKey(DDL_JOB_TABLE_ID, version);
 }
 
-export function isJobKey(userKey: string): boolean {
-  return userKey.startsWith(`t${JOB_TABLE}_r`);
+export function isDdlJobKey(userKey: string): boolean {
+  return userKey.startsWith(`t${DDL_JOB_TABLE_ID}_r`);
 }
 
 /** The id of the table that a key is a record of; 0 for a raw key. */

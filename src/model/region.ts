@@ -78,7 +78,7 @@ export function staysVoter(peer: Peer): boolean {
 }
 
 /** True if the Region is in joint consensus, with two configurations in force. */
-export function isJoint(region: Region): boolean {
+export function isInJointConsensus(region: Region): boolean {
   return region.peers.some((peer) => peer.role === 'incoming' || peer.role === 'demoting');
 }
 
@@ -100,7 +100,7 @@ export function coveringRange(a: KeyRange, b: KeyRange): KeyRange {
 }
 
 /** Returns the range of keys that are in both `a` and `b`; null if there are none. */
-export function intersection(a: KeyRange, b: KeyRange): KeyRange | null {
+export function intersectKeyRanges(a: KeyRange, b: KeyRange): KeyRange | null {
   const startKey = a.startKey > b.startKey ? a.startKey : b.startKey;
   const endKey = endsBefore(a, b) ? a.endKey : b.endKey;
   return endKey === '' || startKey < endKey ? { startKey, endKey } : null;

@@ -5,7 +5,7 @@ export const VERSION = '0.8.0';
 export const GOLDEN_DIGEST = 'f671a502';
 
 /** Each released version with the digest of its recorded runs (`GOLDEN_DIGEST`). Links rely on these, so an entry never changes. */
-export const RELEASED: Readonly<Record<string, string>> = {
+export const RELEASED_DIGESTS: Readonly<Record<string, string>> = {
   '0.2.0': '85d71219',
   '0.3.0': '0bad1cf8',
   '0.4.0': 'fef90ed8',
@@ -16,7 +16,7 @@ export const RELEASED: Readonly<Record<string, string>> = {
 };
 
 /** The name of this build in links. Until its version is released its runs may still change, so the digest is added. */
-export const RELEASE = VERSION in RELEASED ? VERSION : `${VERSION}-${GOLDEN_DIGEST}`;
+export const RELEASE_NAME = VERSION in RELEASED_DIGESTS ? VERSION : `${VERSION}-${GOLDEN_DIGEST}`;
 
 /** True if `text` is a valid release name. The check is strict because the name is also a folder name on a site. */
 export function isReleaseName(text: string): boolean {
@@ -24,6 +24,6 @@ export function isReleaseName(text: string): boolean {
 }
 
 /** The git tag of a release. A build between releases has none. */
-export function tagOf(release: string): string | null {
+export function gitTagOfRelease(release: string): string | null {
   return release.includes('-') ? null : `v${release}`;
 }

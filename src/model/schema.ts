@@ -1,10 +1,10 @@
 import { must } from '../base/assert.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { lastVersionOf, qualifiedTableName, tablesAfter } from './catalogue.ts';
+import { lastSchemaVersionOf, qualifiedTableName, tablesAfter } from './catalogue.ts';
 import type { DdlJob, DdlOp } from './catalogue.ts';
-import { JOB_TABLE, LIST_TABLE } from './record-key.ts';
-import { ACCOUNTS, INITIAL_COLUMNS } from './table-row.ts';
+import { DDL_JOB_TABLE_ID, APPEND_LIST_TABLE_ID } from './record-key.ts';
+import { ACCOUNTS_TABLE, INITIAL_COLUMNS } from './table-row.ts';
 import type { Table } from './table-row.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
@@ -39,19 +39,19 @@ const PARAMETERS: Readonly<Record<DdlOp, readonly ('column' | 'default' | 'to')[
 };
 
 export function firstSchema(tables: readonly Table[]): Schema {
-  return { version: 0, tables, tableIdMax: Math.max(LIST_TABLE, ...tables.map(({ id }) => id)) };
+  return { version: 0, tables, tableIdMax: Math.max(APPEND_LIST_TABLE_ID, ...tables.map(({ id }) => id)) };
 }
 
 export function schemaAfter({ tables, tableIdMax }: Schema, job: DdlJob): Schema {
   return {
-    version: lastVersionOf(job),
+    version: lastSchemaVersionOf(job),
     tables: tablesAfter(tables, job),
     tableIdMax: Math.max(tableIdMax, job.after?.id ?? 0),
   };
 }
 
 /** Returns the DDL job for a request, or why TiDB would refuse the statement. */
-export function planJob(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
+export function planDdlJob(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
   const { op, table, to } = request;
   for (const parameter of ['column', 'default', 'to'] as const) {
     const takes = PARAMETERS[op].includes(parameter);
@@ -92,7 +92,7 @@ function planStep(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalSt
 function changed(table: Table, request: DdlRequest, schema: Schema): Result<Table | null, RefusalStatement> {
   const { op, to = '' } = request;
   if (op === 'addColumn' || op === 'dropColumn' || op === 'addIndex') return altered(table, request);
-  if (table.id === ACCOUNTS.id) return fail(['no.accounts-needed']);
+  if (table.id === ACCOUNTS_TABLE.id) return fail(['no.accounts-needed']);
   if (op === 'dropTable') return ok(null);
   if (op === 'renameTable') {
     const name = qualifiedTableName(to);
@@ -102,7 +102,7 @@ function changed(table: Table, request: DdlRequest, schema: Schema): Result<Tabl
   }
   const id = schema.tableIdMax + 1;
   const { rows: _, ...empty } = table;
-  return id < JOB_TABLE ? ok({ ...empty, id }) : fail(['no.more-ids']);
+  return id < DDL_JOB_TABLE_ID ? ok({ ...empty, id }) : fail(['no.more-ids']);
 }
 
 function altered(table: Table, request: DdlRequest): Result<Table, RefusalStatement> {
@@ -122,7 +122,7 @@ function altered(table: Table, request: DdlRequest): Result<Table, RefusalStatem
     return indexes.includes(name)
       ? fail(['no.index-twice', table.name, name])
       : ok({ ...table, indexes: [...indexes, name] });
-  if (table.id === ACCOUNTS.id && ACCOUNTS.columns.some(({ id }) => id === column.id))
+  if (table.id === ACCOUNTS_TABLE.id && ACCOUNTS_TABLE.columns.some(({ id }) => id === column.id))
     return fail(['no.accounts-needed']);
   if (columns.length === 1) return fail(['no.last-column', table.name]);
   return ok({

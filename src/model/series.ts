@@ -1,4 +1,4 @@
-import type { CountPoint } from './imported-counts.ts';
+import type { OutageProgressPoint } from './imported-counts.ts';
 import type { SimTime } from './time.ts';
 import type { MarkStatement } from './words/marks.ts';
 
@@ -17,10 +17,10 @@ export type SeriesId =
   | 'read-qps';
 
 /** The id of the chart series for a materialized view's age: `age:cluster/view`. */
-export type AgeId = `age:${string}`;
-export type LineId = SeriesId | AgeId;
+export type ViewAgeSeriesId = `age:${string}`;
+export type ChartLineId = SeriesId | ViewAgeSeriesId;
 /** The id of the chart series for a read client's latency, or its time without an answer: `read:ID`. */
-export type ReadId = `read:${string}`;
+export type ReadSeriesId = `read:${string}`;
 
 /** Columns for charts: one value per bucket of simulated time; NaN where a bucket has no data. */
 export interface SeriesWindow {
@@ -28,14 +28,14 @@ export interface SeriesWindow {
   /** Start of each bucket, µs. */
   readonly t: Float64Array;
   /** The values of each series: milliseconds (lags and latencies), operations per second, or bytes per write in the last second. */
-  readonly values: Readonly<Record<LineId | ReadId, Float64Array>>;
+  readonly values: Readonly<Record<ChartLineId | ReadSeriesId, Float64Array>>;
   /** An imported cluster's counts of unavailable Regions and finished steps, over the whole run whatever the chart's window. */
-  readonly census?: readonly CountPoint[];
+  readonly census?: readonly OutageProgressPoint[];
   /** The commands and faults to mark on the chart's time axis. */
-  readonly marks: readonly MarkRow[];
+  readonly marks: readonly TimeAxisMark[];
 }
 
-export interface MarkRow {
+export interface TimeAxisMark {
   readonly at: SimTime;
   readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
   /** The text of a mark on the chart's time axis: plain text for a caption, otherwise a translatable message. */

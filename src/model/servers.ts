@@ -1,4 +1,4 @@
-import type { FlightFamily } from './frame.ts';
+import type { MessageFamily } from './frame.ts';
 
 interface ServerKind {
   /** A short name for this kind of server. */
@@ -6,7 +6,7 @@ interface ServerKind {
   /** The position of this kind of server in a space-time diagram, from the client downward. */
   readonly rank: number;
   /** Maps the prefix of this server's message kinds, before the dot, to their message family. */
-  readonly messages: Readonly<Record<string, FlightFamily>>;
+  readonly messages: Readonly<Record<string, MessageFamily>>;
   /** True if this kind of server belongs to no TiKV cluster. */
   readonly apart?: true;
   /** True if this kind of server writes nothing to disk. */
@@ -19,7 +19,7 @@ interface ServerKind {
 }
 
 /** The kinds of simulated servers, one entry each. */
-export const SERVERS = {
+export const SERVER_TRAITS = {
   client: { name: 'client', rank: 0, messages: { client: 'client' }, diskless: true },
   pd: { name: 'placement driver', rank: 1, messages: { pd: 'pd' } },
   store: { name: 'TiKV store', rank: 2, messages: { raft: 'raft', cdc: 'cdc' } },
@@ -55,8 +55,8 @@ export const SERVERS = {
   },
 } as const satisfies Readonly<Record<string, ServerKind>>;
 
-export type ProcessKind = keyof typeof SERVERS;
+export type ProcessKind = keyof typeof SERVER_TRAITS;
 
-export function serverKind(kind: ProcessKind): ServerKind {
-  return SERVERS[kind];
+export function serverTraitsOf(kind: ProcessKind): ServerKind {
+  return SERVER_TRAITS[kind];
 }

@@ -1,4 +1,4 @@
-import { ACCOUNTS_ONLY, tableAt, type Catalogue } from './catalogue.ts';
+import { ACCOUNTS_ONLY_HISTORY, tableAt, type Catalogue } from './catalogue.ts';
 import { parseRecordKey, tableOfKey } from './record-key.ts';
 import { TS_MAX } from './ts.ts';
 
@@ -18,7 +18,7 @@ export function balanceOf(value: string | null): number | null {
 /** Formats a change as SQL short enough for a picture, with only the first column, which is the one that matters. Null for a raw key. */
 export function shortSql(
   { key, value, oldValue }: ReadableChange,
-  catalogue: Catalogue = ACCOUNTS_ONLY,
+  catalogue: Catalogue = ACCOUNTS_ONLY_HISTORY,
 ): string | null {
   const id = parseRecordKey(key)?.handle;
   if (id === undefined) return null;

@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '../base/result.ts';
-import { goBool, goDurationUs, readParameters } from './sink-parameters.ts';
+import { parseGoBool, parseGoDurationUs, readParameters } from './sink-parameters.ts';
 import type { UriParameters } from './sink-parameters.ts';
 import { parseSinkUri } from './sink-uri.ts';
 import type { SinkKind, SinkSpec } from './sink-uri.ts';
@@ -16,7 +16,7 @@ export function whySinkUriRefused(uri: string): string | null {
   if (!spec.ok) return null;
   const given = parametersOf(uri);
   const interval = given.get('flush-interval') ?? '';
-  if (spec.value.kind === 's3' && interval !== '' && goDurationUs(interval) === null)
+  if (spec.value.kind === 's3' && interval !== '' && parseGoDurationUs(interval) === null)
     return `CDC:ErrStorageSinkInvalidConfig: flush-interval: expected a duration such as 5s, got ${JSON.stringify(interval)}`;
   const { kind } = spec.value;
   if (kind !== 'kafka' && kind !== 's3') return null;
@@ -24,7 +24,7 @@ export function whySinkUriRefused(uri: string): string | null {
   if (atomicity !== 'none' && (kind === 'kafka' || atomicity !== 'table'))
     return `CDC:ErrSinkURIInvalid: ${atomicity} level atomicity is not supported by ${kind} scheme`;
   const extension = given.get('enable-tidb-extension') || 'false';
-  return goBool(extension) === null
+  return parseGoBool(extension) === null
     ? `enable-tidb-extension: expected true or false, got ${JSON.stringify(extension)}`
     : null;
 }
@@ -82,7 +82,7 @@ export function ignoredParameters(uri: string): string | null {
 }
 
 /** Returns the parameters in which these URIs differ, but that have no effect on any of their sinks. */
-export function ignoredDifferences(uris: readonly string[]): string[] {
+export function ineffectiveParamChanges(uris: readonly string[]): string[] {
   const given = uris.map(parametersOf);
   const acting = new Set(
     uris.flatMap((uri) => {

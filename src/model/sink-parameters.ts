@@ -7,7 +7,7 @@ export type UriParameters = ReadonlyMap<string, string>;
 export const HOST_PATTERN = /^([A-Za-z0-9][A-Za-z0-9.-]*)(?::\d{1,5})?$/;
 
 /** Parses a boolean as Go's `strconv.ParseBool` does; null for any other text. */
-export function goBool(text: string): boolean | null {
+export function parseGoBool(text: string): boolean | null {
   if (/^(?:1|t|T|true|True|TRUE)$/.test(text)) return true;
   return /^(?:0|f|F|false|False|FALSE)$/.test(text) ? false : null;
 }
@@ -24,7 +24,7 @@ export function readParameters(query: string): UriParameters {
   return all;
 }
 
-export function wholeParameterOf(
+export function readIntegerParameter(
   given: UriParameters,
   name: string,
   standard: number,
@@ -48,7 +48,7 @@ const DURATION_PART = /(\d+(?:\.\d*)?|\.\d+)(ns|[uµμm]?s|m|h)/gy;
 const DURATION_MAX_US = 9_223_372_036_854_776;
 
 /** Parses a duration as Go's `time.ParseDuration` does, rounded to µs; null if Go would refuse it. */
-export function goDurationUs(text: string): number | null {
+export function parseGoDurationUs(text: string): number | null {
   const unsigned = text.replace(/^[+-]/, '');
   if (unsigned === '0') return 0;
   let [us, read] = [0, 0];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ignoredParameters, whySinkUriRefused } from './sink-advice.ts';
-import { goDurationUs } from './sink-parameters.ts';
+import { parseGoDurationUs } from './sink-parameters.ts';
 import { parseSinkUri, writesToTikv } from './sink-uri.ts';
 
 test('reads the URIs of the real products, with their defaults', () => {
@@ -43,7 +43,7 @@ test.each([
   ['1h2m3s4ms5us6ns', 3_723_004_005],
   ...['', '3', '-', 's', '.', '.s', '1d', '5s ', '3000000h'].map((text) => [text, null] as const),
 ] as const)('the duration %j is %j µs', (text, us) => {
-  expect(goDurationUs(text)).toBe(us);
+  expect(parseGoDurationUs(text)).toBe(us);
 });
 
 test.each([

@@ -2,7 +2,13 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
 import { SECRET_REFUSED, withoutSecrets } from './secrets.ts';
-import { goBool, goDurationUs, HOST_PATTERN, readParameters, wholeParameterOf } from './sink-parameters.ts';
+import {
+  parseGoBool,
+  parseGoDurationUs,
+  HOST_PATTERN,
+  readParameters,
+  readIntegerParameter,
+} from './sink-parameters.ts';
 import type { UriParameters } from './sink-parameters.ts';
 import type { ProcessKind } from './servers.ts';
 import { parseSqlTarget } from './sql-target.ts';
@@ -166,11 +172,11 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
   const dispatcher = given.get('partition') ?? 'table';
   if (dispatcher !== 'table' && dispatcher !== 'index-value' && dispatcher !== 'ts')
     return fail(`partition: expected table, index-value or ts, got ${JSON.stringify(dispatcher)}`);
-  const partitions = wholeParameterOf(given, 'partition-num', 3, 1, 64);
+  const partitions = readIntegerParameter(given, 'partition-num', 3, 1, 64);
   if (!partitions.ok) return partitions;
-  const messageBytesMax = wholeParameterOf(given, 'max-message-bytes', 10 * MIB, 1, 2_048 * MIB);
+  const messageBytesMax = readIntegerParameter(given, 'max-message-bytes', 10 * MIB, 1, 2_048 * MIB);
   if (!messageBytesMax.ok) return messageBytesMax;
-  const batchMax = wholeParameterOf(given, 'max-batch-size', 16, 1, 1_000);
+  const batchMax = readIntegerParameter(given, 'max-batch-size', 16, 1, 1_000);
   if (!batchMax.ok) return batchMax;
   return ok({
     kind: 'kafka',
@@ -203,7 +209,7 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
     return fail(unknownProtocol(protocol, 'canal-json or csv'));
   // A value out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval that is not
   // a duration: it keeps the default, and `whySinkUriRefused` in sink-advice.ts refuses it in a new action.
-  const flushIntervalUs = goDurationUs(given.get('flush-interval') ?? '') ?? 5 * US_PER_S;
+  const flushIntervalUs = parseGoDurationUs(given.get('flush-interval') ?? '') ?? 5 * US_PER_S;
   const fileSize = given.get('file-size') || String(64 * MIB);
   if (!/^[+-]?\d{1,18}$/.test(fileSize))
     return fail(
@@ -218,7 +224,7 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
 }
 
 function hasExtension(given: UriParameters): boolean {
-  return goBool(given.get('enable-tidb-extension') ?? '') === true;
+  return parseGoBool(given.get('enable-tidb-extension') ?? '') === true;
 }
 
 function unknownProtocol(got: string | undefined, known: string): string {
@@ -244,7 +250,7 @@ export function sameDownstream(a: string, b: string): boolean {
 }
 
 /** The process that a sink writes to, if it has one of its own. */
-export function serverOf(target: SinkSpec): { readonly id: ProcessId; readonly kind: TargetKind } | null {
+export function sinkServerOf(target: SinkSpec): { readonly id: ProcessId; readonly kind: TargetKind } | null {
   return 'server' in target ? { id: target.server, kind: SINKS[target.kind].server } : null;
 }
 

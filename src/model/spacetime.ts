@@ -1,5 +1,5 @@
 import type { MessageContent } from './flow.ts';
-import type { FlightFamily, FlightShape } from './frame.ts';
+import type { MessageFamily, MessageShape } from './frame.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { TraceEvent } from './trace.ts';
@@ -44,8 +44,8 @@ export interface SpaceTimeMessage {
   /** When the message arrives, or would have arrived. */
   readonly dueAt: SimTime;
   readonly label: string;
-  readonly family: FlightFamily;
-  readonly shape: FlightShape;
+  readonly family: MessageFamily;
+  readonly shape: MessageShape;
   /** The Region that the message concerns; 0 for none or several. */
   readonly region: number;
   readonly bytes: number;

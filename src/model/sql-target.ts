@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
-import { goBool, goDurationUs, HOST_PATTERN } from './sink-parameters.ts';
+import { parseGoBool, parseGoDurationUs, HOST_PATTERN } from './sink-parameters.ts';
 import type { UriParameters } from './sink-parameters.ts';
 
 /** A sink to an SQL database, with the parameters that TiCDC takes (tiflow: pkg/sink/mysql/config.go). */
@@ -115,14 +115,14 @@ function countOf(
 function flagOf(given: UriParameters, name: string, standard: boolean): Result<boolean> {
   const text = given.get(name);
   if (text === undefined) return ok(standard);
-  const flag = goBool(text);
+  const flag = parseGoBool(text);
   if (flag !== null) return ok(flag);
   return fail(`CDC:ErrMySQLInvalidConfig: ${name}: expected true or false, got ${JSON.stringify(text)}`);
 }
 
 function durationOf(given: UriParameters, name: string, standard: string): Result<number> {
   const text = given.get(name) ?? standard;
-  const us = goDurationUs(text);
+  const us = parseGoDurationUs(text);
   if (us === null)
     return fail(
       `CDC:ErrMySQLInvalidConfig: ${name}: expected a duration such as 30s, got ${JSON.stringify(text)}`,

@@ -3,7 +3,7 @@ import type { SimTime } from './time.ts';
 import type { FigureValues } from './figure-table.ts';
 
 /** The measurements of a time range of a run, as the page prints them when a scenario ends and when it compares a design with its baseline. */
-export interface Summary {
+export interface RunRangeSummary {
   readonly from: SimTime;
   readonly to: SimTime;
   /** The metrics of the range. With several streaming clusters, the view metrics are the first cluster's. */

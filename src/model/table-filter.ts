@@ -42,7 +42,7 @@ export function filterAccepts(filter: TableFilter, name: string): boolean {
   return answer;
 }
 
-export function chosenTables(filter: TableFilter, tables: readonly Table[]): readonly Table[] {
+export function tablesPassingFilter(filter: TableFilter, tables: readonly Table[]): readonly Table[] {
   return filter === undefined ? tables : tables.filter(({ name }) => filterAccepts(filter, name));
 }
 

@@ -34,7 +34,7 @@ export interface Table {
 }
 
 /** The table of the bank workload. */
-export const ACCOUNTS: Table = {
+export const ACCOUNTS_TABLE: Table = {
   id: 1,
   name: 'bank.accounts',
   columns: [
@@ -73,7 +73,7 @@ export function encodeRow(table: Table, cells: readonly Cell[]): string {
   );
 }
 
-export function isRow(value: string): boolean {
+export function isEncodedRow(value: string): boolean {
   return value.charCodeAt(0) === VERSION;
 }
 
@@ -107,9 +107,9 @@ export function storedColumns(value: string): ReadonlyMap<number, string | null>
  * column is shown by its id: `c4=7`.
  */
 export function readableValue(userKey: string, value: string | null): string | null {
-  const table = value !== null && isRow(value) ? tableOfKey(userKey) : 0;
+  const table = value !== null && isEncodedRow(value) ? tableOfKey(userKey) : 0;
   if (value === null || table === 0) return value;
-  const first = table === ACCOUNTS.id ? ACCOUNTS.columns : INITIAL_COLUMNS;
+  const first = table === ACCOUNTS_TABLE.id ? ACCOUNTS_TABLE.columns : INITIAL_COLUMNS;
   const words: string[] = [];
   for (const [id, bytes] of storedColumns(value)) {
     const { name = `c${id}`, type = 'int' } = first.find((column) => column.id === id) ?? {};

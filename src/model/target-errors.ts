@@ -64,7 +64,7 @@ export function nameOfError<K extends ProcessKind>(error: TargetErrorId, kind: K
 }
 
 /** Returns the errors that a process can be made to answer with; none if no changefeed can write to it, like a streaming cluster's storage. */
-export function errorsOf({
+export function injectableErrorsOf({
   id,
   kind,
 }: {

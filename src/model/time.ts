@@ -41,12 +41,12 @@ export function parseSignedDuration(text: string): number | null {
 }
 
 /** Formats a simulated time as the page and the log do, always with three decimals: `12.480 s`. */
-export function formatMoment(at: SimTime): string {
+export function formatTimeToMs(at: SimTime): string {
   return `${(at / US_PER_S).toFixed(3)} s`;
 }
 
-/** Formats a simulated time to the microsecond, `12.480031 s`, for times too close together for {@link formatMoment}. */
-export function formatInstant(at: SimTime): string {
+/** Formats a simulated time to the microsecond, `12.480031 s`, for times too close together for {@link formatTimeToMs}. */
+export function formatTimeToUs(at: SimTime): string {
   return `${(at / US_PER_S).toFixed(6)} s`;
 }
 

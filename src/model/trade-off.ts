@@ -1,7 +1,7 @@
 import type { FigureId } from './figure-table.ts';
 import type { WaitStatement } from './words/causes.ts';
 import type { OutcomeStatement } from './words/outcome.ts';
-import type { PointNote } from './words/point.ts';
+import type { TradeOffRemark } from './words/point.ts';
 
 /**
  * The metrics that a trade-off chart plots against a setting. Each point is one seed, so two values count as different only if they differ
@@ -27,21 +27,21 @@ export const PLOTTED_FIGURES = {
   logKeptBytes: { share: 0.25, least: 500, grows: true },
 } as const satisfies Partial<Record<FigureId, object>>;
 
-export type PlottedId = keyof typeof PLOTTED_FIGURES;
+export type PlottedFigureId = keyof typeof PLOTTED_FIGURES;
 
-export const PLOTTED_IDS = Object.keys(PLOTTED_FIGURES) as readonly PlottedId[];
+export const PLOTTED_FIGURE_IDS = Object.keys(PLOTTED_FIGURES) as readonly PlottedFigureId[];
 
 /** The two metrics that a trade-off chart plots, above and below its slider. */
-export type FigurePair = readonly [PlottedId, PlottedId];
+export type FigurePair = readonly [PlottedFigureId, PlottedFigureId];
 
-export type PointFigures = Readonly<Record<PlottedId, number | null>>;
+export type PointFigures = Readonly<Record<PlottedFigureId, number | null>>;
 
 export type CurveKind = 'own' | 'baseline' | 'hlc';
 
 /** The status of a point of a trade-off chart: the first of these that applies (docs/guides/trade-offs.md#bad-points). */
 export type PointStatus = 'broken' | 'unjudged' | 'unfinished' | 'degraded' | 'ok';
 
-export type PointReason = OutcomeStatement | WaitStatement | PointNote;
+export type PointReason = OutcomeStatement | WaitStatement | TradeOffRemark;
 
 export interface PointResult {
   readonly status: PointStatus;
@@ -54,11 +54,11 @@ export interface PointResult {
 /** The result of one run of a trade-off chart, or one result for each of the run's streaming clusters. */
 export type PointResults = readonly PointResult[];
 
-export function buildPointFigures(valueOf: (id: PlottedId) => number | null): PointFigures {
-  return Object.fromEntries(PLOTTED_IDS.map((id) => [id, valueOf(id)])) as PointFigures;
+export function buildPointFigures(valueOf: (id: PlottedFigureId) => number | null): PointFigures {
+  return Object.fromEntries(PLOTTED_FIGURE_IDS.map((id) => [id, valueOf(id)])) as PointFigures;
 }
 
-export function crashedPoint(error: unknown): PointResults {
+export function crashedRunResults(error: unknown): PointResults {
   const [message = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
   return [
     {
@@ -70,12 +70,12 @@ export function crashedPoint(error: unknown): PointResults {
   ];
 }
 
-export function isBeyondChance(id: PlottedId, a: number, b: number): boolean {
+export function isBeyondChance(id: PlottedFigureId, a: number, b: number): boolean {
   const { share, least } = PLOTTED_FIGURES[id];
   return Math.abs(a - b) > Math.max(least, share * Math.max(a, b));
 }
 
-export function isLowerBound(id: PlottedId, status: PointStatus): boolean {
+export function isFigureLowerBound(id: PlottedFigureId, status: PointStatus): boolean {
   return status === 'unfinished' && PLOTTED_FIGURES[id].grows;
 }
 
@@ -83,14 +83,14 @@ export function isLowerBound(id: PlottedId, status: PointStatus): boolean {
 export function hiddenLowerBounds(
   { status, figures }: Omit<PointResult, 'why'>,
   shown: FigurePair,
-): PlottedId[] {
+): PlottedFigureId[] {
   return (['worstLagMs', 'withoutServiceMs', 'othersAgeMs'] as const).filter(
-    (id) => isLowerBound(id, status) && (figures[id] ?? 0) > 0 && !shown.includes(id),
+    (id) => isFigureLowerBound(id, status) && (figures[id] ?? 0) > 0 && !shown.includes(id),
   );
 }
 
 interface FigureRange {
-  readonly id: PlottedId;
+  readonly id: PlottedFigureId;
   readonly least: number;
   readonly most: number;
 }
@@ -108,7 +108,7 @@ export function flatCurveReasonOf(
   line: readonly Omit<PointResult, 'why'>[],
   shown: FigurePair,
 ): FlatCurveReason | null {
-  const ranges = PLOTTED_IDS.flatMap((id) => {
+  const ranges = PLOTTED_FIGURE_IDS.flatMap((id) => {
     const values = line.flatMap(({ figures }) => figures[id] ?? []);
     return values.length === 0 ? [] : { id, least: Math.min(...values), most: Math.max(...values) };
   });

@@ -38,7 +38,7 @@ export function maxTs(a: Ts, b: Ts): Ts {
 }
 
 /** True if a TTL of `ttlMs` that began at `startTs` has expired at `nowTs`. Both timestamps are PD's. */
-export function isExpired(startTs: Ts, ttlMs: number, nowTs: Ts): boolean {
+export function isTtlExpired(startTs: Ts, ttlMs: number, nowTs: Ts): boolean {
   return physicalMs(startTs) + ttlMs < physicalMs(nowTs);
 }
 

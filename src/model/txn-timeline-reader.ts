@@ -47,7 +47,7 @@ const NAMED_MAX = 8;
 const HOLDERS_MAX = 8;
 const CHANGES_MAX = 4;
 /** A transaction that holds the resolved ts back for at least this long counts as slow. Every healthy commit holds it for less. */
-export const LONG_HOLD_US = 300_000;
+export const LONG_RESOLVED_TS_HOLD_US = 300_000;
 
 /** The number of recent transactions that are kept. The chart shows no older ones. */
 const DRAFTS_MAX = 5_000;
@@ -68,7 +68,7 @@ export class TxnTimelineReader {
     this.last = records.at(-1);
     const { drafts } = this.reader;
     const holdsLong = ({ life: { hold } }: Draft) =>
-      hold !== null && (hold.to ?? now) - hold.from >= LONG_HOLD_US;
+      hold !== null && (hold.to ?? now) - hold.from >= LONG_RESOLVED_TS_HOLD_US;
     const wanted = new Set([
       ...drafts.filter(({ life }) => life.name !== null).slice(-NAMED_MAX),
       ...drafts.filter(holdsLong).slice(-HOLDERS_MAX),

@@ -2,7 +2,7 @@ import type { ChangefeedId, ProcessId, RegionId, StoreId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 import type { CommitProtocol, TxnMode } from './txn.ts';
-import type { Failure, TxnPurpose } from './words/clients.ts';
+import type { ClientFailure, TxnPurpose } from './words/clients.ts';
 
 /** The timeline of one upstream transaction, from its start ts to the sink, as read from the trace. */
 export interface TxnTimeline {
@@ -88,7 +88,7 @@ export interface LostLock {
 export type TxnEnd = { readonly at: SimTime } & (
   | { readonly is: 'committed'; readonly protocol: CommitProtocol | null }
   /** The transaction was aborted. `error` is null if another client rolled it back, or its own client died first. */
-  | { readonly is: 'aborted'; readonly error: Failure | null }
+  | { readonly is: 'aborted'; readonly error: ClientFailure | null }
   | { readonly is: 'unknown' }
 );
 

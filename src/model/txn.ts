@@ -2,7 +2,7 @@ import type { ProcessId, RegionId, StoreId } from './ids.ts';
 import type { Quantiles } from './quantiles.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
-import type { Failure, TxnPurpose } from './words/clients.ts';
+import type { ClientFailure, TxnPurpose } from './words/clients.ts';
 
 export const TXN_MODES = ['optimistic', 'pessimistic'] as const;
 export type TxnMode = (typeof TXN_MODES)[number];
@@ -26,7 +26,7 @@ const ABORT_REASONS: ReadonlyMap<string, AbortReason> = new Map([
 ]);
 
 /** Classifies the error that aborted a transaction; null for a rollback that the application requested. */
-export function abortReasonOf(error: Failure): AbortReason | null {
+export function abortReasonOf(error: ClientFailure): AbortReason | null {
   if (error[0] === 'failure.rolled-back') return null;
   return (error[0] === 'failure.error' ? ABORT_REASONS.get(error[1]) : undefined) ?? 'other';
 }

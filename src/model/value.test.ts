@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRawValue } from './key.ts';
-import { paddedValue, sizeOf, expandPadding } from './value.ts';
+import { paddedValue, simulatedSizeOf, expandPadding } from './value.ts';
 
 test('a padded value has the size and the text of one with all its dots, also within a record', () => {
   const property = fc.property(
@@ -10,7 +10,7 @@ test('a padded value has the size and the text of one with all its dots, also wi
     (text, bytes) => {
       const [kept, whole] = [paddedValue(text, bytes), text.padEnd(bytes, '.')];
       expect(kept.length).toBeLessThanOrEqual(16_384);
-      expect(sizeOf(encodeRawValue(kept, 7))).toBe(encodeRawValue(whole, 7).length);
+      expect(simulatedSizeOf(encodeRawValue(kept, 7))).toBe(encodeRawValue(whole, 7).length);
       expect(expandPadding(kept)).toBe(whole);
     },
   );

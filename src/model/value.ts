@@ -16,7 +16,7 @@ export function paddedValue(text: string, bytes: number): string {
 }
 
 /** Returns the simulated size of a value, or of a record that holds one, including abbreviated padding. */
-export function sizeOf(value: string | null | undefined): number {
+export function simulatedSizeOf(value: string | null | undefined): number {
   if (value === null || value === undefined) return 0;
   const found = value.length > HEAD && value.includes(MARK) ? LEFT_OUT.exec(value) : null;
   return found === null ? value.length : value.length - found[0].length + Number(found[1]);

@@ -50,7 +50,7 @@ export const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', '
 export type WhyNotJudged = (typeof WHY_NOT_JUDGED)[number];
 
 /** True if the reported damage is the loss of acknowledged writes themselves, not of their copies in a changefeed's target. */
-export function isLostUpstream([id]: CaveatStatement): boolean {
+export function isUpstreamWriteLoss([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
 }
 

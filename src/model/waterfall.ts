@@ -4,7 +4,7 @@ import type { WriteRow } from './journal.ts';
 import type { WriteEnding } from './request.ts';
 import type { SimTime } from './time.ts';
 import type { TxnPhase } from './txn.ts';
-import type { Failure } from './words/clients.ts';
+import type { ClientFailure } from './words/clients.ts';
 
 /** Identifies a write. It includes the start time, because the statements and attempts of a transaction share one request number. */
 export type WriteId = Pick<WriteRow, 'request' | 'at'>;
@@ -21,12 +21,12 @@ export interface TimeInterval {
   readonly to: SimTime;
 }
 
-export interface Bar extends TimeInterval {
+export interface WaitBar extends TimeInterval {
   readonly is: WaitKind;
 }
 
 /** A cause that blocked a write, and for about how long. */
-export interface Obstacle extends Pick<Cause, 'says' | 'chain'> {
+export interface BlockingCause extends Pick<Cause, 'says' | 'chain'> {
   readonly us: number;
 }
 
@@ -34,12 +34,12 @@ export interface Obstacle extends Pick<Cause, 'says' | 'chain'> {
 export interface WaterfallRow {
   /** The transaction phase of this step; null for a raw write. */
   readonly phase: TxnPhase | null;
-  readonly error: Failure | null;
+  readonly error: ClientFailure | null;
   readonly count: number;
   readonly stores: readonly ProcessId[];
-  readonly bars: readonly Bar[];
+  readonly bars: readonly WaitBar[];
   /** The cause that blocked this step of the write longest. */
-  readonly obstacle: Obstacle | null;
+  readonly obstacle: BlockingCause | null;
 }
 
 /** A breakdown of one write's latency. The bars of all rows cover `at` to `to`, without a gap or an overlap. */
@@ -48,13 +48,13 @@ export interface Waterfall extends Pick<WriteRow, 'request' | 'at' | 'op' | 'key
   /** How the write ended; null if it is still pending at `to`. */
   readonly ending: WriteEnding | null;
   /** The error that the application received, if any. */
-  readonly error: Failure | null;
+  readonly error: ClientFailure | null;
   readonly rows: readonly WaterfallRow[];
-  readonly obstacle: Obstacle | null;
+  readonly obstacle: BlockingCause | null;
 }
 
 /** Identifies a lag to explain: a changefeed or view, by its id in the outcome, and a time. */
-export interface LagId {
+export interface LagSampleRef {
   readonly id: string;
   readonly at: SimTime;
 }
@@ -68,13 +68,13 @@ export interface LagRow {
 }
 
 /** A breakdown of a lag by cause. The bars of all rows cover the `us` before `at`, without a gap or an overlap. */
-export interface LagWaterfall extends LagId {
+export interface LagWaterfall extends LagSampleRef {
   readonly of: 'changefeed' | 'view';
   readonly us: number;
   /** The parts of the lag: the normal lag first, then each cause in order of appearance. */
   readonly rows: readonly LagRow[];
 }
 
-export function durationOf(bars: readonly TimeInterval[]): number {
+export function totalDurationOf(bars: readonly TimeInterval[]): number {
   return bars.reduce((sum, { from, to }) => sum + to - from, 0);
 }

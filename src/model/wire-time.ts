@@ -7,35 +7,35 @@ const MILLION = 1_000_000;
 const DAY_MS = 86_400_000;
 
 /** Converts milliseconds of a simulated clock to UNIX time. */
-export function wireMs(ms: number): number {
+export function toUnixMs(ms: number): number {
   return EPOCH_MS + ms;
 }
 
 /** Formats a timestamp as a real TSO in decimal digits. That exceeds the safe integers, so it is computed in two halves. */
-export function wireTs(ts: Ts): string {
-  const ms = wireMs(physicalMs(ts));
+export function formatRealTso(ts: Ts): string {
+  const ms = toUnixMs(physicalMs(ts));
   const low = (ms % MILLION) * LOGICAL_PER_TICK + logicalOf(ts);
   const high = Math.floor(ms / MILLION) * LOGICAL_PER_TICK + Math.floor(low / MILLION);
   return `${high}${String(low % MILLION).padStart(6, '0')}`;
 }
 
-/** A TSO in decimal digits, as {@link wireTs} writes it. It stays text, because a number cannot hold it. */
-export type WireTs = `${number}`;
+/** A TSO in decimal digits, as {@link formatRealTso} writes it. It stays text, because a number cannot hold it. */
+export type RealTsoText = `${number}`;
 
 /** The largest timestamp that an action may name: 44 days into a run. */
 const TS_NAMED_MAX = 999_999_999_999_999;
 
-/** The inverse of {@link wireTs}; null for anything that no run can have written. */
-export function tsOfWire(digits: string): Ts | null {
+/** The inverse of {@link formatRealTso}; null for anything that no run can have written. */
+export function parseRealTso(digits: string): Ts | null {
   if (!/^\d{18}$/.test(digits)) return null;
-  const zero = wireTs(TS_ZERO);
+  const zero = formatRealTso(TS_ZERO);
   const high = Number(digits.slice(0, -6)) - Number(zero.slice(0, -6));
   const ts = high * MILLION + Number(digits.slice(-6)) - Number(zero.slice(-6));
   return ts >= 0 && ts <= TS_NAMED_MAX ? (ts as Ts) : null;
 }
 
 /** Returns the calendar day of a simulated clock's time, such as `2026-01-01`. */
-export function wireDay(ms: number): string {
+export function formatCalendarDay(ms: number): string {
   let year = 2026;
   let left = Math.floor(ms / DAY_MS);
   while (left >= daysOf(year)) left -= daysOf(year++);

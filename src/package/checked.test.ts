@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { engineOf } from '../engine/testing.ts';
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import {
   createEngine,
   decodeLink,
@@ -91,7 +91,7 @@ test('what returns a Result never throws', async () => {
 test('encodeLink names the release only when asked', async () => {
   expect(valueOf(await encodeLink(STORY))).toBe('#/first-light');
   expect(valueOf(await encodeLink(STORY, undefined, null, { release: true }))).toBe(
-    `#/first-light?r=${RELEASE}`,
+    `#/first-light?r=${RELEASE_NAME}`,
   );
 });
 

@@ -1,45 +1,45 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { readText } from '../dump/read/text.ts';
+import { parsePastedText } from '../dump/read/text.ts';
 import { createEngine } from '../engine/engine.ts';
-import { playPoint } from '../engine/figures/play-point.ts';
-import { effectsBetween, playLayoutJob } from '../engine/index.ts';
+import { playTradeOffPoint } from '../engine/figures/play-point.ts';
+import { differencesBetweenRuns, playLayoutJob } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/index.ts';
-import { userCommandTexts, checkFaults, refusalLine } from '../headless/commands.ts';
+import { userCommandTexts, invalidFaultError, refusedCommandText } from '../headless/commands.ts';
 import type { InspectReport } from '../headless/inspect.ts';
 import { importByZoneLabel, inspectReport, parsePlanOption } from '../headless/inspect.ts';
-import { baseOf } from '../headless/link-base.ts';
-import type { Seeds, Shard, SweepReport } from '../headless/sweep-report.ts';
+import { linkBaseUrl } from '../headless/link-base.ts';
+import type { SeedRange, Shard, SweepReport } from '../headless/sweep-report.ts';
 import { SweepTotals } from '../headless/sweep-report.ts';
-import { runSweepTask, findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts';
-import { checkedVaryPlan, englishReport } from '../headless/vary.ts';
-import type { CompareReport, Variant } from '../model/figures.ts';
+import { runSweepTask, sweepFindingsOfTrial, sweepReport, sweepTasks } from '../headless/sweep.ts';
+import { checkedVaryPlan, varyReportInEnglish } from '../headless/vary.ts';
+import type { CompareReport, ComparedVariant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
-import { RELEASE } from '../model/release.ts';
+import { RELEASE_NAME } from '../model/release.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TimersName } from '../model/timers.ts';
 import { TIMERS_BY_NAME } from '../model/timers.ts';
-import { formatTimed } from '../scenario/actions/index.ts';
+import { formatTimedCommand } from '../scenario/actions/index.ts';
 import { addedCommandIndexes } from '../scenario/document/commands.ts';
-import { headlessEndOf } from '../scenario/document/continuation.ts';
+import { headlessEndTime } from '../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
 import type { VariantChanges } from '../scenario/document/variant.ts';
-import { formatChanges, parseChanges, withChanges } from '../scenario/document/variant.ts';
+import { formatChanges, parseChanges, applyVariantChanges } from '../scenario/document/variant.ts';
 import { withTimers as onTimers } from '../scenario/document/with-timers.ts';
 import { droppedSettings } from '../scenario/layouts/dropped.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
-import { originalOf } from '../scenario/library/original.ts';
+import { originalScenarioOf } from '../scenario/library/original.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { VaryReport } from '../scenario/trade-off/report.ts';
 import * as shape from './arguments.ts';
 import { withoutUndefined, readArgument } from './arguments.ts';
 import type { Time } from './arguments.ts';
-import { jobsOf, LayoutResults, unknownFailureError } from '../headless/layouts.ts';
+import { layoutJobsOfPlan, LayoutResults, unknownFailureError } from '../headless/layouts.ts';
 import type { LayoutsReport } from '../headless/layouts.ts';
 import { LAYOUTS_MAX } from '../model/layouts.ts';
-import type { LayoutLoad } from '../model/layouts.ts';
-import { layoutOf } from '../scenario/layouts/layout.ts';
+import type { LayoutWorkload } from '../model/layouts.ts';
+import { reduceToLayout } from '../scenario/layouts/layout.ts';
 import { isPreset, presetLayout, DEFAULT_PRESETS } from '../scenario/layouts/presets.ts';
 
 /** Commands of the command line as functions. Each runs on the caller's thread, and returns what `--json` prints. */
@@ -78,7 +78,7 @@ export interface VaryOptions extends Overrides {
 }
 
 export interface SweepOptions extends Overrides {
-  readonly seeds: Seeds;
+  readonly seeds: SeedRange;
   readonly shard?: Shard;
   /** Adds random faults and operations to each run, and then heals the faults. */
   readonly nemesis?: boolean;
@@ -94,9 +94,9 @@ export interface SweepOptions extends Overrides {
 
 export interface LayoutsOptions {
   /** The workload: bank transfers (the default) or raw puts. */
-  readonly load?: LayoutLoad;
+  readonly load?: LayoutWorkload;
   /** The seeds to run. Default: 1 to 3. */
-  readonly seeds?: Seeds;
+  readonly seeds?: SeedRange;
   /** The ids of the failures to run, such as `city:a`; all by default. */
   readonly only?: readonly string[];
   /** The URL that each run's link begins with. */
@@ -114,7 +114,7 @@ export interface InspectOptions {
 
 /** Runs two variants of a scenario with the same seed, says what differs beyond chance, and puts every figure of their reports side by side. */
 export function compare(scenario: Scenario, options: CompareOptions): Result<CompareReport> {
-  const given = readArgument('options', shape.compareOptions, withoutUndefined(options));
+  const given = readArgument('options', shape.compareOptionsSchema, withoutUndefined(options));
   if (!given.ok) return given;
   const found = find(scenario);
   if (!found.ok) return found;
@@ -123,38 +123,40 @@ export function compare(scenario: Scenario, options: CompareOptions): Result<Com
   if (!a.ok) return fail(`a: ${a.error}`);
   const b = runVariant(start, given.value, given.value.b);
   if (!b.ok) return fail(`b: ${b.error}`);
-  const effects = effectsBetween(a.value.run, b.value.run);
+  const effects = differencesBetweenRuns(a.value.run, b.value.run);
   return effects.ok ? ok(compareReport(a.value, b.value, effects.value)) : effects;
 }
 
 /** Runs a scenario once for each value of a setting, and likewise the alternative configuration that it is compared with, if any. */
 export async function vary(scenario: Scenario, options: VaryOptions = {}): Promise<Result<VaryReport>> {
-  const given = readArgument('options', shape.varyOptions, withoutUndefined(options));
+  const given = readArgument('options', shape.varyOptionsSchema, withoutUndefined(options));
   if (!given.ok) return given;
   const { over, against, until, seed, timers, base = null } = given.value;
   const found = timers === undefined ? find(scenario) : withTimers(scenario, timers);
   if (!found.ok) return found;
   const changed = overridden({ ...found.value, seed: seed ?? found.value.seed }, given.value);
   if (!changed.ok) return changed;
-  const clicks = addedCommandIndexes(changed.value.commands, originalOf(found.value));
+  const clicks = addedCommandIndexes(changed.value.commands, originalScenarioOf(found.value));
   const plan = checkedVaryPlan(changed.value, clicks, {
     over,
     until,
     against: typeof against === 'object' ? formatChanges(against) : against,
   });
-  return plan.ok ? ok(await englishReport(plan.value, plan.value.runs.map(playPoint), base)) : plan;
+  return plan.ok
+    ? ok(await varyReportInEnglish(plan.value, plan.value.runs.map(playTradeOffPoint), base))
+    : plan;
 }
 
 /** Runs a scenario with many seeds. Each failure comes with a link that replays it. */
 export async function sweep(scenario: Scenario, options: SweepOptions): Promise<Result<SweepReport>> {
-  const given = readArgument('options', shape.sweepOptions, withoutUndefined(options));
+  const given = readArgument('options', shape.sweepOptionsSchema, withoutUndefined(options));
   if (!given.ok) return given;
   const { seeds, shard, nemesis, mix, shrink, checks } = given.value;
   if (nemesis && mix) return fail('options: expected mix or nemesis, not both');
   const found = find(scenario);
   const changed = found.ok ? overridden(found.value, given.value) : found;
   if (!changed.ok) return changed;
-  const base = baseOf(given.value.base ?? null);
+  const base = linkBaseUrl(given.value.base ?? null);
   const plan = {
     ...seeds,
     scenario: changed.value,
@@ -164,12 +166,12 @@ export async function sweep(scenario: Scenario, options: SweepOptions): Promise<
     options: { checks: checks?.toSorted() ?? null, shrink, base },
   };
   const totals = new SweepTotals();
-  for (const task of tasksOf(plan)) {
+  for (const task of sweepTasks(plan)) {
     const trial = runSweepTask(task);
     if (!trial.ok) return trial;
-    totals.add(await findingsOf(trial.value, base));
+    totals.add(await sweepFindingsOfTrial(trial.value, base));
   }
-  return ok(sweepReport(plan, totals, RELEASE));
+  return ok(sweepReport(plan, totals, RELEASE_NAME));
 }
 
 /**
@@ -182,7 +184,7 @@ export async function layouts(
 ): Promise<Result<LayoutsReport>> {
   if (!Array.isArray(given) || given.length === 0 || given.length > LAYOUTS_MAX)
     return fail(`layouts: expected a list of 1 to ${LAYOUTS_MAX}`);
-  const checked = readArgument('options', shape.layoutsOptions, withoutUndefined(options));
+  const checked = readArgument('options', shape.layoutsOptionsSchema, withoutUndefined(options));
   if (!checked.ok) return checked;
   const { load, seeds, only = null, base = null } = checked.value;
   const found: ScenarioDoc[] = [];
@@ -190,7 +192,7 @@ export async function layouts(
   for (const [i, each] of (given as readonly Scenario[]).entries()) {
     const scenario = typeof each === 'string' && isPreset(each) ? ok(presetLayout(each)) : find(each);
     if (!scenario.ok) return fail(`layouts[${i}]: ${scenario.error}`);
-    const layout = layoutOf(scenario.value);
+    const layout = reduceToLayout(scenario.value);
     if (!layout.ok) return fail(`layouts[${i}]: ${layout.error}`);
     found.push(layout.value);
     dropped.push(droppedSettings(scenario.value, layout.value));
@@ -205,11 +207,11 @@ export async function layouts(
   const problem = unknownFailureError(plan);
   if (problem !== null) return fail(`options.only: ${problem}`);
   const results = new LayoutResults(plan);
-  for (const job of jobsOf(plan)) {
+  for (const job of layoutJobsOfPlan(plan)) {
     const added = results.add(job, playLayoutJob(job));
     if (!added.ok) return added;
   }
-  return ok(await results.report(baseOf(base)));
+  return ok(await results.report(linkBaseUrl(base)));
 }
 
 /**
@@ -217,7 +219,7 @@ export async function layouts(
  * match.
  */
 export function withTimers(scenario: Scenario, timers: TimersName): Result<ScenarioDoc> {
-  const name = readArgument('timers', shape.timersName, timers);
+  const name = readArgument('timers', shape.timersNameSchema, timers);
   if (!name.ok) return name;
   const found = find(scenario);
   return found.ok ? ok(onTimers(found.value, TIMERS_BY_NAME[name.value])) : found;
@@ -230,14 +232,14 @@ export function inspect(
 ): Result<InspectReport> {
   const files = readArgument(
     'texts',
-    shape.pastedTexts,
+    shape.inspectInputsSchema,
     typeof texts === 'string' ? [{ name: 'text', text: texts }] : texts,
   );
   if (!files.ok) return files;
   if (files.value.length === 0) return fail('texts: expected at least one');
-  const given = readArgument('options', shape.inspectOptions, options);
+  const given = readArgument('options', shape.inspectOptionsSchema, options);
   if (!given.ok) return given;
-  const readings = files.value.map(({ name, text }) => readText(name, text));
+  const readings = files.value.map(({ name, text }) => parsePastedText(name, text));
   const imported = importByZoneLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
   if (!imported.ok) return imported;
   const plan =
@@ -261,11 +263,11 @@ function find(scenario: Scenario): Result<ScenarioDoc> {
 function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<ScenarioDoc> {
   const { timers } = overrides;
   const timed = timers === undefined ? start : onTimers(start, TIMERS_BY_NAME[timers]);
-  const scenario = withChanges(timed, overrides);
+  const scenario = applyVariantChanges(timed, overrides);
   if (!scenario.ok) return scenario;
-  const faulty = checkFaults(scenario.value);
+  const faulty = invalidFaultError(scenario.value);
   return faulty === null
-    ? ok({ ...scenario.value, untilUs: overrides.until ?? headlessEndOf(scenario.value, null) })
+    ? ok({ ...scenario.value, untilUs: overrides.until ?? headlessEndTime(scenario.value, null) })
     : fail(faulty);
 }
 
@@ -273,7 +275,7 @@ function runVariant(
   start: ScenarioDoc,
   common: ReadOverrides,
   variant: VariantChanges | string,
-): Result<Variant & { readonly run: ComparedRun }> {
+): Result<ComparedVariant & { readonly run: ComparedRun }> {
   const own = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
   if (!own.ok) return own;
   const both = (kind: keyof VariantChanges) => [...common[kind], ...own.value[kind]];
@@ -290,8 +292,8 @@ function runVariant(
   const engine = built.value;
   engine.advance(scenario.value.untilUs);
   const asked = userCommandTexts(scenario.value);
-  const refused = engine.refusals.find((refusal) => asked.has(formatTimed(refusal)));
-  if (refused !== undefined) return fail(refusalLine(refused));
+  const refused = engine.refusals.find((refusal) => asked.has(formatTimedCommand(refusal)));
+  if (refused !== undefined) return fail(refusedCommandText(refused));
   const report = engine.report();
   return ok({
     flags: typeof variant === 'string' ? variant : formatChanges(variant),

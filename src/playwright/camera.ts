@@ -24,7 +24,7 @@ interface Wait {
  * Records a video frame by frame: it advances the page's clock by one frame, waits for the paint, and takes a screenshot. Video time passes
  * only while the run plays or the script waits, so the video does not depend on the machine's speed.
  */
-export class Camera implements Clock {
+export class FrameByFrameRecorder implements Clock {
   /** While true, a playing run adds no frames to the video. */
   isStandingBy = false;
   private frames = 0;

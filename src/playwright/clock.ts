@@ -8,7 +8,7 @@ export interface Clock {
   nextFrame(): Promise<void>;
 }
 
-export const REAL_TIME: Clock = {
+export const REAL_TIME_CLOCK: Clock = {
   now: () => performance.now(),
   wait: (ms) => sleep(ms),
   nextFrame: () => Promise.resolve(),

@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import type { Action } from '../model/command.ts';
 import type { EntityRef } from '../model/inspection.ts';
 import { didYouMean } from '../scenario/nearest.ts';
-import { DemoError, firstLine } from './errors.ts';
+import { DemoError, firstLineOfError } from './errors.ts';
 import type { Pointer } from './pointer.ts';
 import type { RemoteApi } from './remote.ts';
 
@@ -129,7 +129,9 @@ export class Controls {
     try {
       await this.pointer.click(target, button);
     } catch (error) {
-      throw new DemoError(`${step}: it is hidden or covered, so it cannot be clicked (${firstLine(error)})`);
+      throw new DemoError(
+        `${step}: it is hidden or covered, so it cannot be clicked (${firstLineOfError(error)})`,
+      );
     }
   }
 

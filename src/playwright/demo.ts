@@ -5,7 +5,7 @@ import type { Condition } from '../model/condition.ts';
 import type { EntityRef } from '../model/inspection.ts';
 import type { ShowOptions } from '../model/page-api.ts';
 import type { RangeTable } from '../model/range.ts';
-import { formatMoment } from '../model/time.ts';
+import { formatTimeToMs } from '../model/time.ts';
 import type { CurveKind } from '../model/trade-off.ts';
 import { formatAction } from '../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
@@ -332,7 +332,7 @@ export class Demo {
   async seek(at: string): Promise<void> {
     const us = parseMicroseconds('seek', at);
     const there = unwrapOrThrow('seek', await this.raftide.seek(us / 1e6));
-    if (there.at < us) throw new DemoError(`seek: the run ends at ${formatMoment(there.at)}, before ${at}`);
+    if (there.at < us) throw new DemoError(`seek: the run ends at ${formatTimeToMs(there.at)}, before ${at}`);
     await this.controls.settle();
   }
 
@@ -350,7 +350,7 @@ export class Demo {
     const us = parseMicroseconds('playTo', at);
     const now = (await this.raftide.moment()).at;
     if (us < now)
-      throw new DemoError(`playTo: the run is at ${formatMoment(now)}, after ${at}; seek goes back`);
+      throw new DemoError(`playTo: the run is at ${formatTimeToMs(now)}, after ${at}; seek goes back`);
     const played = await this.raftide.playUntil(us / 1e6);
     if (!played.ok && (await this.raftide.frame())?.run === 'running') unwrapOrThrow('playTo', played);
   }

@@ -12,7 +12,7 @@ export function unwrapOrThrow<T>(step: string, result: Result<T>): T {
 }
 
 /** Returns the first line of an error's message, without the call log that Playwright appends. */
-export function firstLine(error: unknown): string {
+export function firstLineOfError(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).trim().split('\n', 1)[0] ?? '';
 }
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import type * as Playwright from 'playwright-core';
 import { startPageServer } from '../cli/page-server.ts';
 import { browserPath } from './chromium.mjs';
-import { DemoError, firstLine } from './errors.ts';
+import { DemoError, firstLineOfError } from './errors.ts';
 
 /**
  * Loads Playwright with `require`, not `import`: a missing package must give our message, and a top-level `await` would shut out CommonJS
@@ -83,7 +83,7 @@ async function launchChromium(headed: boolean): Promise<Playwright.Browser> {
     });
   } catch (error) {
     throw new DemoError(
-      `Chromium does not start (${firstLine(error)}): set CHROMIUM_PATH, or run npx playwright-core install chromium`,
+      `Chromium does not start (${firstLineOfError(error)}): set CHROMIUM_PATH, or run npx playwright-core install chromium`,
     );
   }
 }
@@ -102,7 +102,7 @@ async function visit(page: Playwright.Page, url: string): Promise<void> {
   try {
     await page.goto(url, { timeout: 120_000 });
   } catch (error) {
-    throw new DemoError(`url: ${url} does not open (${firstLine(error)})`);
+    throw new DemoError(`url: ${url} does not open (${firstLineOfError(error)})`);
   }
   if (!(await hasRaftide(page))) throw new DemoError(`url: ${url} is not Raftide's page`);
 }

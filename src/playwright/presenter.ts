@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import type { Condition } from '../model/condition.ts';
 import type { EntityRef } from '../model/inspection.ts';
-import { formatMoment } from '../model/time.ts';
-import { type Clock, REAL_TIME } from './clock.ts';
+import { formatTimeToMs } from '../model/time.ts';
+import { type Clock, REAL_TIME_CLOCK } from './clock.ts';
 import { Controls } from './controls.ts';
 import type { ActionControl } from './controls.ts';
 import { DemoError, unwrapOrThrow } from './errors.ts';
@@ -49,7 +49,7 @@ export class Presenter {
   }
 
   get clock(): Clock {
-    return this.recording?.camera ?? REAL_TIME;
+    return this.recording?.camera ?? REAL_TIME_CLOCK;
   }
 
   /** Pauses the run, and shows the controls that an action needs. */
@@ -156,7 +156,7 @@ export class Presenter {
     }, TIMEOUT_LOOK_MS);
     const done = await this.raftide.playUntil(goal).finally(() => clearInterval(timer));
     if (isLate && !done.ok) {
-      const at = formatMoment((await this.raftide.moment()).at);
+      const at = formatTimeToMs((await this.raftide.moment()).at);
       throw new DemoError(`${step}: not within the timeout of ${timeoutMs / 1_000} s; the run is at ${at}`);
     }
     return unwrapOrThrow(step, done).met;

@@ -5,8 +5,8 @@ import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
-import { Camera } from './camera.ts';
-import { DemoError, firstLine, parseMicroseconds, requirePositive } from './errors.ts';
+import { FrameByFrameRecorder } from './camera.ts';
+import { DemoError, firstLineOfError, parseMicroseconds, requirePositive } from './errors.ts';
 import { remoteApi } from './remote.ts';
 
 export interface VideoOptions {
@@ -19,7 +19,7 @@ export interface VideoOptions {
 }
 
 export interface Recording {
-  readonly camera: Camera;
+  readonly camera: FrameByFrameRecorder;
   /** Ends the recording and writes the video file. */
   stop(): Promise<void>;
 }
@@ -85,7 +85,7 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
   const repeat = () => linkSync(nameOf(count - 1), nameOf(count++));
   const raftide = remoteApi(page);
   await raftide.stepClock(0);
-  const camera = new Camera(raftide, { shoot, repeat }, 1_000 / fps);
+  const camera = new FrameByFrameRecorder(raftide, { shoot, repeat }, 1_000 / fps);
 
   return {
     camera,
@@ -95,7 +95,7 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
         // The video is written even if the page has already been closed.
         if (!page.isClosed()) {
           if (failure !== undefined)
-            throw new DemoError(`record: a frame could not be taken (${firstLine(failure)})`);
+            throw new DemoError(`record: a frame could not be taken (${firstLineOfError(failure)})`);
           if (count === 0) await shoot();
           await session.detach();
         }
@@ -120,7 +120,7 @@ async function ffmpeg(args: readonly string[]): Promise<void> {
     throw new DemoError(
       code === 'ENOENT'
         ? `record: ${program} was not found: install ffmpeg, or set FFMPEG_PATH`
-        : `record: ffmpeg failed: ${firstLine(stderr || error)}`,
+        : `record: ffmpeg failed: ${firstLineOfError(stderr || error)}`,
     );
   }
 }

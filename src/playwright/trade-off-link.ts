@@ -1,5 +1,5 @@
 import { must } from '../base/assert.ts';
-import { readAddress, runAddress, scenarioAt, writeAddress } from '../scenario/link/address.ts';
+import { readAddress, runAddress, scenarioOfAddress, writeAddress } from '../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { planVary } from '../scenario/trade-off/plan.ts';
 import { parseVary } from '../scenario/trade-off/request.ts';
@@ -11,7 +11,7 @@ import { unwrapOrThrow } from './errors.ts';
  */
 export async function tradeOffLink(link: string, vary: string): Promise<string> {
   const { address } = unwrapOrThrow('vary', await readAddress(link));
-  const scenario = must(scenarioAt(address), 'the run of a link');
+  const scenario = must(scenarioOfAddress(address), 'the run of a link');
   const { point: _point, ...viewpoint } = address.kind === 'run' ? address.viewpoint : NO_VIEWPOINT;
   unwrapOrThrow('vary', planVary(scenario, viewpoint.clicks ?? [], unwrapOrThrow('vary', parseVary(vary))));
   return unwrapOrThrow('vary', await writeAddress(runAddress(scenario, { ...viewpoint, vary })));

@@ -1,5 +1,5 @@
 import { assert, AssertionError } from '../base/assert.ts';
-import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { Settings } from './config.ts';
 import { RaftLog } from './log.ts';
@@ -134,17 +134,17 @@ export class Raft {
 
   /** Sends a message as it is, at once. */
   leave(m: Message): void {
-    this.msgs = pushed(this.msgs ?? EMPTY, m);
+    this.msgs = appendedTo(this.msgs ?? EMPTY, m);
   }
 
   /** Sends a message as it is, once everything before it is durable. */
   promise(m: Message): void {
-    this.msgsAfterAppend = pushed(this.msgsAfterAppend ?? EMPTY, m);
+    this.msgsAfterAppend = appendedTo(this.msgsAfterAppend ?? EMPTY, m);
   }
 
   /** The owner may serve the read `context` once it has applied `index`. */
   confirmRead(index: number, context: string): void {
-    this.readStates = pushed(this.readStates ?? EMPTY, { index, context });
+    this.readStates = appendedTo(this.readStates ?? EMPTY, { index, context });
   }
 
   /** An empty message to `to`. */
@@ -261,12 +261,12 @@ export class Raft {
     this.skipBcastCommit = from.skipBcastCommit;
     this.requestedSnapshot = from.requestedSnapshot;
     this.readOnly = from.readOnly?.clone() ?? null;
-    this.pendingReads = sliced(from.pendingReads);
+    this.pendingReads = sliceOrSharedEmpty(from.pendingReads);
     this.readStates = from.readStates?.slice() ?? null;
     this.msgs = from.msgs?.slice() ?? null;
     this.msgsAfterAppend = from.msgsAfterAppend?.slice() ?? null;
-    this.fetches = sliced(from.fetches);
-    this.snapshotsOwed = sliced(from.snapshotsOwed);
+    this.fetches = sliceOrSharedEmpty(from.fetches);
+    this.snapshotsOwed = sliceOrSharedEmpty(from.snapshotsOwed);
     this.log.copyFrom(from.log);
     return this;
   }

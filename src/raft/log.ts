@@ -1,4 +1,4 @@
-import { EMPTY, sliced } from '../base/lists.ts';
+import { EMPTY, sliceOrSharedEmpty } from '../base/lists.ts';
 import { entriesSize } from './entry.ts';
 import { broken } from './invariant.ts';
 import { COMPACTED, limitSize, UNAVAILABLE, type MemoryStorage } from './storage.ts';
@@ -171,7 +171,7 @@ export class RaftLog {
     if (low < this.firstIndex) broken(`entries from ${low} are compacted`);
     if (high > this.lastIndex + 1) broken(`entries before ${high} do not exist`);
     const { offset, entries } = this.unstable;
-    if (low >= offset) return limitSize(sliced(entries, low - offset, high - offset), maxSize);
+    if (low >= offset) return limitSize(sliceOrSharedEmpty(entries, low - offset, high - offset), maxSize);
     const cut = Math.min(high, offset);
     const stable = this.storage.slice(low, cut, maxSize);
     if (high <= offset || stable.length < cut - low) return stable;

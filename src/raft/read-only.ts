@@ -1,4 +1,4 @@
-import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { MemberConfig } from './membership-config.ts';
 import { jointCommitted, majorityCommitted, type Acked } from './quorum.ts';
 import type { Message, PeerId } from './types.ts';
@@ -25,7 +25,7 @@ export class ReadOnly {
 
   /** Remembers a read; its number is what heartbeats carry from now on. */
   add(index: number, request: Message): number {
-    this.pending = pushed(this.pending, { index, request });
+    this.pending = appendedTo(this.pending, { index, request });
     this.newest++;
     return this.newest;
   }
@@ -68,7 +68,7 @@ export class ReadOnly {
     const count = Math.min(this.pending.length, confirmed - oldest + 1);
     if (count <= 0) return EMPTY;
     const { pending } = this;
-    this.pending = sliced(pending, count);
+    this.pending = sliceOrSharedEmpty(pending, count);
     return pending.slice(0, count);
   }
 
@@ -76,7 +76,7 @@ export class ReadOnly {
   clone(): ReadOnly {
     const copy = new ReadOnly();
     copy.newest = this.newest;
-    copy.pending = sliced(this.pending);
+    copy.pending = sliceOrSharedEmpty(this.pending);
     for (const [id, ack] of this.acks) copy.acks.set(id, ack);
     return copy;
   }

@@ -1,4 +1,4 @@
-import { EMPTY, pushed } from '../base/lists.ts';
+import { EMPTY, appendedTo } from '../base/lists.ts';
 import { hex, type Raft } from './core.ts';
 import { makeMessage } from './message.ts';
 import { ReadOnly } from './read-only.ts';
@@ -15,7 +15,7 @@ export function leaderReadIndex(r: Raft, m: Message): void {
   } else if (r.settings.rules.readOwnTerm && !r.committedInTerm()) {
     // What is committed is not known yet. That holds for a group of one too: its commit index may have been lost in a
     // restart, or was known to a removed leader only (found by fuzzing).
-    if (!r.settings.dropEarlyReads) r.pendingReads = pushed(r.pendingReads, m);
+    if (!r.settings.dropEarlyReads) r.pendingReads = appendedTo(r.pendingReads, m);
   } else if (r.trk.hasOneVoter() && r.trk.config.incoming[0] === r.id) {
     answer(r, m, r.log.committed);
   } else {

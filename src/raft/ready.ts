@@ -1,4 +1,4 @@
-import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import { draft, type Draft } from './message.ts';
 import { appliedSize } from './replication.ts';
@@ -61,7 +61,7 @@ export class Owed {
   /** A copy that shares messages and entries. */
   clone(): Owed {
     const copy = new Owed();
-    copy.promises = sliced(this.promises);
+    copy.promises = sliceOrSharedEmpty(this.promises);
     copy.term = this.term;
     copy.index = this.index;
     copy.logTerm = this.logTerm;
@@ -181,8 +181,8 @@ function withPromises(
   let out = msgs;
   for (let i = 0; i < promises.length; i++) {
     const m = promises[i] as Message;
-    if (m.to === r.id) owed.promises = pushed(owed.promises, m);
-    else out = pushed(out ?? EMPTY, m);
+    if (m.to === r.id) owed.promises = appendedTo(owed.promises, m);
+    else out = appendedTo(out ?? EMPTY, m);
   }
   if (r.log.unstable.entries.length > 0) {
     owed.index = r.log.lastIndex;
@@ -220,7 +220,7 @@ function withAppendWork(
   } else {
     m.responses = promises;
   }
-  return pushed(msgs ?? EMPTY, m);
+  return appendedTo(msgs ?? EMPTY, m);
 }
 
 /** Asynchronous: committed entries become a message to the apply thread. */
@@ -229,7 +229,7 @@ function withApplyWork(r: Raft, msgs: readonly Message[], committed: readonly En
   const m: Draft = draft('MsgStorageApply', r.id, APPLY_THREAD);
   m.entries = committed;
   m.responses = [applyResponse(r, committed)];
-  return pushed(msgs, m);
+  return appendedTo(msgs, m);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { pushed } from '../base/lists.ts';
+import { appendedTo } from '../base/lists.ts';
 import type { LogFetch, Raft } from './core.ts';
 import { endOf } from './message.ts';
 import { owesSnapshot } from './relay-snapshots.ts';
@@ -37,7 +37,7 @@ export function relay(r: Raft, m: Message, taken: boolean): void {
     if (taken && log.matchTerm(head.index, logTerm)) {
       const low = head.index + 1;
       if (settings.asyncLogFetch && low < log.unstable.offset && log.storage.isCold(low)) {
-        r.fetches = pushed(r.fetches, {
+        r.fetches = appendedTo(r.fetches, {
           to: head.to,
           low,
           high: end + 1,

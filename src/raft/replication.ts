@@ -1,4 +1,4 @@
-import { EMPTY, pushed } from '../base/lists.ts';
+import { EMPTY, appendedTo } from '../base/lists.ts';
 import { entriesSize, makeEntry, payloadsSize } from './entry.ts';
 import { hex, type Raft } from './core.ts';
 import { describeProgress, type Progress } from './progress.ts';
@@ -85,7 +85,7 @@ function queueAppend(r: Raft, to: PeerId, pr: Progress, prevTerm: number, entrie
 function wantsFetch(r: Raft, to: PeerId, pr: Progress): boolean {
   if (pr.next >= r.log.unstable.offset || !r.log.storage.isCold(pr.next)) return false;
   pr.fetching = true;
-  r.fetches = pushed(r.fetches, {
+  r.fetches = appendedTo(r.fetches, {
     to,
     low: pr.next,
     high: r.log.unstable.offset,

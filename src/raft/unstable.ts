@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Entry, LogSink, Snapshot } from './types.ts';
 
 /**
@@ -51,7 +51,7 @@ export class Unstable {
 
   /** Entries to hand to storage next. */
   nextEntries(): readonly Entry[] {
-    return sliced(this.entries, this.offsetInProgress - this.offset);
+    return sliceOrSharedEmpty(this.entries, this.offsetInProgress - this.offset);
   }
 
   /** The snapshot to hand to storage next, if any. */
@@ -83,7 +83,7 @@ export class Unstable {
       );
       return;
     }
-    this.entries = sliced(this.entries, index + 1 - this.offset);
+    this.entries = sliceOrSharedEmpty(this.entries, index + 1 - this.offset);
     this.offset = index + 1;
     if (this.offsetInProgress < this.offset) this.offsetInProgress = this.offset;
   }
@@ -106,14 +106,14 @@ export class Unstable {
 
   /** Appends one entry at the end: the leader's own path. */
   push(entry: Entry): void {
-    this.entries = pushed(this.entries, entry);
+    this.entries = appendedTo(this.entries, entry);
   }
 
   /** Appends `entries`, dropping whatever was at or after the index of the first. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const from = (entries[0] as Entry).index;
     if (from === this.offset && this.entries.length === 0) {
-      this.entries = sliced(entries);
+      this.entries = sliceOrSharedEmpty(entries);
     } else if (from === this.offset + this.entries.length) {
       for (let i = 0; i < entries.length; i++) this.push(entries[i] as Entry);
     } else if (from <= this.offset) {
@@ -132,7 +132,7 @@ export class Unstable {
   /** Becomes a copy that shares entries. */
   copyFrom(from: this): this {
     this.snapshot = from.snapshot;
-    this.entries = sliced(from.entries);
+    this.entries = sliceOrSharedEmpty(from.entries);
     this.offset = from.offset;
     this.snapshotInProgress = from.snapshotInProgress;
     this.offsetInProgress = from.offsetInProgress;

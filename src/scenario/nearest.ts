@@ -1,5 +1,5 @@
 /** Up to `limit` of `candidates` that a person who typed `word` may have meant, best first. */
-export function nearest(word: string, candidates: readonly string[], limit = 3): string[] {
+export function nearestSpellings(word: string, candidates: readonly string[], limit = 3): string[] {
   const wanted = word.toLowerCase();
   const scored: { candidate: string; distance: number }[] = [];
   for (const candidate of candidates) {
@@ -19,7 +19,7 @@ export function nearest(word: string, candidates: readonly string[], limit = 3):
 /** `(did you mean a, b?)` with a leading space, or the empty string when nothing is near. */
 export function didYouMean(word: string, candidates: readonly string[]): string {
   // A name that is valid in another place is not suggested as its own correction.
-  const near = candidates.includes(word) ? [] : nearest(word, candidates);
+  const near = candidates.includes(word) ? [] : nearestSpellings(word, candidates);
   return near.length === 0 ? '' : ` (did you mean ${near.join(' or ')}?)`;
 }
 

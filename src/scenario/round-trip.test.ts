@@ -2,8 +2,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../model/command.ts';
-import { ACTIONS, formatAction, formatTimed } from './actions/index.ts';
-import { parseAction, parseTimed } from './actions/parse-action.ts';
+import { ACTIONS, formatAction, formatTimedCommand } from './actions/index.ts';
+import { parseAction, parseTimedCommand } from './actions/parse-action.ts';
 import { decodeLink, encodeLink } from './link/codec.ts';
 import { DEFAULT_CLUSTER, DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './document/defaults.ts';
 import type { ScenarioDoc } from './document/document.ts';
@@ -15,7 +15,7 @@ import { LIMITS } from './document/limits.ts';
 import { sortCommands } from './document/commands.ts';
 import { parseScenario } from './document/parse.ts';
 import { RULE_IDS } from './rules/index.ts';
-import { cloneAsJson, sameScenario, toSparse } from './document/sparse.ts';
+import { cloneAsJson, sameScenario, omitDefaults } from './document/sparse.ts';
 
 const name = fc.stringMatching(/^[a-z0-9][a-z0-9_-]{0,12}$/);
 const key = fc.stringMatching(/^[\x20-\x7e]{1,20}$/);
@@ -178,7 +178,7 @@ describe('what is written reads back the same', () => {
   test('a document, whatever it says', () => {
     fc.assert(
       fc.property(document, (scenario) => {
-        expect(parseScenario(toSparse(scenario))).toEqual({ ok: true, value: scenario });
+        expect(parseScenario(omitDefaults(scenario))).toEqual({ ok: true, value: scenario });
       }),
       { numRuns: 300 },
     );
@@ -206,7 +206,7 @@ describe('what is written reads back the same', () => {
   test('a command with its moment as text', () => {
     fc.assert(
       fc.property(moment, action, (at, what) => {
-        expect(parseTimed(formatTimed({ at, action: what }))).toEqual({
+        expect(parseTimedCommand(formatTimedCommand({ at, action: what }))).toEqual({
           ok: true,
           value: { at, action: what },
         });
@@ -245,7 +245,7 @@ describe('what is written reads back the same', () => {
 test.each(ACTIONS.map((each) => [each.id, each.example]))(
   '%s survives link, document and link',
   async (kind, example) => {
-    const timed = parseTimed(`at=1.5s ${example}`);
+    const timed = parseTimedCommand(`at=1.5s ${example}`);
     if (!timed.ok) throw new Error(timed.error);
     const command = { at: timed.value.at, ...timed.value.action };
     expect(command.do).toBe(kind);
@@ -359,7 +359,7 @@ describe('kept links', () => {
     const decoded = await decodeLink(kept.link);
     if (!decoded.ok) throw new Error(decoded.error);
     // Captions and titles may be reworded; what happens may not change.
-    expect({ ...toSparse(decoded.value.doc), title: '', shows: '', beats: [] }).toMatchObject(kept.run);
+    expect({ ...omitDefaults(decoded.value.doc), title: '', shows: '', beats: [] }).toMatchObject(kept.run);
     expect(decoded.value.view).toEqual({ at: kept.at, selection: kept.selection, ...kept.view });
   });
 });

@@ -7,7 +7,7 @@ import { deflateAscii } from './link/deflate.ts';
 import type { ScenarioDoc } from './document/document.ts';
 import { libraryDoc } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
-import { toSparse } from './document/sparse.ts';
+import { omitDefaults } from './document/sparse.ts';
 
 /** A corrupted link for tests, such as chat programs, curious users or attackers produce. */
 export interface BadLink {
@@ -64,7 +64,7 @@ export async function validLinks(): Promise<readonly string[]> {
 export async function badLinks(rng: Rng, count: number): Promise<readonly BadLink[]> {
   const whole = await validLinks();
   const bombs = await bombLinks();
-  const json = JSON.stringify(toSparse(must(libraryDoc('owner-switch'), 'owner-switch')));
+  const json = JSON.stringify(omitDefaults(must(libraryDoc('owner-switch'), 'owner-switch')));
   const kinds: readonly (readonly [string, (link: string) => string | Promise<string>])[] = [
     ['characters changed', (link) => changed(rng, link)],
     ['cut short', (link) => link.slice(0, rng.below(link.length))],

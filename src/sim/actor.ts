@@ -28,7 +28,7 @@ export interface Timer {
 }
 
 /** A unit of work for the disk or for a local lane, given back when it is done. A frozen plain object. */
-export interface Work {
+export interface QueuedWork {
   readonly kind: string;
 }
 
@@ -44,9 +44,9 @@ export interface Actor {
   receive(from: ProcessId, message: Message, ctx: Context): void;
   timer(timer: Timer, ctx: Context): void;
   /** Called when a `ctx.write` has reached the disk and would survive a crash. */
-  written(work: Work, ctx: Context): void;
+  written(work: QueuedWork, ctx: Context): void;
   /** Called when a lane, a serial work queue of this process, has finished the work of a `ctx.enqueue`. */
-  worked(lane: string, work: Work, ctx: Context): void;
+  worked(lane: string, work: QueuedWork, ctx: Context): void;
   /**
    * Called when the connection to `peer` broke or did not open: the peer crashed, refused or was silent too long, or a packet was lost for
    * good. All messages that wait or are in flight on the connection are lost. The next send opens a new one.
@@ -79,12 +79,12 @@ export interface Context {
    */
   setTimer(delayUs: number, timer: Timer): void;
   /** Queues a disk write; `written(work)` is called when it is durable. Writes complete in order. */
-  write(work: Work, bytes: number): void;
+  write(work: QueuedWork, bytes: number): void;
   /**
    * Queues work on a lane, a serial local queue with a service time; `worked(lane, work)` is called when it is done. Work completes in
    * order per lane. A `tag` such as `region:3` lets a fault stall only that tag's work; the order then holds per tag.
    */
-  enqueue(lane: string, work: Work, costUs: number, tag?: string): void;
+  enqueue(lane: string, work: QueuedWork, costUs: number, tag?: string): void;
   /** How the active faults make this process refuse writes, the oldest fault first. */
   refusals(): readonly WriteRefusal[];
   trace(event: TraceEvent): void;

@@ -1,4 +1,4 @@
-import type { Effect, Endpoint } from '../model/effect.ts';
+import type { Effect, LinkEndpoint } from '../model/effect.ts';
 import type { ZoneId, ProcessId } from '../model/ids.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { SimTime } from '../model/time.ts';
@@ -134,6 +134,6 @@ export class FaultConditions {
   }
 }
 
-export function matchesEndpoint(endpoint: Endpoint, process: ProcessId, zone: ZoneId): boolean {
+export function matchesEndpoint(endpoint: LinkEndpoint, process: ProcessId, zone: ZoneId): boolean {
   return endpoint === process || (endpoint.startsWith('az:') && endpoint.slice(3) === zone);
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { NORMALISE } from '../base/normalise.ts';
 import type { NetConfig } from '../model/config.ts';
 import type { DeliveryForecast } from './delivery-forecast.ts';
-import { runTo, sendNumbers, toyActorOf, toyWorld, type ToyMessage } from './toy-actor.ts';
+import { runWorldUntil, sendNumbers, toyActorOf, toyWorld, type ToyMessage } from './toy-actor.ts';
 import type { World } from './world.ts';
 
 const MS = 1_000;
@@ -13,16 +13,16 @@ const MS = 1_000;
  * 11.5 ms.
  */
 function lossesBy(world: World, ms: number): number {
-  runTo(world, ms * MS);
+  runWorldUntil(world, ms * MS);
   return toyActorOf(world, 'a').happened.filter((line) => line === 'lost b').length;
 }
 
 /** Returns a world at 10 ms, in which `a` and `b` have an open connection and empty logs. A handshake is tried every 4 ms, for 20 ms. */
 function connected(net: Partial<NetConfig> = {}): World {
   const world = toyWorld(2, 1, net);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   sendNumbers(world, 'a', 'b', 0);
-  runTo(world, 10 * MS);
+  runWorldUntil(world, 10 * MS);
   for (const id of ['a', 'b']) toyActorOf(world, id).log = [];
   return world;
 }
@@ -30,7 +30,7 @@ function connected(net: Partial<NetConfig> = {}): World {
 const cut = (world: World, from = 'a', to = 'b') => world.beginFault(from, [{ type: 'link-cut', from, to }]);
 
 function logBy(world: World, id: string, ms: number): string[] {
-  runTo(world, ms * MS);
+  runWorldUntil(world, ms * MS);
   return toyActorOf(world, id).happened;
 }
 
@@ -50,13 +50,13 @@ test('messages wait behind a cut, and arrive in order when it heals', () => {
 test('data that waits too long ends the connection for both ends, and a handshake that fails only for the sender', () => {
   const world = connected();
   cut(world);
-  runTo(world, 50 * MS);
+  runWorldUntil(world, 50 * MS);
   sendNumbers(world, 'a', 'b', 1);
   expect([lossesBy(world, 62), lossesBy(world, 70)]).toEqual([0, 1]);
   sendNumbers(world, 'a', 'b', 2);
   expect([lossesBy(world, 90), lossesBy(world, 100)]).toEqual([1, 2]);
   sendNumbers(world, 'a', 'b', 3);
-  runTo(world, 102.5 * MS);
+  runWorldUntil(world, 102.5 * MS);
   world.healFault('a');
   expect(logBy(world, 'b', 105)).toEqual(['lost a']);
   expect(logBy(world, 'b', 108)).toEqual(['lost a', '3 from a']);
@@ -67,7 +67,7 @@ test('a one-way cut lets the other direction pass, but no handshake', () => {
   cut(world);
   sendNumbers(world, 'a', 'b', 1);
   sendNumbers(world, 'b', 'a', 2);
-  runTo(world, 70 * MS);
+  runWorldUntil(world, 70 * MS);
   sendNumbers(world, 'b', 'a', 3);
   expect(logBy(world, 'a', 200)).toEqual(['2 from b', 'lost b']);
 });
@@ -83,7 +83,7 @@ test.each([
     sendNumbers(world, 'a', 'b', 1);
     expect(logBy(world, 'b', 15)).toEqual(['1 from a']);
     for (const ms of heals) {
-      runTo(world, ms * MS);
+      runWorldUntil(world, ms * MS);
       world.healFault('b');
     }
     expect([lossesBy(world, 22), lossesBy(world, 25)]).toEqual(losses);
@@ -95,7 +95,7 @@ test('healing one direction does not restart the timeout', () => {
   cut(world);
   cut(world, 'b', 'a');
   sendNumbers(world, 'a', 'b', 1);
-  runTo(world, 18 * MS);
+  runWorldUntil(world, 18 * MS);
   world.healFault('a');
   expect([lossesBy(world, 22), lossesBy(world, 25)]).toEqual([0, 1]);
 });
@@ -107,10 +107,10 @@ test.each([
   const world = connected();
   world.powerOff('b');
   // An unrelated change of the faults makes all connections try again.
-  runTo(world, 20 * MS);
+  runWorldUntil(world, 20 * MS);
   world.healFault('other');
   if (sendsAtMs !== null) {
-    runTo(world, sendsAtMs * MS);
+    runWorldUntil(world, sendsAtMs * MS);
     sendNumbers(world, 'a', 'b', 1);
   }
   expect([lossesBy(world, ms - 1), lossesBy(world, ms + 1)]).toEqual([0, 1]);
@@ -196,7 +196,7 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
       );
       for (const [what, isA, ms] of [...steps, ...mends]) {
         act(what, isA ? 'a' : 'b', isA ? 'b' : 'a');
-        runTo(world, world.now + ms * MS);
+        runWorldUntil(world, world.now + ms * MS);
       }
       expect(received).toEqual([...new Set(received)].sort((x, y) => x - y));
       expect(sent.filter((_, n) => (fates.get(n) ?? 'waits') === 'waits')).toEqual([]);
@@ -221,7 +221,7 @@ test('a lost packet breaks the connection at once, and what follows on it is los
   sendNumbers(world, 'a', 'b', 1);
   world.external(() => world.healFault('loss'));
   sendNumbers(world, 'a', 'b', 2, 3);
-  runTo(world, 20 * MS);
+  runWorldUntil(world, 20 * MS);
   expect(reasons).toEqual(['loss.on-the-way', 'loss.connection-stalled', 'loss.connection-stalled']);
   expect(toyActorOf(world, 'a').happened).toContain('lost b');
   expect(toyActorOf(world, 'b').happened).toContain('lost a');
@@ -229,10 +229,10 @@ test('a lost packet breaks the connection at once, and what follows on it is los
 
 test('a message to a process that is down is refused and the sender is told', () => {
   const world = toyWorld(2);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   world.external(() => world.kill('b'));
   sendNumbers(world, 'a', 'b', 1);
-  runTo(world, 50 * MS);
+  runWorldUntil(world, 50 * MS);
   expect(toyActorOf(world, 'a').happened).toContain('lost b');
   expect(toyActorOf(world, 'b').happened).not.toContain('1 from a');
 });
@@ -242,9 +242,9 @@ test.each([
   ['on the way back', ['b']],
 ])('no reset crosses a link that is cut %s', (_, senders) => {
   const world = toyWorld(2);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   sendNumbers(world, 'a', 'b', 1);
-  runTo(world, 10 * MS);
+  runWorldUntil(world, 10 * MS);
   const cuts = senders.map((from) => ({ type: 'link-cut', from, to: from === 'a' ? 'b' : 'a' }) as const);
   world.external(() => world.beginFault('cut', cuts));
   world.external(() => world.kill('b'));
@@ -255,15 +255,15 @@ test.each([
 
 test('a pause beyond the keepalive breaks an idle connection, and answers no handshake', () => {
   const world = toyWorld(2);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   sendNumbers(world, 'b', 'a', 1);
-  runTo(world, 10 * MS);
+  runWorldUntil(world, 10 * MS);
   world.external(() => world.pause('b'));
   expect([lossesBy(world, 59), lossesBy(world, 61)]).toEqual([0, 1]);
   sendNumbers(world, 'a', 'b', 2);
   expect([lossesBy(world, 81), lossesBy(world, 120)]).toEqual([1, 2]);
   sendNumbers(world, 'a', 'b', 3);
-  runTo(world, 130 * MS);
+  runWorldUntil(world, 130 * MS);
   world.external(() => world.resume('b'));
   sendNumbers(world, 'b', 'a', 4);
   expect(lossesBy(world, 300)).toBe(2);
@@ -275,9 +275,9 @@ test('each pause has the whole keepalive timeout, and a short one loses nothing'
   const world = connected();
   world.external(() => world.pause('b'));
   sendNumbers(world, 'a', 'b', 1);
-  runTo(world, 30 * MS);
+  runWorldUntil(world, 30 * MS);
   world.external(() => world.resume('b'));
-  runTo(world, 40 * MS);
+  runWorldUntil(world, 40 * MS);
   expect(toyActorOf(world, 'b').happened).toContain('1 from a');
   world.external(() => world.pause('b'));
   expect([lossesBy(world, 89), lossesBy(world, 91)]).toEqual([0, 1]);
@@ -285,7 +285,7 @@ test('each pause has the whole keepalive timeout, and a short one loses nothing'
 
 test('flights are listed in sending order, and one whose receiver died is doomed', () => {
   const world = toyWorld(3);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   sendNumbers(world, 'a', 'b', 1, 2);
   sendNumbers(world, 'a', 'c', 3);
   expect(world.flights().map((flight) => (flight.message as { n?: number }).n)).toEqual([1, 2, 3]);
@@ -295,7 +295,7 @@ test('flights are listed in sending order, and one whose receiver died is doomed
 
 test('traffic is counted by ordered pair of zones and by kind', () => {
   const world = toyWorld(4);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   sendNumbers(world, 'a', 'b', 1, 2);
   sendNumbers(world, 'b', 'a', 3);
   sendNumbers(world, 'a', 'd', 4);
@@ -312,17 +312,17 @@ test('a message counts as traffic once it has crossed, and never if it does not'
   const counted = () => world.traffic.byLink()[0]?.messages;
   cut(world);
   sendNumbers(world, 'a', 'b', 1, 2);
-  runTo(world, 15 * MS);
+  runWorldUntil(world, 15 * MS);
   expect(counted()).toBe(1);
   world.external(() => world.pause('b'));
   world.healFault('a');
-  runTo(world, 20 * MS);
+  runWorldUntil(world, 20 * MS);
   world.external(() => world.resume('b'));
-  runTo(world, 25 * MS);
+  runWorldUntil(world, 25 * MS);
   expect(counted()).toBe(3);
   world.external(() => world.kill('b'));
   sendNumbers(world, 'a', 'b', 3);
-  runTo(world, 40 * MS);
+  runWorldUntil(world, 40 * MS);
   expect([counted(), world.process('b').crossZoneBytes]).toEqual([3, 300]);
 });
 
@@ -332,13 +332,13 @@ test('times of a connection that have passed say nothing: a world that forgets t
   for (let round = 0; round < 40; round++) {
     for (const world of worlds) {
       // Some messages are sent while those of the previous round are still in flight.
-      runTo(world, round * 700);
+      runWorldUntil(world, round * 700);
       sendNumbers(world, 'a', 'b', round, round);
       sendNumbers(world, 'b', 'a', round);
     }
     settled[NORMALISE]();
   }
-  for (const world of worlds) runTo(world, 100 * MS);
+  for (const world of worlds) runWorldUntil(world, 100 * MS);
   expect(settled.fingerprint.hex()).toBe(other.fingerprint.hex());
   expect(toyActorOf(settled, 'b').happened).toEqual(toyActorOf(other, 'b').happened);
   expect(toyActorOf(other, 'b').happened.length).toBeGreaterThan(80);

@@ -1,4 +1,4 @@
-import { serverKind } from '../model/servers.ts';
+import { serverTraitsOf } from '../model/servers.ts';
 import type { MessageLossReason } from '../model/words/servers.ts';
 import type { Delivery } from './item.ts';
 import type { ConnectionDirection } from './network.ts';
@@ -10,7 +10,7 @@ import type { World } from './world.ts';
 /** A message arrives, waits in its connection's backlog, or is lost for a reason. */
 export type DeliveryForecast = 'arrives' | 'waits' | MessageLossReason;
 
-export const isLoss = (prospect: DeliveryForecast): prospect is MessageLossReason =>
+export const isLossForecast = (prospect: DeliveryForecast): prospect is MessageLossReason =>
   typeof prospect !== 'string';
 
 export function forecastDelivery(
@@ -27,7 +27,7 @@ export function forecastDelivery(
   if (to.health === 'down') return ['loss.receiver-down'];
   if (state === 'half-open') return ['loss.receiver-restarted'];
   if (state === 'dead') return ['loss.connection-stalled'];
-  if (backlog.length === 0 && !isBlocked(world, from, to, direction))
+  if (backlog.length === 0 && !isConnectionBlocked(world, from, to, direction))
     return fate === 'lost' ? ['loss.on-the-way'] : 'arrives';
   if (from.health === 'down') return ['loss.sender-down'];
   return backlog.length < world.config.net.backlogMessages ? 'waits' : ['loss.backlog-full'];
@@ -37,17 +37,24 @@ export function forecastDelivery(
  * True if a message cannot pass now. An open connection needs only its own direction uncut. A handshake also needs the return path and,
  * with gRPC, a receiver that is not paused.
  */
-export function isBlocked(world: World, from: Process, to: Process, { state }: ConnectionDirection): boolean {
-  if (isCut(world, from, to)) return true;
-  return state === 'closed' && (isCut(world, to, from) || (to.health === 'paused' && hasKeepalive(from, to)));
+export function isConnectionBlocked(
+  world: World,
+  from: Process,
+  to: Process,
+  { state }: ConnectionDirection,
+): boolean {
+  if (isLinkCut(world, from, to)) return true;
+  return (
+    state === 'closed' && (isLinkCut(world, to, from) || (to.health === 'paused' && hasKeepalive(from, to)))
+  );
 }
 
-export function isCut(world: World, from: Process, to: Process): boolean {
+export function isLinkCut(world: World, from: Process, to: Process): boolean {
   return world.conditions.link(from.id, from.zone, to.id, to.zone).cut;
 }
 
 export function hasKeepalive(a: Process, b: Process): boolean {
-  return serverKind(a.kind).noKeepalive !== true && serverKind(b.kind).noKeepalive !== true;
+  return serverTraitsOf(a.kind).noKeepalive !== true && serverTraitsOf(b.kind).noKeepalive !== true;
 }
 
 /** True if the link is clear again, but messages still wait for the next handshake attempt. */
@@ -58,5 +65,5 @@ export function isReconnecting(
   direction: ConnectionDirection,
 ): boolean {
   const { state, backlog } = direction;
-  return state === 'closed' && backlog.length > 0 && !isBlocked(world, from, to, direction);
+  return state === 'closed' && backlog.length > 0 && !isConnectionBlocked(world, from, to, direction);
 }

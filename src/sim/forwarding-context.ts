@@ -5,7 +5,7 @@ import type { LimitId } from '../model/server-limits.ts';
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
-import type { Context, Message, Timer, Work } from './actor.ts';
+import type { Context, Message, Timer, QueuedWork } from './actor.ts';
 
 /** A `Context` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
 export class ForwardingContext implements Context {
@@ -39,11 +39,11 @@ export class ForwardingContext implements Context {
     this.ctx.setTimer(delayUs, timer);
   }
 
-  write(work: Work, bytes: number): void {
+  write(work: QueuedWork, bytes: number): void {
     this.ctx.write(work, bytes);
   }
 
-  enqueue(lane: string, work: Work, costUs: number, tag = ''): void {
+  enqueue(lane: string, work: QueuedWork, costUs: number, tag = ''): void {
     this.ctx.enqueue(lane, work, costUs, tag);
   }
 

@@ -3,7 +3,7 @@ import type { SimTime } from '../model/time.ts';
 import type { Message, Timer } from './actor.ts';
 
 /** An entry of the world's queue. Frozen: keyframes share it. `seq` orders entries of one moment. */
-export type QueueItem = Delivery | LocalItem;
+export type QueueItem = Delivery | LocalQueueItem;
 
 /**
  * What happens to a message if nothing else stops it. `lost`: like a packet that is never resent, it breaks its connection, and later
@@ -33,7 +33,7 @@ export interface Delivery {
   readonly isCounted: boolean;
 }
 
-export interface LocalItem {
+export interface LocalQueueItem {
   readonly type:
     | 'start'
     | 'timer'

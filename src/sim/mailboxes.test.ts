@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { toyMessage, runTo, toyActorOf, toyWorld } from './toy-actor.ts';
+import { toyMessage, runWorldUntil, toyActorOf, toyWorld } from './toy-actor.ts';
 import type { World } from './world.ts';
 
 const MS = 1_000;
@@ -7,7 +7,7 @@ const S = 1_000_000;
 
 test('disk and lanes are mailboxes: in order, one at a time, independent of each other', () => {
   const world = toyWorld(1);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   world.external(() => {
     const a = world.process('a');
     for (const n of [1, 2, 3]) world.write(a, toyMessage(n), 100);
@@ -15,7 +15,7 @@ test('disk and lanes are mailboxes: in order, one at a time, independent of each
     world.enqueue(a, 'cdc', toyMessage(6), 1_000);
   });
   expect(world.process('a').disk.depth).toBe(3);
-  runTo(world, 20 * MS);
+  runWorldUntil(world, 20 * MS);
   const { log } = toyActorOf(world, 'a');
   const order = (pattern: string): string[] =>
     log.filter((line) => line.includes(pattern)).map((line) => line.split(' ')[2] ?? '');
@@ -28,41 +28,41 @@ test('disk and lanes are mailboxes: in order, one at a time, independent of each
 
 test('with group commit, writes that arrive during an fsync share the next one, and a crash loses them together', () => {
   const world = toyWorld(1);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   Object.assign(toyActorOf(world, 'a'), { groupCommit: true });
   const write = (...numbers: number[]) =>
     world.external(() => numbers.forEach((n) => world.write(world.process('a'), toyMessage(n), 100)));
   world.external(() => world.beginFault('slow', [{ type: 'disk-slow', process: 'a', addUs: 100 * MS }]));
   write(1, 2, 3);
-  runTo(world, 150 * MS);
+  runWorldUntil(world, 150 * MS);
   expect(toyActorOf(world, 'a').durable).toEqual([1]);
   write(4, 5);
-  runTo(world, 250 * MS);
+  runWorldUntil(world, 250 * MS);
   expect(toyActorOf(world, 'a').durable).toEqual([1, 2, 3]);
   world.external(() => world.kill('a'));
   world.external(() => world.restart('a'));
   write(6);
-  runTo(world, S);
+  runWorldUntil(world, S);
   expect(toyActorOf(world, 'a').durable).toEqual([1, 2, 3, 6]);
 });
 
 test('a stalled disk completes nothing until it is healed, then goes on in order', () => {
   const world = toyWorld(1);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   world.external(() => {
     world.beginFault('stall', [{ type: 'disk-stalled', process: 'a' }]);
     for (const n of [1, 2, 3]) world.write(world.process('a'), toyMessage(n), 100);
   });
-  runTo(world, 500 * MS);
+  runWorldUntil(world, 500 * MS);
   expect(toyActorOf(world, 'a').durable).toEqual([]);
   world.external(() => world.healFault('stall'));
-  runTo(world, S);
+  runWorldUntil(world, S);
   expect(toyActorOf(world, 'a').durable).toEqual([1, 2, 3]);
 });
 
 test('a slow disk takes longer, and a stalled lane holds only that lane', () => {
   const world = toyWorld(1);
-  runTo(world, 0);
+  runWorldUntil(world, 0);
   world.external(() => {
     world.beginFault('slow', [{ type: 'disk-slow', process: 'a', addUs: 30_000 }]);
     world.beginFault('lane', [{ type: 'lane-stalled', process: 'a', lane: 'apply' }]);
@@ -71,13 +71,13 @@ test('a slow disk takes longer, and a stalled lane holds only that lane', () => 
     world.enqueue(a, 'apply', toyMessage(2), 100);
     world.enqueue(a, 'cdc', toyMessage(3), 100);
   });
-  runTo(world, 100 * MS);
+  runWorldUntil(world, 100 * MS);
   const { log, happened } = toyActorOf(world, 'a');
   expect(Number(log.find((line) => line.includes('written'))?.split(' ')[0])).toBeGreaterThanOrEqual(30_300);
   expect(happened).toContain('cdc 3');
   expect(happened).not.toContain('apply 2');
   world.external(() => world.healFault('lane'));
-  runTo(world, 200 * MS);
+  runWorldUntil(world, 200 * MS);
   expect(toyActorOf(world, 'a').happened).toContain('apply 2');
 });
 
@@ -95,62 +95,62 @@ describe('a lane stalled for one tag', () => {
 
   test('lets the others pass; what it held goes on first and in order', () => {
     const world = toyWorld(1);
-    runTo(world, 0);
+    runWorldUntil(world, 0);
     stall(world, 'f', 'region:3');
     queue(world, [1, 'region:3'], [2, 'region:4'], [3, 'region:3'], [4, ''], [5, 'region:4']);
-    runTo(world, 10 * MS);
+    runWorldUntil(world, 10 * MS);
     expect(applied(world)).toEqual(['apply 2', 'apply 4', 'apply 5']);
     expect(world.process('a').lane('apply').asideDepth).toBe(2);
     queue(world, [6, 'region:3'], [7, 'region:4']);
     world.external(() => world.healFault('f'));
     queue(world, [8, 'region:3']);
-    runTo(world, 20 * MS);
+    runWorldUntil(world, 20 * MS);
     expect(applied(world).slice(3)).toEqual(['apply 7', 'apply 1', 'apply 3', 'apply 6', 'apply 8']);
     expect(world.process('a').lane('apply').depth).toBe(0);
   });
 
   test('sets aside what was in service, and costs the others no time', () => {
     const world = toyWorld(1);
-    runTo(world, 0);
+    runWorldUntil(world, 0);
     queue(world, [1, 'region:3'], [2, 'region:4']);
     stall(world, 'f', 'region:3');
-    runTo(world, 10 * MS);
+    runWorldUntil(world, 10 * MS);
     expect(toyActorOf(world, 'a').log.filter((line) => line.includes('apply'))).toEqual(['200 apply 2']);
     world.external(() => world.healFault('f'));
-    runTo(world, 20 * MS);
+    runWorldUntil(world, 20 * MS);
     expect(applied(world)).toEqual(['apply 2', 'apply 1']);
   });
 
   test('composes with a stall of the whole lane and with a second one of the tag', () => {
     const world = toyWorld(1);
-    runTo(world, 0);
+    runWorldUntil(world, 0);
     stall(world, 'all');
     stall(world, 'one', 'region:3');
     stall(world, 'two', 'region:3');
     queue(world, [1, 'region:4'], [2, 'region:3'], [3, 'region:4']);
-    runTo(world, 10 * MS);
+    runWorldUntil(world, 10 * MS);
     expect(applied(world)).toEqual([]);
     world.external(() => world.healFault('all'));
-    runTo(world, 20 * MS);
+    runWorldUntil(world, 20 * MS);
     expect(applied(world)).toEqual(['apply 1', 'apply 3']);
     world.external(() => world.healFault('one'));
-    runTo(world, 30 * MS);
+    runWorldUntil(world, 30 * MS);
     expect(applied(world)).toHaveLength(2);
     world.external(() => world.healFault('two'));
-    runTo(world, 40 * MS);
+    runWorldUntil(world, 40 * MS);
     expect(applied(world)).toEqual(['apply 1', 'apply 3', 'apply 2']);
   });
 
   test('is kept by a keyframe and forgotten by a crash', () => {
     const world = toyWorld(1);
-    runTo(world, 0);
+    runWorldUntil(world, 0);
     stall(world, 'f', 'region:3');
     queue(world, [1, 'region:3'], [2, 'region:3']);
-    runTo(world, 10 * MS);
+    runWorldUntil(world, 10 * MS);
     const copy = world.clone();
     for (const each of [world, copy]) each.external(() => each.healFault('f'));
-    runTo(world, 20 * MS);
-    runTo(copy, 20 * MS);
+    runWorldUntil(world, 20 * MS);
+    runWorldUntil(copy, 20 * MS);
     expect(applied(copy)).toEqual(['apply 1', 'apply 2']);
     expect(copy.fingerprint.hex()).toBe(world.fingerprint.hex());
     stall(world, 'f', 'region:3');
@@ -160,13 +160,13 @@ describe('a lane stalled for one tag', () => {
       world.restart('a');
       world.healFault('f');
     });
-    runTo(world, 30 * MS);
+    runWorldUntil(world, 30 * MS);
     expect(applied(world)).not.toContain('apply 3');
   });
 
   test('holds for every lane of a group', () => {
     const world = toyWorld(1);
-    runTo(world, 0);
+    runWorldUntil(world, 0);
     world.external(() => {
       world.beginFault('f', [{ type: 'lane-stalled', process: 'a', lane: 'scan', tag: 't' }]);
       const a = world.process('a');
@@ -177,7 +177,7 @@ describe('a lane stalled for one tag', () => {
       ] as const)
         world.enqueue(a, lane, toyMessage(n), 100, 't');
     });
-    runTo(world, 10 * MS);
+    runWorldUntil(world, 10 * MS);
     expect(toyActorOf(world, 'a').happened.slice(1)).toEqual(['scanner 3']);
   });
 });

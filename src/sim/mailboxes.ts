@@ -1,14 +1,14 @@
 import { must } from '../base/assert.ts';
 import type { Context } from './actor.ts';
 import { exponential } from './draw.ts';
-import type { LocalItem } from './item.ts';
+import type { LocalQueueItem } from './item.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
 /* Serves the queues (mailboxes) of each process's disk and lanes. `lane` is null for the disk. */
 
 /** Starts serving the first entry of a disk's or lane's queue, unless one is already in service. */
-export function serve(world: World, process: Process, lane: string | null): void {
+export function serveNextMailboxEntry(world: World, process: Process, lane: string | null): void {
   const mailbox = lane === null ? process.disk : process.lane(lane);
   if (mailbox.busy) return;
   let first = mailbox.first();
@@ -38,7 +38,7 @@ export function serve(world: World, process: Process, lane: string | null): void
 }
 
 /** Completes the disk write in service and calls `written`. While the disk is stalled, the completion is held instead. */
-export function onDiskDone(world: World, process: Process, item: LocalItem, ctx: Context): void {
+export function onDiskDone(world: World, process: Process, item: LocalQueueItem, ctx: Context): void {
   if (world.conditions.disk(process.id) === null) {
     process.held.push(item);
     return;
@@ -47,7 +47,7 @@ export function onDiskDone(world: World, process: Process, item: LocalItem, ctx:
   const group = [disk.shift()];
   for (; disk.batched > 0; disk.batched--) group.push(disk.shift());
   disk.busy = false;
-  serve(world, process, null);
+  serveNextMailboxEntry(world, process, null);
   for (const work of group) process.actor.written(work, ctx);
 }
 
@@ -55,7 +55,7 @@ export function onDiskDone(world: World, process: Process, item: LocalItem, ctx:
  * Completes a lane's work in service and calls `worked`. If the lane is stalled, the completion is held; if only its tag is, the work is
  * set aside.
  */
-export function onLaneDone(world: World, process: Process, item: LocalItem, ctx: Context): void {
+export function onLaneDone(world: World, process: Process, item: LocalQueueItem, ctx: Context): void {
   const { name } = item;
   const lane = process.lane(name);
   const stall = world.conditions.laneStall(process.id, name, must(lane.first(), 'work in service').tag);
@@ -66,12 +66,12 @@ export function onLaneDone(world: World, process: Process, item: LocalItem, ctx:
   if (stall === 'tag') {
     lane.setFirstAside();
     lane.busy = false;
-    serve(world, process, name);
+    serveNextMailboxEntry(world, process, name);
     return;
   }
   const work = lane.shift();
   lane.busy = false;
-  serve(world, process, name);
+  serveNextMailboxEntry(world, process, name);
   process.actor.worked(name, work, ctx);
 }
 
@@ -80,7 +80,7 @@ export function resumeStalledWork(world: World, process: Process): void {
   for (const [name, lane] of process.lanes) {
     if (lane.asideDepth === 0) continue;
     lane.recall((tag) => isTagStalled(world, process, name, tag));
-    serve(world, process, name);
+    serveNextMailboxEntry(world, process, name);
   }
 }
 

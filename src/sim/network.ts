@@ -85,7 +85,7 @@ export function baseLatencyUs(
  * Returns when a message of `bytes` that is sent now arrives, never before an earlier one on the connection. Always takes exactly one
  * random draw.
  */
-export function arrivalAt(
+export function scheduleArrivalTime(
   net: NetConfig,
   direction: ConnectionDirection,
   latencyUs: number,

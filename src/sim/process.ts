@@ -1,16 +1,16 @@
-import { EMPTY, pushed, sliced } from '../base/lists.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { ZoneId, ClusterName, ProcessId } from '../model/ids.ts';
 import type { ProcessHealth } from '../model/frame.ts';
 import type { ProcessKind } from '../model/servers.ts';
 import type { SimTime } from '../model/time.ts';
-import type { Actor, Work } from './actor.ts';
+import type { Actor, QueuedWork } from './actor.ts';
 import type { ConnectionDirection } from './network.ts';
 import type { QueueItem } from './item.ts';
 
 /** One piece of work in a disk's or lane's queue. `tag` names its owner, such as `region:3`, or is ''. */
 export interface MailboxEntry {
-  readonly work: Work;
+  readonly work: QueuedWork;
   readonly cost: number;
   readonly tag: string;
 }
@@ -48,8 +48,8 @@ export class Mailbox {
     return this.queue.slice(this.head).reduce((sum, { cost }) => sum + cost, 0);
   }
 
-  push(work: Work, cost: number, tag = ''): void {
-    this.queue = pushed(this.queue, { work, cost, tag });
+  push(work: QueuedWork, cost: number, tag = ''): void {
+    this.queue = appendedTo(this.queue, { work, cost, tag });
   }
 
   first(): MailboxEntry | null {
@@ -73,7 +73,7 @@ export class Mailbox {
     this.head = 0;
   }
 
-  shift(): Work {
+  shift(): QueuedWork {
     return this.take().work;
   }
 
@@ -99,7 +99,7 @@ export class Mailbox {
 
   clone(): Mailbox {
     const copy = new Mailbox();
-    copy.queue = sliced(this.queue, this.head);
+    copy.queue = sliceOrSharedEmpty(this.queue, this.head);
     copy.aside = this.aside;
     copy.busy = this.busy;
     copy.batched = this.batched;

@@ -1,7 +1,7 @@
 import type { NetConfig } from '../model/config.ts';
 import type { ProcessId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
-import type { Actor, Context, Message, Timer, Work } from './actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from './actor.ts';
 import type { ProcessSpec } from './process.ts';
 import { World } from './world.ts';
 import type { WorldConfig } from './world.ts';
@@ -57,13 +57,13 @@ export class ToyActor implements Actor {
     ctx.setTimer(rng.between(50, 2_000), toyMessage(-1));
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     const { n } = work as ToyMessage;
     this.durable = [...this.durable, n];
     this.note(ctx, `written ${n}`);
   }
 
-  worked(lane: string, work: Work, ctx: Context): void {
+  worked(lane: string, work: QueuedWork, ctx: Context): void {
     this.note(ctx, `${lane} ${(work as ToyMessage).n}`);
   }
 
@@ -151,6 +151,6 @@ export function sendNumbers(
 }
 
 /** Runs the world up to time `until`. Tests only. */
-export function runTo(world: World, until: SimTime): void {
+export function runWorldUntil(world: World, until: SimTime): void {
   world.runUntil(until, Infinity);
 }

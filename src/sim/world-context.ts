@@ -2,11 +2,11 @@ import { must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
-import { type LimitId, limitIn } from '../model/server-limits.ts';
+import { type LimitId, serverLimitValue } from '../model/server-limits.ts';
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
-import type { Context, Message, Timer, Work } from './actor.ts';
+import type { Context, Message, Timer, QueuedWork } from './actor.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
@@ -56,11 +56,11 @@ export class WorldContext implements Context {
     this.world.setTimer(this.mine, delayUs, timer);
   }
 
-  write(work: Work, bytes: number): void {
+  write(work: QueuedWork, bytes: number): void {
     this.world.write(this.mine, work, bytes);
   }
 
-  enqueue(lane: string, work: Work, costUs: number, tag = ''): void {
+  enqueue(lane: string, work: QueuedWork, costUs: number, tag = ''): void {
     this.world.enqueue(this.mine, lane, work, costUs, tag);
   }
 
@@ -73,7 +73,7 @@ export class WorldContext implements Context {
   }
 
   limit(id: LimitId): number {
-    return limitIn(this.world.config.limits, id);
+    return serverLimitValue(this.world.config.limits, id);
   }
 
   reaches(id: LimitId, count: number, region?: RegionId): boolean {

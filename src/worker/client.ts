@@ -5,7 +5,7 @@ import { fail, ok } from '../base/result.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
-import type { FramePacket, PackedCalls, PackedMarks } from './frame-packet.ts';
+import type { FramePacket, PackedEngineCalls, PackedTimelineMarks } from './frame-packet.ts';
 import { FrameUnpacker } from './frame-unpacker.ts';
 import { watchLivenessLock } from './liveness-lock.ts';
 import type {
@@ -61,7 +61,7 @@ type Calls = EngineCalls;
 class Client implements EngineClient {
   private readonly options: ClientOptions;
   private worker: WorkerPort;
-  private remote: Remote<PackedCalls>;
+  private remote: Remote<PackedEngineCalls>;
   private frames = new FrameUnpacker();
   private crash: EngineCrash | null = null;
   /** Rejects the calls under way when the worker fails. */
@@ -174,7 +174,7 @@ class Client implements EngineClient {
   }
 
   private change(
-    run: () => Promise<Result<EditReply<FramePacket, PackedMarks>, RefusalReason>>,
+    run: () => Promise<Result<EditReply<FramePacket, PackedTimelineMarks>, RefusalReason>>,
   ): Promise<Result<EditReply, RefusalReason>> {
     return this.asResult(async () => {
       const done = await this.call(run);
@@ -184,16 +184,16 @@ class Client implements EngineClient {
     });
   }
 
-  private async show<T extends AdvanceReply<FramePacket, PackedMarks>>(run: () => Promise<T>) {
+  private async show<T extends AdvanceReply<FramePacket, PackedTimelineMarks>>(run: () => Promise<T>) {
     return this.whole(await this.call(run));
   }
 
   /** Unpacks the frame and timeline marks of a reply. Replies must pass here in the order in which the worker sent them. */
-  private whole<T extends AdvanceReply<FramePacket, PackedMarks>>(moved: T) {
+  private whole<T extends AdvanceReply<FramePacket, PackedTimelineMarks>>(moved: T) {
     return { ...moved, frame: this.frames.frame(moved.frame), marks: this.frames.marks(moved.marks) };
   }
 
-  private start(): [WorkerPort, Remote<PackedCalls>] {
+  private start(): [WorkerPort, Remote<PackedEngineCalls>] {
     const worker = this.options.startWorker();
     worker.addEventListener('error', (event) => {
       event.preventDefault();
@@ -206,7 +206,7 @@ class Client implements EngineClient {
     worker.addEventListener('message', (event) =>
       watchLivenessLock('data' in event ? event.data : null, () => this.onFailed(worker, WORKER_ENDED_ERROR)),
     );
-    return [worker, wrap<PackedCalls>(worker)];
+    return [worker, wrap<PackedEngineCalls>(worker)];
   }
 
   private onFailed(worker: WorkerPort, error: string): void {

@@ -1,6 +1,6 @@
-import { Drill } from '../engine/drill/drill.ts';
+import { DisasterDrill } from '../engine/drill/drill.ts';
 import type { YieldingWork } from '../engine/drill/drill.ts';
-import type { DrillMethod, DisasterForecast, Rehearsal } from '../model/drill.ts';
+import type { DrillMethod, DisasterForecast, DrillResult } from '../model/drill.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
@@ -8,14 +8,14 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 const SLICE_MS = 12;
 
 /** Computes what a disaster and each recovery method would cost in a scenario, in short time slices between the frames of the page's run. */
-export class DrillRunner {
-  private readonly drill: Drill | null;
+export class DisasterDrillRunner {
+  private readonly drill: DisasterDrill | null;
 
   constructor(
     scenario: ScenarioDoc,
     private readonly isWanted: () => boolean,
   ) {
-    const built = Drill.of(scenario, ['point-in-time']);
+    const built = DisasterDrill.of(scenario, ['point-in-time']);
     this.drill = built.ok ? built.value : null;
   }
 
@@ -23,7 +23,7 @@ export class DrillRunner {
     return this.inSlices(this.drill?.survey());
   }
 
-  rehearse(at: SimTime, way: DrillMethod): Promise<Rehearsal | null> {
+  rehearse(at: SimTime, way: DrillMethod): Promise<DrillResult | null> {
     return this.inSlices(this.drill?.rehearse(at, way));
   }
 

@@ -1,7 +1,7 @@
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 import type { Frame, PeerRow } from '../model/frame.ts';
-import type { MarkRow } from '../model/series.ts';
-import { WHOLE_FIELD_NAMES, TABLE_NAMES, TABLE_ROW_KEYS } from './frame-packet.ts';
+import type { TimeAxisMark } from '../model/series.ts';
+import { FIELDS_SENT_WHOLE, TABLE_NAMES, TABLE_ROW_KEYS } from './frame-packet.ts';
 import type { FrameHead, FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, samePeer, writePeer } from './peer-columns.ts';
 
@@ -12,7 +12,7 @@ import { PEER_COLUMNS, samePeer, writePeer } from './peer-columns.ts';
 export class FramePacker {
   private id = 0;
   private before: Frame | null = null;
-  private marksBefore: readonly MarkRow[] = [];
+  private marksBefore: readonly TimeAxisMark[] = [];
 
   /** Encodes the next frame as a packet. Packets must be unpacked in the same order. */
   frame(frame: Frame): FramePacket {
@@ -28,14 +28,14 @@ export class FramePacker {
         return rowsPacket(before?.[name], rows, TABLE_ROW_KEYS[name] as (row: unknown) => Key);
       }),
       peers: peersPacket(before?.peers, frame.peers),
-      singles: WHOLE_FIELD_NAMES.map((name) =>
-        samePlain(before?.[name], frame[name]) ? 'same' : frame[name],
+      singles: FIELDS_SENT_WHOLE.map((name) =>
+        isDeepEqual(before?.[name], frame[name]) ? 'same' : frame[name],
       ),
     };
   }
 
   /** Returns the timeline's marks to send, or null if they are the same as last time. */
-  marks(marks: readonly MarkRow[]): readonly MarkRow[] | null {
+  marks(marks: readonly TimeAxisMark[]): readonly TimeAxisMark[] | null {
     if (marks === this.marksBefore) return null;
     this.marksBefore = marks;
     return marks;
@@ -54,7 +54,7 @@ function rowsPacket<R>(
   keyOf: (row: R) => Key,
 ): RowsPacket<R> | null {
   if (before === rows) return null;
-  const from = placesOf(before ?? [], rows, keyOf, samePlain);
+  const from = placesOf(before ?? [], rows, keyOf, isDeepEqual);
   if (from === null && before !== undefined) return null;
   return { from: from ?? new Int32Array(0), fresh: freshOf(from, rows) };
 }

@@ -1,5 +1,5 @@
 import type { Frame, PeerRow } from '../model/frame.ts';
-import type { MarkRow } from '../model/series.ts';
+import type { TimeAxisMark } from '../model/series.ts';
 import type { EngineCalls } from './protocol.ts';
 
 /**
@@ -17,7 +17,7 @@ export interface FramePacket {
   /** The changes of each table, in the order of {@link TABLE_NAMES}; null for an unchanged table. */
   readonly tables: readonly (RowsPacket<unknown> | null)[];
   readonly peers: PeersPacket | null;
-  /** The value of each field in {@link WHOLE_FIELD_NAMES}, in that order, or 'same' if it is unchanged. */
+  /** The value of each field in {@link FIELDS_SENT_WHOLE}, in that order, or 'same' if it is unchanged. */
   readonly singles: readonly unknown[];
 }
 
@@ -35,7 +35,7 @@ const byProcess = ({ process }: { readonly process: Key }): Key => process;
 type RowsOf<N extends keyof Frame> = Frame[N] extends readonly (infer R)[] ? R : never;
 
 /** The fields of a frame that are not encoded as ordinary tables. */
-type Special = keyof FrameHead | 'peers' | WholeFieldName;
+type Special = keyof FrameHead | 'peers' | FieldSentWhole;
 export type TableName = Exclude<keyof Frame, Special>;
 
 /** Each table of a frame, with the function that gives a row's key. Leaving out a table is a type error. */
@@ -65,7 +65,7 @@ export const TABLE_ROW_KEYS: { readonly [N in TableName]: (row: RowsOf<N>) => Ke
 export const TABLE_NAMES = Object.keys(TABLE_ROW_KEYS) as readonly TableName[];
 
 /** The small fields of a frame, which are sent whole when anything in them has changed. */
-export const WHOLE_FIELD_NAMES = [
+export const FIELDS_SENT_WHOLE = [
   'outcome',
   'pdCause',
   'etcd',
@@ -79,7 +79,7 @@ export const WHOLE_FIELD_NAMES = [
   'replication',
   'tables',
 ] as const satisfies readonly (keyof Frame)[];
-export type WholeFieldName = (typeof WHOLE_FIELD_NAMES)[number];
+export type FieldSentWhole = (typeof FIELDS_SENT_WHOLE)[number];
 
 export interface RowsPacket<R> {
   /** For each row, its index in the previous table, or −1 to take the next row of `fresh`. */
@@ -96,7 +96,7 @@ export interface PeersPacket {
 }
 
 /** The timeline's marks as the worker sends them; null if they are the same as last time. */
-export type PackedMarks = readonly MarkRow[] | null;
+export type PackedTimelineMarks = readonly TimeAxisMark[] | null;
 
 /** The engine's calls as the worker exposes them, with frames and marks delta-encoded. */
-export type PackedCalls = EngineCalls<FramePacket, PackedMarks>;
+export type PackedEngineCalls = EngineCalls<FramePacket, PackedTimelineMarks>;

@@ -1,7 +1,7 @@
 import { assert, must } from '../base/assert.ts';
 import type { Frame, PeerRow } from '../model/frame.ts';
-import type { MarkRow } from '../model/series.ts';
-import { WHOLE_FIELD_NAMES, TABLE_NAMES } from './frame-packet.ts';
+import type { TimeAxisMark } from '../model/series.ts';
+import { FIELDS_SENT_WHOLE, TABLE_NAMES } from './frame-packet.ts';
 import type { FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, readPeer } from './peer-columns.ts';
 
@@ -9,7 +9,7 @@ import { PEER_COLUMNS, readPeer } from './peer-columns.ts';
 export class FrameUnpacker {
   private id = 0;
   private before: Frame | null = null;
-  private marksBefore: readonly MarkRow[] = [];
+  private marksBefore: readonly TimeAxisMark[] = [];
 
   /** Decodes the next frame. Throws `AssertionError` if `packet` is not based on the page's previous frame: no packet may be lost. */
   frame(packet: FramePacket): Frame {
@@ -20,7 +20,7 @@ export class FrameUnpacker {
       const rows: readonly unknown[] | undefined = before?.[name];
       return [name, rowsOf(rows, packet.tables[at] ?? null)] as const;
     });
-    const singles = WHOLE_FIELD_NAMES.map((name, at) => {
+    const singles = FIELDS_SENT_WHOLE.map((name, at) => {
       const single = packet.singles[at];
       return [name, single === 'same' ? (before?.[name] ?? null) : single] as const;
     });
@@ -33,7 +33,7 @@ export class FrameUnpacker {
     return this.before;
   }
 
-  marks(marks: readonly MarkRow[] | null): readonly MarkRow[] {
+  marks(marks: readonly TimeAxisMark[] | null): readonly TimeAxisMark[] {
     if (marks !== null) this.marksBefore = marks;
     return this.marksBefore;
   }

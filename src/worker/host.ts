@@ -1,20 +1,20 @@
 import { assert, must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 import type { TraceFilter } from '../engine/api.ts';
-import { createCore } from '../engine/core.ts';
+import { createEngineCore } from '../engine/core.ts';
 import type { EngineCore } from '../engine/core.ts';
-import { click } from '../engine/free-play.ts';
-import { Comparison } from '../engine/outcome/comparison.ts';
+import { performClickedAction } from '../engine/free-play.ts';
+import { PairedRunComparison } from '../engine/outcome/comparison.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
-import type { ClickMode } from '../model/click.ts';
+import type { UserActionOptions } from '../model/click.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
 import { withDisplayNames } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
-import type { MarkRow } from '../model/series.ts';
+import type { TimeAxisMark } from '../model/series.ts';
 import type {
   CaptionTimes,
   ExperimentSpec,
@@ -26,10 +26,10 @@ import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import { withShortTs } from '../model/ts.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
-import { headlessEndOf } from '../scenario/document/continuation.ts';
+import { headlessEndTime } from '../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
-import type { DrillRunner } from './drills.ts';
+import type { DisasterDrillRunner } from './drills.ts';
 import { PreviousRunCache } from './previous-run.ts';
 import { LatestWorkCache } from './latest-work.ts';
 import type {
@@ -42,10 +42,10 @@ import type {
   TraceFormat,
 } from './protocol.ts';
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
-import type { Failure, SlicedWork } from '../engine/fork/index.ts';
-import type { Recorder } from '../engine/flow/index.ts';
+import type { ViolationToExplain, SlicedWork } from '../engine/fork/index.ts';
+import type { MessageFlowRecorder } from '../engine/flow/index.ts';
 import type { Flow, FlowSpec } from '../model/flow.ts';
-import type { Fork, RuleVerdict } from '../model/fork.ts';
+import type { Fork, PreventingRuleResult } from '../model/fork.ts';
 import type { WriteReplay } from '../engine/waterfall/replay.ts';
 import type { Waterfall, WriteId } from '../model/waterfall.ts';
 
@@ -61,7 +61,7 @@ const flows = () => import('../engine/flow/index.ts');
 /** Encodes the frames and timeline marks that the host returns. */
 export interface FrameEncoder<F, M> {
   frame(frame: Frame): F;
-  marks(marks: readonly MarkRow[]): M;
+  marks(marks: readonly TimeAxisMark[]): M;
 }
 
 /** An incremental search. `state` is the fraction done while it runs, and then its result. */
@@ -73,16 +73,16 @@ interface Search<T> {
 /** Creates the empty caches for computations that continue from call to call. Each computation holds copies of a run. */
 function noWork() {
   return {
-    drills: new LatestWorkCache<DrillRunner>(),
+    drills: new LatestWorkCache<DisasterDrillRunner>(),
     experiments: new LatestWorkCache<ReturnType<EngineCore['experiment']>>(),
     ownWrites: new LatestWorkCache<ReturnType<EngineCore['followCommand']>>(),
     captionFinders: new LatestWorkCache<ReturnType<EngineCore['findCaptions']>>(),
     followers: new LatestWorkCache<ReturnType<EngineCore['followWrite']>>(),
     writeReplays: new LatestWorkCache<WriteReplay>(),
-    recorders: new LatestWorkCache<Recorder>(),
+    recorders: new LatestWorkCache<MessageFlowRecorder>(),
     forks: new LatestWorkCache<Search<Fork>>(),
-    ruleSearches: new LatestWorkCache<Search<RuleVerdict>>(),
-    comparisons: new LatestWorkCache<Result<Comparison>>(),
+    ruleSearches: new LatestWorkCache<Search<PreventingRuleResult>>(),
+    comparisons: new LatestWorkCache<Result<PairedRunComparison>>(),
   };
 }
 
@@ -167,8 +167,9 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return this.moved();
   }
 
-  async act(action: Action, mode?: ClickMode): Promise<Result<EditReply<F, M>, RefusalReason>> {
-    const done = mode === undefined ? this.engine.act(action) : click(this.engine, action, mode);
+  async act(action: Action, mode?: UserActionOptions): Promise<Result<EditReply<F, M>, RefusalReason>> {
+    const done =
+      mode === undefined ? this.engine.act(action) : performClickedAction(this.engine, action, mode);
     return done.ok ? ok(this.changed()) : done;
   }
 
@@ -209,13 +210,13 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     b: ComparedRun,
     budgetMs: number,
   ): Promise<Result<readonly Effect[]> | 'pending'> {
-    const made = this.work.comparisons.get(null, [a, b], () => Comparison.of(a, b));
+    const made = this.work.comparisons.get(null, [a, b], () => PairedRunComparison.of(a, b));
     if (!made.ok) return made;
     within(budgetMs, () => made.value.advance(SLICE_ITEMS));
     return made.value.effects === null ? 'pending' : ok(made.value.effects);
   }
 
-  async findFork(failure: Failure, budgetMs: number): Promise<Fork | number> {
+  async findFork(failure: ViolationToExplain, budgetMs: number): Promise<Fork | number> {
     const { findFork } = await import('../engine/fork/index.ts');
     return goOn(
       this.work.forks.get(null, failure, () => ({ work: findFork(failure), state: 0 })),
@@ -227,10 +228,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     scenario: ScenarioDoc,
     given: string | null,
     budgetMs: number,
-  ): Promise<RuleVerdict | number> {
-    const { findRule, judgeRule } = await import('../engine/fork/index.ts');
+  ): Promise<PreventingRuleResult | number> {
+    const { findRuleBehindViolation, rerunWithRuleOn } = await import('../engine/fork/index.ts');
     const begin = () => ({
-      work: given === null ? findRule(scenario) : judgeRule(scenario, given),
+      work: given === null ? findRuleBehindViolation(scenario) : rerunWithRuleOn(scenario, given),
       state: 0,
     });
     return goOn(this.work.ruleSearches.get(null, [scenario, given], begin), budgetMs);
@@ -268,12 +269,12 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 
   async flow(spec: FlowSpec, budgetMs: number): Promise<Flow | null | 'pending'> {
-    const { flowOf, recordedUntil, Recorder } = await flows();
+    const { buildMessageFlow, flowRecordingEnd, MessageFlowRecorder } = await flows();
     const { engine } = this;
-    const begin = () => new Recorder(engine.copyAt(spec.from - 1));
+    const begin = () => new MessageFlowRecorder(engine.copyAt(spec.from - 1));
     const recorder = this.work.recorders.get(engine.doc.commands, [spec.from], begin);
-    if (!within(budgetMs, () => recorder.advance(recordedUntil(spec), SLICE_ITEMS))) return 'pending';
-    return recorder.isFull ? null : flowOf(spec, recorder.recording);
+    if (!within(budgetMs, () => recorder.advance(flowRecordingEnd(spec), SLICE_ITEMS))) return 'pending';
+    return recorder.isFull ? null : buildMessageFlow(spec, recorder.recording);
   }
 
   async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {
@@ -285,14 +286,15 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   async exportTrace(format: TraceFormat): Promise<Result<string>> {
     const { doc: scenario, newest } = this.engine;
-    const { jsonl, perfetto, recordForExport, shiviz } = await import('../engine/export/index.ts');
+    const { formatTraceJsonl, formatPerfettoTrace, recordForExport, formatShivizLog } =
+      await import('../engine/export/index.ts');
     const recording = recordForExport({ ...scenario, untilUs: Math.max(1, newest) });
     if (!recording.ok) return recording;
-    const write = { perfetto, shiviz, jsonl }[format];
+    const write = { perfetto: formatPerfettoTrace, shiviz: formatShivizLog, jsonl: formatTraceJsonl }[format];
     return ok(`${write(recording.value, null).join('\n')}\n`);
   }
 
-  inspect: EngineCalls['inspect'] = async (ref) => (await readings()).details(this.engine, ref);
+  inspect: EngineCalls['inspect'] = async (ref) => (await readings()).inspectEntity(this.engine, ref);
   trace: EngineCalls['trace'] = async (filter) => {
     const describe = filter.text === '' ? undefined : (await readings()).describe;
     const found = this.engine.search(filter, describe);
@@ -306,7 +308,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       followed,
     );
   log: EngineCalls['log'] = async (filter, isFolded) => {
-    const [{ describe }, { everyLine, notableLines }] = await Promise.all([
+    const [{ describe }, { allLogLines, notableLines }] = await Promise.all([
       readings(),
       import('./log-lines.ts'),
     ]);
@@ -314,7 +316,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const inBothNames = (event: TraceEvent) =>
       `${describe(event)}\n${withShortTs(withDisplayNames(describe(event)))}`;
     const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);
-    const log = (isFolded ? notableLines : everyLine)(search, filter);
+    const log = (isFolded ? notableLines : allLogLines)(search, filter);
     return {
       ...log,
       lines: log.lines.map(({ record, count }) => ({ record: withoutBytes(record, false), count })),
@@ -335,19 +337,19 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
   spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => {
-    const { contentOf } = await flows();
-    return this.engine.spaceTime(from, to, region, contentOf);
+    const { summarizeMessage } = await flows();
+    return this.engine.spaceTime(from, to, region, summarizeMessage);
   };
-  written: EngineCalls['written'] = async () => (await readings()).written(this.engine);
+  written: EngineCalls['written'] = async () => (await readings()).writtenFilesOf(this.engine);
   committed: EngineCalls['committed'] = async (process, since) => this.engine.committed(process, since);
   prospects: EngineCalls['prospects'] = async () => (await this.drilling()).prospects();
   rehearse: EngineCalls['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
-  report: EngineCalls['report'] = async () => (await readings()).report(this.engine);
+  report: EngineCalls['report'] = async () => (await readings()).reportAtCursor(this.engine);
   huntJob: EngineCalls['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
   layoutJob: EngineCalls['layoutJob'] = async (job) =>
     (await import('../engine/layouts/play.ts')).playLayoutJob(job);
   pointJob: EngineCalls['pointJob'] = async (scenario) =>
-    (await import('../engine/figures/play-point.ts')).playPoint(scenario);
+    (await import('../engine/figures/play-point.ts')).playTradeOffPoint(scenario);
   document: EngineCalls['document'] = async () => this.engine.savedDoc;
   print: EngineCalls['print'] = async (until) => this.engine.print(until);
 
@@ -358,20 +360,23 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   /** Returns the prepared run if it has these arguments. Otherwise builds a new run, which replaces the prepared one. */
   private build(scenario: ScenarioDoc, keptKinds: readonly TraceKind[], at: SimTime): Result<EngineCore> {
     const key = [scenario, keptKinds, at];
-    if (this.prepared === null || !samePlain(this.prepared.key, key))
-      this.prepared = { key, built: createCore(scenario, { history: true, keptKinds, isOpenEnded: true }) };
+    if (this.prepared === null || !isDeepEqual(this.prepared.key, key))
+      this.prepared = {
+        key,
+        built: createEngineCore(scenario, { history: true, keptKinds, isOpenEnded: true }),
+      };
     return this.prepared.built;
   }
 
-  private async drilling(): Promise<DrillRunner> {
-    const { DrillRunner } = await import('./drills.ts');
+  private async drilling(): Promise<DisasterDrillRunner> {
+    const { DisasterDrillRunner } = await import('./drills.ts');
     const { doc: scenario } = this.engine;
     return this.work.drills.get(
       scenario,
       [],
       () =>
-        new DrillRunner(
-          { ...scenario, untilUs: headlessEndOf(scenario, this.engine.newest) },
+        new DisasterDrillRunner(
+          { ...scenario, untilUs: headlessEndTime(scenario, this.engine.newest) },
           () => this.engine.doc === scenario,
         ),
     );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../engine/testing.ts';
 import { withDisplayNames } from '../model/log.ts';
-import { everyLine, notableLines } from './log-lines.ts';
+import { allLogLines, notableLines } from './log-lines.ts';
 
 const engine = engineOf(storyOf('a-store-dies'));
 engine.seek(4_600_000);
@@ -20,7 +20,7 @@ test('what matters has the crash among its last lines, and counts the retries th
   expect(retries.reduce((sum, { count }) => sum + count, 0)).toBe(
     search({ ...filter, kinds: ['client.retried'] }).records.filter(({ at }) => at >= 3_750_000).length,
   );
-  expect(matched).toBe(everyLine(search, filter).matched);
+  expect(matched).toBe(allLogLines(search, filter).matched);
 });
 
 test('a search also finds routine lines, and a Region keeps only its own', () => {

@@ -1,5 +1,5 @@
 import { assert, must } from '../base/assert.ts';
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 import type { PeerRow } from '../model/frame.ts';
 
 /** The numeric fields of a peer row, in column order. */
@@ -84,7 +84,7 @@ export function samePeer(a: PeerRow, b: PeerRow): boolean {
     a.maxTsFrom === b.maxTsFrom &&
     a.isApplyLate === b.isApplyLate &&
     a.learner === b.learner &&
-    samePlain(a.own, b.own) &&
+    isDeepEqual(a.own, b.own) &&
     NUMBERS.every((name) => a[name] === b[name])
   );
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { createCore } from '../engine/core.ts';
+import { createEngineCore } from '../engine/core.ts';
 import { storyOf } from '../engine/testing.ts';
 import { US_PER_S } from '../model/time.ts';
 import { withTimers } from '../scenario/document/with-timers.ts';
@@ -10,7 +10,7 @@ const STORY = storyOf('a-store-dies');
 
 function keptAfterSwitch(bytesMax?: number): PreviousRunCache {
   const [fast, real] = [STORY, withTimers(STORY, 'real')].map((scenario) => {
-    const built = createCore(scenario, { history: true });
+    const built = createEngineCore(scenario, { history: true });
     return built.ok ? built.value : null;
   });
   fast?.advance(4 * US_PER_S);

@@ -1,4 +1,4 @@
-import { samePlain } from '../base/same.ts';
+import { isDeepEqual } from '../base/same.ts';
 import type { EngineCore } from '../engine/core.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -15,7 +15,7 @@ export class PreviousRunCache {
   /** Returns the kept run if it is of `scenario`, as if it had just been computed up to `at`, or as far as it had come. Otherwise null. */
   take(scenario: ScenarioDoc, at: SimTime): EngineCore | null {
     const { kept } = this;
-    if (kept === null || at === 0 || !samePlain(kept.savedDoc, scenario)) return null;
+    if (kept === null || at === 0 || !isDeepEqual(kept.savedDoc, scenario)) return null;
     this.kept = null;
     kept.seek(Math.min(at, kept.newest));
     // Forget what was computed beyond the playhead. Otherwise the user's next action would count as a change of the past, and discard the

@@ -1,17 +1,17 @@
 import type { Result } from '../base/result.ts';
 import type { TraceFilter, TraceWindow, WrittenFile } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
-import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
-import type { ClickMode } from '../model/click.ts';
+import type { HuntJobResult, HuntJob } from '../hunt/index.ts';
+import type { UserActionOptions } from '../model/click.ts';
 import type { Action } from '../model/command.ts';
 import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { DrillMethod, DisasterForecast, Rehearsal } from '../model/drill.ts';
+import type { DrillMethod, DisasterForecast, DrillResult } from '../model/drill.ts';
 import type { Frame } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { LogWindow } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
-import type { MarkRow, SeriesWindow } from '../model/series.ts';
+import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type {
   CaptionTimes,
@@ -27,7 +27,7 @@ import type { Report } from '../model/report.ts';
 import type { Flow, FlowSpec } from '../model/flow.ts';
 import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
-import type { Summary } from '../model/summary.ts';
+import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { PointResults } from '../model/trade-off.ts';
@@ -36,9 +36,9 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 import type { TxnTimeline } from '../model/txn-timeline.ts';
-import type { Failure } from '../engine/fork/index.ts';
-import type { Fork, RuleVerdict } from '../model/fork.ts';
-import type { LagId, LagWaterfall, Waterfall, WriteId } from '../model/waterfall.ts';
+import type { ViolationToExplain } from '../engine/fork/index.ts';
+import type { Fork, PreventingRuleResult } from '../model/fork.ts';
+import type { LagSampleRef, LagWaterfall, Waterfall, WriteId } from '../model/waterfall.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
 
@@ -47,7 +47,7 @@ export type { TraceFilter, TraceWindow, WrittenFile };
  * Everything is plain data. `F` and `M` are the types of frames and marks: whole on the page, and deltas through the port
  * (`frame-packet.ts`).
  */
-export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
+export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /**
    * Builds a scenario's cluster, at time 0. `print` holds the fingerprints of the run that a link's sender saw, to compare with. For
    * `keptKinds`, see `EngineOptions`. If this run was prepared, or the last load replaced it, it may already be at any time up to
@@ -93,7 +93,7 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    * commands and pass them to `rewrite`. An impossible action fails with the reason and changes nothing. `click` marks the action as a
    * visitor's click.
    */
-  act(action: Action, click?: ClickMode): Promise<Result<EditReply<F, M>, RefusalReason>>;
+  act(action: Action, click?: UserActionOptions): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /**
    * Replaces the run's commands, and keeps what was computed before the first difference. A cursor past that difference moves back to just
    * before it. Fails if a command is outside the run.
@@ -115,7 +115,7 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /** Returns the charts' time series between two moments, in at most `points` buckets. */
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
   /** Returns a few summary metrics for the time between two moments. */
-  summary(from: SimTime, to: SimTime): Promise<Summary>;
+  summary(from: SimTime, to: SimTime): Promise<RunRangeSummary>;
   /** Returns the metrics of a time range, up to the cursor. */
   measureRange(range: TimeRange): Promise<RangeFigures>;
   /** Returns the writes and checkpoints between two moments, with metrics that count from `shownFrom`. */
@@ -149,9 +149,9 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   waterfall(write: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'>;
   slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
   /** Identifies the worst lag between two moments: of the changefeed or view `only`, or of any if that is null. */
-  worstLag(from: SimTime, to: SimTime, only: string | null): Promise<LagId | null>;
+  worstLag(from: SimTime, to: SimTime, only: string | null): Promise<LagSampleRef | null>;
   /** Returns the waterfall that breaks one lag down into stages; null if the run has not had that lag. */
-  lagWaterfall(lag: LagId): Promise<LagWaterfall | null>;
+  lagWaterfall(lag: LagSampleRef): Promise<LagWaterfall | null>;
   /** Finds the times of the story's captions up to `until`, for about `budgetMs`. Calling again continues from there. */
   findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes>;
   /** Returns the sorter's state at the cursor, for the changefeed's span that contains the user key `key`. */
@@ -167,12 +167,16 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    * Finds why a run fails when a protocol rule is switched off, independently of the loaded run. Works for about `budgetMs`; call again
    * while it returns a number, the fraction done.
    */
-  findFork(failure: Failure, budgetMs: number): Promise<Fork | number>;
+  findFork(failure: ViolationToExplain, budgetMs: number): Promise<Fork | number>;
   /**
    * Finds which missing protocol rule makes a run fail or, with a rule `given`, what fails in spite of that rule. Call again while it
    * returns a number, the fraction done.
    */
-  findRule(scenario: ScenarioDoc, given: string | null, budgetMs: number): Promise<RuleVerdict | number>;
+  findRule(
+    scenario: ScenarioDoc,
+    given: string | null,
+    budgetMs: number,
+  ): Promise<PreventingRuleResult | number>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /**
@@ -185,7 +189,7 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /** Exports the run's trace up to its newest moment, as the text of a file for another tool. */
   exportTrace(format: TraceFormat): Promise<Result<string>>;
   /** Plays one run of a hunt from start to end, without touching the loaded run. */
-  huntJob(job: HuntJob): Promise<HuntAnswer>;
+  huntJob(job: HuntJob): Promise<HuntJobResult>;
   /** Plays one run of a layout comparison, without touching the loaded run. */
   layoutJob(job: LayoutJob): Promise<LayoutJobResult>;
   /** Plays the run for one point of a trade-off, without touching the loaded run. */
@@ -200,7 +204,7 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    */
   prospects(): Promise<readonly DisasterForecast[] | null>;
   /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
-  rehearse(at: SimTime, way: DrillMethod): Promise<Rehearsal | null>;
+  rehearse(at: SimTime, way: DrillMethod): Promise<DrillResult | null>;
   report(): Promise<Report>;
   /** Returns the current scenario document, with every command that was carried out. This is what a link must carry. */
   document(): Promise<ScenarioDoc>;
@@ -222,7 +226,7 @@ export interface LoadReply<F = Frame> {
   readonly commands: readonly ScenarioCommand[];
 }
 
-export interface AdvanceReply<F = Frame, M = readonly MarkRow[]> {
+export interface AdvanceReply<F = Frame, M = readonly TimeAxisMark[]> {
   readonly frame: F;
   /** Newest moment computed so far; the timeline is solid up to here. */
   readonly newest: SimTime;
@@ -237,12 +241,12 @@ export interface AdvanceReply<F = Frame, M = readonly MarkRow[]> {
 }
 
 /** The engine's reply to a call that has changed the run's commands. */
-export interface EditReply<F = Frame, M = readonly MarkRow[]> extends AdvanceReply<F, M> {
+export interface EditReply<F = Frame, M = readonly TimeAxisMark[]> extends AdvanceReply<F, M> {
   readonly untilUs: SimTime;
   readonly commands: readonly ScenarioCommand[];
 }
 
-export interface RunUntilReply<F = Frame, M = readonly MarkRow[]> extends AdvanceReply<F, M> {
+export interface RunUntilReply<F = Frame, M = readonly TimeAxisMark[]> extends AdvanceReply<F, M> {
   /** A description of the event that made the condition true; null while it is not met. */
   readonly met: string | null;
 }

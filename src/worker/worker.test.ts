@@ -2,12 +2,12 @@ import { expose } from 'comlink';
 import { afterEach, describe, expect, test } from 'vitest';
 import { libraryDoc } from '../scenario/library/index.ts';
 import type { Frame } from '../model/frame.ts';
-import type { MarkRow } from '../model/series.ts';
+import type { TimeAxisMark } from '../model/series.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { createEngineClient } from './client.ts';
 import type { EngineClient, WorkerPort } from './client.ts';
 import { FramePacker } from './frame-packer.ts';
-import type { FramePacket, PackedMarks } from './frame-packet.ts';
+import type { FramePacket, PackedTimelineMarks } from './frame-packet.ts';
 import { EngineHost } from './host.ts';
 import type { FrameEncoder } from './host.ts';
 import { SpareEnginePool } from './spares.ts';
@@ -49,7 +49,10 @@ class LocalWorker extends EventTarget implements WorkerPort {
   }
 }
 
-const WHOLE: FrameEncoder<Frame, readonly MarkRow[]> = { frame: (frame) => frame, marks: (marks) => marks };
+const WHOLE: FrameEncoder<Frame, readonly TimeAxisMark[]> = {
+  frame: (frame) => frame,
+  marks: (marks) => marks,
+};
 const workers: LocalWorker[] = [];
 const crashes: string[] = [];
 
@@ -231,7 +234,7 @@ describe('a worker that fails', () => {
   });
 
   test('an exception inside the engine is a crash with its message', async () => {
-    class Broken extends EngineHost<FramePacket, PackedMarks> {
+    class Broken extends EngineHost<FramePacket, PackedTimelineMarks> {
       override seek(): Promise<never> {
         return Promise.reject(new Error('replay differs from the recorded run'));
       }

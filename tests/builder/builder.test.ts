@@ -8,19 +8,19 @@ import { REPLICA_READS } from '../../src/model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { upstreamCities } from '../../src/scenario/builder/cities.ts';
 import { upstreamZones } from '../../src/scenario/builder/distances.ts';
-import { applyEdit, type Edit, refusalOf } from '../../src/scenario/builder/edits.ts';
+import { applyEdit, type Edit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
 import { TARGETS } from '../../src/scenario/builder/changefeeds.ts';
-import { LOADS } from '../../src/scenario/builder/load.ts';
+import { WORKLOAD_PRESETS } from '../../src/scenario/builder/load.ts';
 import { newScenario, editableCopy, presetScenario, PRESETS } from '../../src/scenario/builder/presets.ts';
 import { SERVER_KINDS } from '../../src/scenario/builder/servers.ts';
 import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { sinkWarnings } from '../../src/scenario/document/sinks.ts';
-import { toSparse } from '../../src/scenario/document/sparse.ts';
+import { omitDefaults } from '../../src/scenario/document/sparse.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
-import { readersOf } from '../../src/scenario/workloads/traits.ts';
+import { readWorkloadsOf } from '../../src/scenario/workloads/traits.ts';
 import { drawsOf } from '../matrix.ts';
 
 const MS = US_PER_MS;
@@ -37,7 +37,7 @@ function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
 function editsOf(scenario: ScenarioDoc): readonly (readonly Edit[])[] {
   const { cluster, commands, workload } = scenario;
   const cities = upstreamCities(scenario).map(({ id }) => id);
-  const readers = readersOf({ workload }).map(({ id }) => id);
+  const readers = readWorkloadsOf({ workload }).map(({ id }) => id);
   const policies = [
     ...REPLICA_READS.map((replicaRead) => ({ replicaRead })),
     ...[0, 200 * MS].map((stalenessUs) => ({ stalenessUs })),
@@ -76,7 +76,7 @@ function editsOf(scenario: ScenarioDoc): readonly (readonly Edit[])[] {
     zones.flatMap((zone) => distances.map((us): Edit => ({ do: 'moveZone', zone, us }))),
     zones.slice(1).map((zone) => ({ do: 'distance', between: [zones[0] ?? '', zone], us: 12_345 })),
     distances.map((us) => ({ do: 'targetDistance', us })),
-    LOADS.map((load) => ({ do: 'load', load })),
+    WORKLOAD_PRESETS.map((load) => ({ do: 'load', load })),
     zones.map((zone) => ({ do: 'addReader', zone })),
     readers.map((reader) => ({ do: 'removeReader', reader })),
     readers.flatMap((reader) => zones.map((zone): Edit => ({ do: 'moveReader', reader, zone }))),
@@ -136,7 +136,7 @@ test(
           const group = must(groups[kind % groups.length], 'group');
           const edit = must(group[which % group.length], 'edit');
           // What the page does not refuse beforehand must work.
-          if (refusalOf(scenario, edit) !== null) continue;
+          if (editRefusalOf(scenario, edit) !== null) continue;
           scenario = edited(scenario, edit);
           made.add(edit.do);
           const link = await encodeLink(scenario);
@@ -242,7 +242,7 @@ describe('edits', () => {
       expect(target?.difference?.keys).toBeGreaterThan(20);
       expect(sinkWarnings(scenario, 0)).toEqual([]);
     }
-    expect(refusalOf(raw, { do: 'target', changefeed: 'cf-1', target: 'mysql' })).toBe('needs-tables');
+    expect(editRefusalOf(raw, { do: 'target', changefeed: 'cf-1', target: 'mysql' })).toBe('needs-tables');
   });
 
   test.each(['mixed', 'bank', 'ycsb'] as const)('the load %s reaches every Region', (load) => {
@@ -271,8 +271,8 @@ describe('edits', () => {
 
   test('an edited story loses its captions and its name, and nothing else', () => {
     const story = must(libraryDoc('a-store-dies'), 'story');
-    expect(toSparse(editableCopy(story, 'Mine'))).toEqual(
-      toSparse({ ...story, id: 'my-scenario', basedOn: story.id, title: 'Mine', shows: '', beats: [] }),
+    expect(omitDefaults(editableCopy(story, 'Mine'))).toEqual(
+      omitDefaults({ ...story, id: 'my-scenario', basedOn: story.id, title: 'Mine', shows: '', beats: [] }),
     );
   });
 });

@@ -4,14 +4,14 @@ import { must } from '../../src/base/assert.ts';
 import { engineAt } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { upstreamCities } from '../../src/scenario/builder/cities.ts';
-import { cityPlanOf } from '../../src/scenario/builder/city-rules.ts';
+import { cityPlacementOf } from '../../src/scenario/builder/city-rules.ts';
 import { upstreamZones } from '../../src/scenario/builder/distances.ts';
-import { applyEdit, type Edit, refusalOf } from '../../src/scenario/builder/edits.ts';
+import { applyEdit, type Edit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
 import { newScenario, presetScenario } from '../../src/scenario/builder/presets.ts';
 import { sideEffectOf } from '../../src/scenario/builder/side-effects.ts';
 import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { timersOf } from '../../src/scenario/document/timers.ts';
+import { timersInUseOf } from '../../src/scenario/document/timers.ts';
 import { PRESET_IDS, presetLayout } from '../../src/scenario/layouts/presets.ts';
 
 const three = presetScenario('three-cities', '');
@@ -61,8 +61,8 @@ test('the preset of three cities can be built from the empty cluster', () => {
 test.each(PRESET_IDS)('the preset %s keeps its places, and serves writes on production timers', (id) => {
   const scenario = presetScenario(id, '');
   expect(placesOf(scenario)).toEqual(placesOf(presetLayout(id)));
-  expect(cityPlanOf(scenario)?.leaders).toBe(id.includes('cities') ? 'a' : undefined);
-  expect(timersOf(scenario).timers).toBe('real');
+  expect(cityPlacementOf(scenario)?.leaders).toBe(id.includes('cities') ? 'a' : undefined);
+  expect(timersInUseOf(scenario).timers).toBe('real');
   const { service } = engineAt(scenario, 5 * US_PER_S).frame().outcome;
   expect(service.answered).toBeGreaterThan(10);
   expect(service.withoutServiceMs).toBe(0);
@@ -98,10 +98,10 @@ test('a zone takes its replica to another city, and the rules go with the last b
 
 test('a city is removed once the others can hold all replicas', () => {
   const remove = { do: 'removeZone', zone: 'c1' } as const;
-  expect(refusalOf(three, remove)).toBe('too-few-stores');
-  expect(refusalOf(three, { do: 'cityReplicas', city: 'c', value: 2 })).toBe('too-few-stores');
+  expect(editRefusalOf(three, remove)).toBe('too-few-stores');
+  expect(editRefusalOf(three, { do: 'cityReplicas', city: 'c', value: 2 })).toBe('too-few-stores');
   const emptied = edited(three, { do: 'cityReplicas', city: 'c', value: 0 });
-  expect(refusalOf(emptied, { do: 'leaderCity', city: 'c' })).toBe('no-replica-there');
+  expect(editRefusalOf(emptied, { do: 'leaderCity', city: 'c' })).toBe('no-replica-there');
   const left = edited(emptied, remove);
   expect(rulesOf(left)).toEqual(['a-leader 1', 'a-voter 1', 'b-voter 2']);
   expect(left.cluster.pd.priorities).toEqual([3, 3, 2, 2]);
@@ -138,11 +138,11 @@ test('after any edits of the places, the steppers still count all replicas @full
       for (const draw of sequence) {
         const edits = editsOf(scenario);
         const edit = must(edits[draw % edits.length], 'an edit');
-        if (refusalOf(scenario, edit) !== null) continue;
+        if (editRefusalOf(scenario, edit) !== null) continue;
         scenario = edited(scenario, edit);
         if (upstreamCities(scenario).length < 2) continue;
         counted++;
-        const total = cityPlanOf(scenario)?.replicas.reduce((sum, { count }) => sum + count, 0);
+        const total = cityPlacementOf(scenario)?.replicas.reduce((sum, { count }) => sum + count, 0);
         expect(total).toBe(scenario.cluster.replicas);
       }
     }),
@@ -155,7 +155,7 @@ test('rules that the builder did not write stay', () => {
   const placement = { rules: [{ id: 'all', role: 'voter', count: 3 }] } as const;
   const own = { ...three, cluster: { ...three.cluster, placement } };
   expect(edited(own, { do: 'addCity' }).cluster.placement).toEqual(placement);
-  expect(refusalOf(own, { do: 'leaderCity', city: 'a' })).toBe('rules-decide');
+  expect(editRefusalOf(own, { do: 'leaderCity', city: 'a' })).toBe('rules-decide');
 });
 
 test('new zones are named after their city, and a second cluster gets a city of its own', () => {

@@ -3,15 +3,15 @@ import { must } from '../../src/base/assert.ts';
 import { engineAt } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { shownZones } from '../../src/scenario/builder/distances.ts';
-import { applyEdit, type Edit, refusalOf } from '../../src/scenario/builder/edits.ts';
-import { loadOf } from '../../src/scenario/builder/load.ts';
+import { applyEdit, type Edit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
+import { workloadPresetOf } from '../../src/scenario/builder/load.ts';
 import { newScenario, editableCopy } from '../../src/scenario/builder/presets.ts';
 import { sideEffectOf } from '../../src/scenario/builder/side-effects.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { timersOf } from '../../src/scenario/document/timers.ts';
+import { timersInUseOf } from '../../src/scenario/document/timers.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
-import { firstBank, readersOf, withoutReaders } from '../../src/scenario/workloads/traits.ts';
+import { firstBank, readWorkloadsOf, nonReadWorkloadsOf } from '../../src/scenario/workloads/traits.ts';
 
 const ADD = { do: 'addReader', zone: 'az-3' } as const;
 const cities = edited(newScenario(''), { do: 'moveZone', zone: 'az-3', us: 30_000 });
@@ -39,9 +39,9 @@ test('a far reader is slow until it reads the past nearby, or moves to the leade
 
 test('the first reader brings a bank, and says so', () => {
   const first = made(cities, ADD);
-  expect([loadOf(first.after), first.also]).toEqual(['bank', 'bank-chosen']);
+  expect([workloadPresetOf(first.after), first.also]).toEqual(['bank', 'bank-chosen']);
   const second = made(first.after, ADD);
-  expect([readersOf(second.after).map(({ id }) => id), second.also]).toEqual([['a', 'b'], null]);
+  expect([readWorkloadsOf(second.after).map(({ id }) => id), second.also]).toEqual([['a', 'b'], null]);
 });
 
 test('every story takes a reader or refuses beforehand, and keeps a load of its own', () => {
@@ -49,10 +49,10 @@ test('every story takes a reader or refuses beforehand, and keeps a load of its 
   for (const { id } of libraryList()) {
     const before = story(id);
     const edit = { do: 'addReader', zone: before.cluster.clientAz } as const;
-    if (refusalOf(before, edit) !== null) continue;
+    if (editRefusalOf(before, edit) !== null) continue;
     const { after, also } = made(before, edit);
     effects.add(also);
-    expect(readersOf(after), id).toHaveLength(readersOf(before).length + 1);
+    expect(readWorkloadsOf(after), id).toHaveLength(readWorkloadsOf(before).length + 1);
     if (also !== 'bank-chosen')
       expect(after.workload, id).toEqual(expect.arrayContaining([...before.workload]));
   }
@@ -61,39 +61,39 @@ test('every story takes a reader or refuses beforehand, and keeps a load of its 
 
 test('a saved document on fast timers gets fast ones for its first reader', () => {
   const saved = { ...cities, config: { ...cities.config, reads: withTimers(cities, 'real').config.reads } };
-  expect(timersOf(edited(saved, ADD))).toMatchObject({ timers: 'watchable', changes: [] });
+  expect(timersInUseOf(edited(saved, ADD))).toMatchObject({ timers: 'watchable', changes: [] });
 });
 
 test('a bound needs a staleness, and goes with it', () => {
   const policy = (change: object): Edit => ({ do: 'readPolicy', reader: 'a', change });
   const present = edited(cities, ADD);
-  expect(refusalOf(present, policy({ bounded: true }))).toBe('needs-staleness');
+  expect(editRefusalOf(present, policy({ bounded: true }))).toBe('needs-staleness');
   const bounded = edited(present, policy({ stalenessUs: 500 * US_PER_MS }), policy({ bounded: true }));
-  expect(readersOf(bounded)[0]?.bounded).toBe(true);
+  expect(readWorkloadsOf(bounded)[0]?.bounded).toBe(true);
   expect(edited(bounded, policy({ stalenessUs: 0 }))).toEqual(present);
 });
 
 test('readers stay through a load with a bank, and refuse one without', () => {
   const before = story('reads-three-ways');
   for (const load of ['none', 'mixed', 'ycsb'] as const)
-    expect(refusalOf(before, { do: 'load', load })).toBe('readers-need-bank');
+    expect(editRefusalOf(before, { do: 'load', load })).toBe('readers-need-bank');
   const { after, also } = made(before, { do: 'load', load: 'tables' });
-  expect([readersOf(after), also]).toEqual([readersOf(before), null]);
+  expect([readWorkloadsOf(after), also]).toEqual([readWorkloadsOf(before), null]);
 });
 
 test('a reader of accounts that the new bank lacks reads those that it has', () => {
   const start = edited(cities, ADD);
-  const reader = must(readersOf(start)[0], 'a reader');
+  const reader = must(readWorkloadsOf(start)[0], 'a reader');
   const bank = { ...must(firstBank(start), 'a bank'), accounts: 500 };
   const large = { ...start, workload: [bank, { ...reader, firstAccount: 400, accounts: 100, keys: 80 }] };
   const { after, also } = made(large, { do: 'load', load: 'tables' });
-  expect([readersOf(after), also]).toEqual([[{ ...reader, keys: 60 }], 'readers-widened']);
+  expect([readWorkloadsOf(after), also]).toEqual([[{ ...reader, keys: 60 }], 'readers-widened']);
 });
 
 test('the readers of a removed zone move, and it says so', () => {
   const before = edited(cities, { do: 'addZone' }, ADD);
   const { after, also } = made(before, { do: 'removeZone', zone: 'az-3' });
-  expect([readersOf(after)[0]?.az, also]).toEqual(['az-1', 'readers-moved']);
+  expect([readWorkloadsOf(after)[0]?.az, also]).toEqual(['az-1', 'readers-moved']);
   expect(made(before, { do: 'removeZone', zone: 'az-4' }).also).toBeNull();
 });
 
@@ -117,7 +117,10 @@ test('a reader is shown at the site of the second cluster, and is not the load w
   const start = edited(cities, { do: 'addReader', zone: 'dr' });
   expect(shownZones(start).map(({ id }) => id)).toContain('dr');
   const after = edited({ ...start, workload: start.workload.toReversed() }, { do: 'threads', value: 2 });
-  expect([readersOf(after), withoutReaders(after)[0]?.threads]).toEqual([readersOf(start), 2]);
+  expect([readWorkloadsOf(after), nonReadWorkloadsOf(after)[0]?.threads]).toEqual([
+    readWorkloadsOf(start),
+    2,
+  ]);
 });
 
 test.each(libraryList().filter(({ id }) => id.startsWith('reads-')))(

@@ -1,4 +1,4 @@
-import type { Timers } from '../../src/model/timers.ts';
+import type { TimerPreset } from '../../src/model/timers.ts';
 import { TIDB_DEFAULTS } from '../../src/model/txn.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
@@ -112,7 +112,7 @@ const SETUPS = {
 export type SetupId = keyof typeof SETUPS;
 export const SETUP_IDS = Object.keys(SETUPS) as SetupId[];
 
-export function scenarioOf(id: SetupId, timers: Timers): ScenarioDoc {
+export function scenarioOf(id: SetupId, timers: TimerPreset): ScenarioDoc {
   const { cluster, workload } = SETUPS[id];
   const thinkUs = timers === 'real' ? '1s' : '300ms';
   const parsed = parseScenario({

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { createCore } from '../../src/engine/core.ts';
+import { createEngineCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { changedScenario, deliveryOf } from '../../src/engine/outcome/testing.ts';
+import { changedScenario, deliveryStateById } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { durationOf } from '../../src/model/waterfall.ts';
+import { totalDurationOf } from '../../src/model/waterfall.ts';
 import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
-import { presentTroubleText } from '../../src/ui/narration/situation.ts';
+import { describeCurrentWait } from '../../src/ui/narration/situation.ts';
 import { say } from '../../src/ui/strings/index.ts';
 import { lagRowName, lagSentence } from '../../src/ui/waterfall/lag-text.ts';
 
@@ -17,7 +17,7 @@ const S = US_PER_S;
 function played(id: string, seconds: number, script?: readonly string[]): EngineCore {
   const scenario =
     script === undefined ? storyOf(id) : changedScenario(storyOf(id, { commands: [] }), script);
-  const built = createCore(scenario, { history: true, isOpenEnded: true });
+  const built = createEngineCore(scenario, { history: true, isOpenEnded: true });
   if (!built.ok) throw new Error(built.error);
   built.value.advance(seconds * S);
   return built.value;
@@ -74,8 +74,12 @@ test('a lost majority names both failures, in the sentence, the bar and the wate
     '3.75s kill process=store-3',
   ]);
   const [frame, both] = [core.frame(), 'store 2 is cut off in zone 2, and store 3 is down'];
-  expect(stripMarkup(presentTroubleText(frame) ?? '')).toBe(`No Region has a majority of replicas: ${both}.`);
-  expect(describeCause(must(deliveryOf(frame.outcome, 'cf-1').cause, 'a cause').says, frame)).toBe(both);
+  expect(stripMarkup(describeCurrentWait(frame) ?? '')).toBe(
+    `No Region has a majority of replicas: ${both}.`,
+  );
+  expect(describeCause(must(deliveryStateById(frame.outcome, 'cf-1').cause, 'a cause').says, frame)).toBe(
+    both,
+  );
   const waterfall = must(core.lagWaterfall({ id: 'cf-1', at: core.at }), 'a waterfall');
   expect(lagSentence(waterfall, frame)).toContain(both);
 });
@@ -121,7 +125,7 @@ test('the worst lag is explained after it is over, and the failure lasts until t
     played('a-store-dies', 5, [])
       .journal(3 * S, 5 * S)
       .lags[0]?.points.at(-1)?.us ?? 0;
-  expect(durationOf(waterfall.rows[0]?.bars ?? []) / healthy).toBeCloseTo(1, 1);
+  expect(totalDurationOf(waterfall.rows[0]?.bars ?? []) / healthy).toBeCloseTo(1, 1);
   expect(core.lagWaterfall({ id: 'cf-1', at: 9 * S })).toBeNull();
   expect(core.lagWaterfall({ id: 'cf-9', at: S })).toBeNull();
 });
@@ -137,7 +141,7 @@ test.each(['a-store-dies', 'two-feeds', 'ckpt-view-fails'])(
         const { rows } = must(core.lagWaterfall({ id: subject, at: core.at }), `the lag of ${subject}`);
         const bars = rows.flatMap((row) => row.bars).sort((a, b) => a.from - b.from);
         expect(bars.map(({ to }) => to)).toEqual([...bars.slice(1).map(({ from }) => from), core.at]);
-        expect(Math.abs(durationOf(bars) / 1_000 - lagMs)).toBeLessThan(1);
+        expect(Math.abs(totalDurationOf(bars) / 1_000 - lagMs)).toBeLessThan(1);
       }
     }
   },

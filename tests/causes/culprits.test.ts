@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { createCore } from '../../src/engine/core.ts';
+import { createEngineCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
-import { rootsOf } from '../../src/model/cause.ts';
-import { greatestFirst } from '../../src/model/disruption.ts';
+import { rootCausesOf } from '../../src/model/cause.ts';
+import { worstDisruptionsFirst } from '../../src/model/disruption.ts';
 import type { Disruption } from '../../src/model/disruption.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
@@ -64,7 +64,7 @@ function commandsFor({ processes, regions, stores, changefeeds }: Frame): Drawn[
 }
 
 function coreOf(scenario: ScenarioDoc, history: boolean): EngineCore {
-  const built = createCore(scenario, { history, isOpenEnded: true });
+  const built = createEngineCore(scenario, { history, isOpenEnded: true });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }
@@ -79,7 +79,8 @@ function measured(core: EngineCore, from: SimTime, until: SimTime) {
   return { changefeed: worstUs, writes: core.frame().outcome.service.withoutServiceMs * US_PER_MS };
 }
 
-const causesIn = (costs: readonly Disruption[]) => costs.flatMap(({ causes }) => causes.flatMap(rootsOf));
+const causesIn = (costs: readonly Disruption[]) =>
+  costs.flatMap(({ causes }) => causes.flatMap(rootCausesOf));
 
 /** After several commands, a sentence that tells a lag or a wait names a cause that the chart has too. */
 function expectCauseTold(core: EngineCore, story: ScenarioDoc, costs: readonly Disruption[]): void {
@@ -135,7 +136,7 @@ test.each(CASES)(
         judged++;
         const about = `${of} after ${script.join('; ')}`;
         const culprit = must(drawn[first.i]?.cause, `a command that can do harm to ${about}`);
-        const named = causesIn(greatestFirst(costs.filter((cost) => cost.of === of)).slice(0, 1));
+        const named = causesIn(worstDisruptionsFirst(costs.filter((cost) => cost.of === of)).slice(0, 1));
         expect
           .soft(
             named.map((says) => says.join(' ')),

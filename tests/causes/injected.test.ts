@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { waitsOf } from '../../src/model/cause.ts';
+import { currentWaitsOf } from '../../src/model/cause.ts';
 import { partOf } from '../matrix.ts';
 import { fault, harmsOf, SETUP_IDS, stop } from './cases.ts';
 import { wrongIn } from './judge.ts';
@@ -17,7 +17,7 @@ describe.each([
 
   test.each(partOf(SETUP_IDS))('nothing is late in a healthy run: %s', (setup) => {
     const frames = framesOf(setup, timers, []);
-    expect(frames.flatMap(({ outcome }) => waitsOf(outcome))).toEqual([]);
+    expect(frames.flatMap(({ outcome }) => currentWaitsOf(outcome))).toEqual([]);
     expect(
       frames.flatMap(({ reads }) => reads?.replicas ?? []).filter(({ cause }) => cause !== null),
     ).toEqual([]);
@@ -29,7 +29,7 @@ describe.each([
     (setup, _, harm) => {
       const frames = framesOf(setup, timers, [harm]);
       expect(wrongIn(frames, timers, [harm])).toEqual([]);
-      for (const { cause } of frames.flatMap(({ outcome }) => waitsOf(outcome)))
+      for (const { cause } of frames.flatMap(({ outcome }) => currentWaitsOf(outcome)))
         samples[cause.end === 'unknown' ? 'unknown' : 'known']++;
     },
   );
@@ -81,7 +81,7 @@ describe('with a request during the harm', () => {
   function waitsAfter(setup: SetupId, harm: Injection, request: string) {
     return framesOf(setup, 'watchable', [harm], [request], 8_900)
       .filter(({ outcome: { atMs } }) => atMs > 8_000)
-      .flatMap(({ outcome }) => waitsOf(outcome));
+      .flatMap(({ outcome }) => currentWaitsOf(outcome));
   }
   const rootsOf = (waits: readonly Wait[], waiter: string) => [
     ...new Set(waits.filter(({ what }) => what.join().includes(waiter)).map(({ cause }) => cause.who.join())),

@@ -1,12 +1,12 @@
-import { blocksUntilAction, rootsOf, waitsOf } from '../../src/model/cause.ts';
+import { blocksUntilAction, rootCausesOf, currentWaitsOf } from '../../src/model/cause.ts';
 import type { Cause, Wait } from '../../src/model/cause.ts';
 import type { Frame } from '../../src/model/frame.ts';
-import type { Timers } from '../../src/model/timers.ts';
+import type { TimerPreset } from '../../src/model/timers.ts';
 import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { resultLabel } from '../../src/ui/state/outcome-labels.ts';
-import { causeLineOf } from '../../src/ui/causes/line.ts';
+import { lineToRootCause } from '../../src/ui/causes/line.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
-import { presentTroubleText } from '../../src/ui/narration/situation.ts';
+import { describeCurrentWait } from '../../src/ui/narration/situation.ts';
 import type { Injection } from './cases.ts';
 import { SCHEDULES } from './play.ts';
 
@@ -44,7 +44,11 @@ const LONGEST = {
 };
 
 /** What is wrong with the causes in these frames. `harms` are those that may be blamed. */
-export function wrongIn(frames: readonly Frame[], timers: Timers, harms: readonly Injection[]): string[] {
+export function wrongIn(
+  frames: readonly Frame[],
+  timers: TimerPreset,
+  harms: readonly Injection[],
+): string[] {
   const { repairAt } = SCHEDULES[timers];
   const wrong = new Map<string, number>();
   const note = (frame: Frame, all: readonly string[]) => {
@@ -54,7 +58,7 @@ export function wrongIn(frames: readonly Frame[], timers: Timers, harms: readonl
   for (const frame of frames) {
     const { atMs } = frame.outcome;
     const isHarmed = atMs < repairAt;
-    const waits = waitsOf(frame.outcome);
+    const waits = currentWaitsOf(frame.outcome);
     note(frame, [
       ...unexplained(frame, timers),
       ...misprinted(frame),
@@ -71,7 +75,7 @@ export function wrongIn(frames: readonly Frame[], timers: Timers, harms: readonl
 }
 
 function isBlame(cause: Cause): boolean {
-  return rootsOf(cause).every(([kind]) => Object.values(ROOTS).includes(kind));
+  return rootCausesOf(cause).every(([kind]) => Object.values(ROOTS).includes(kind));
 }
 
 function misnamed(
@@ -87,7 +91,7 @@ function misnamed(
       harms.length > 0 && STEPS.every(([steps, causes]) => !steps.test(says[0]) || causes.test(victims));
     return isPossible ? [] : [`${says.join()} is no step of this recovery`];
   }
-  const kinds = new Set<unknown>(rootsOf(cause).map(([kind]) => kind));
+  const kinds = new Set<unknown>(rootCausesOf(cause).map(([kind]) => kind));
   const victims = harms
     .filter(({ action }) => kinds.has(ROOTS[/fault=(\S+)/.exec(action)?.[1] ?? action.replace(/ .*/, '')]))
     .flatMap((harm) => harm.victims);
@@ -99,13 +103,13 @@ function misnamed(
 }
 
 /** While the harm lasts, a step or a timer must end the wait, or give way to the harm itself. */
-function claimOf({ what, cause }: Wait, timers: Timers): { text: string; ms: number }[] {
+function claimOf({ what, cause }: Wait, timers: TimerPreset): { text: string; ms: number }[] {
   if (!isBlame(cause)) return [{ text: `${what[0]} names only steps`, ms: LONGEST[timers].step }];
   if (blocksUntilAction(cause) || cause.end === 'heal-delay') return [];
   return [{ text: `${what.join()} is not ended by “${cause.end}”`, ms: LONGEST[timers].timer }];
 }
 
-function unexplained({ outcome: { service, reads, delivery } }: Frame, timers: Timers): string[] {
+function unexplained({ outcome: { service, reads, delivery } }: Frame, timers: TimerPreset): string[] {
   const late = delivery.filter(
     ({ state, lagMs }) => state !== 'following' || (lagMs ?? 0) > LONGEST[timers].lag,
   );
@@ -122,8 +126,8 @@ function unexplained({ outcome: { service, reads, delivery } }: Frame, timers: T
 
 /** Sentence, badge and Line say what the engine says. */
 function misprinted(frame: Frame): string[] {
-  const causes = waitsOf(frame.outcome).map(({ cause }) => cause);
-  const sentence = stripMarkup(presentTroubleText(frame) ?? '');
+  const causes = currentWaitsOf(frame.outcome).map(({ cause }) => cause);
+  const sentence = stripMarkup(describeCurrentWait(frame) ?? '');
   if (causes.length === 0) return sentence === '' ? [] : [`nothing waits, but: ${sentence}`];
   const isWhole =
     causes.some(({ says }) => sentence.endsWith(` ${describeCause(says, frame)}.`)) &&
@@ -133,14 +137,14 @@ function misprinted(frame: Frame): string[] {
   return [
     ...(isWhole || isRightlySilent ? [] : [`the sentence is: ${sentence}`]),
     ...(resultLabel(frame.outcome).startsWith('OK') ? ['the badge says OK'] : []),
-    ...(causes.every((cause) => causeLineOf(frame, cause).ends.join() === cause.who.join())
+    ...(causes.every((cause) => lineToRootCause(frame, cause).ends.join() === cause.who.join())
       ? []
       : ['a Line ends elsewhere']),
   ];
 }
 
 function wrongOverall(frames: readonly Frame[], repairAt: number): string[] {
-  const waitsIn = (frame?: Frame) => (frame === undefined ? [] : waitsOf(frame.outcome));
+  const waitsIn = (frame?: Frame) => (frame === undefined ? [] : currentWaitsOf(frame.outcome));
   const all = frames.flatMap(waitsIn);
   // A client gives a request up and makes another, so only a delivery must go on waiting.
   const stillWaiting = waitsIn(frames.findLast(({ outcome }) => outcome.atMs < repairAt)).map(({ what }) =>

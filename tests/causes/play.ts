@@ -1,9 +1,9 @@
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { waitsOf } from '../../src/model/cause.ts';
+import { currentWaitsOf } from '../../src/model/cause.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS } from '../../src/model/time.ts';
-import type { Timers } from '../../src/model/timers.ts';
+import type { TimerPreset } from '../../src/model/timers.ts';
 import { scenarioOf } from './cases.ts';
 import type { Injection, SetupId } from './cases.ts';
 
@@ -11,12 +11,12 @@ import type { Injection, SetupId } from './cases.ts';
 export const SCHEDULES = {
   watchable: { harmAt: 4_030, repairAt: 13_030, step: 130, calm: 1_500, endAt: 90_000 },
   real: { harmAt: 12_030, repairAt: 57_030, step: 730, calm: 5_000, endAt: 240_000 },
-} as const satisfies Record<Timers, unknown>;
+} as const satisfies Record<TimerPreset, unknown>;
 
 /** The frames of a run in which these harms are done and repaired, until nothing has waited for a while. `asked` comes a second after the harm. */
 export function framesOf(
   setup: SetupId,
-  timers: Timers,
+  timers: TimerPreset,
   harms: readonly Injection[],
   asked: readonly string[] = [],
   endAt: number = SCHEDULES[timers].endAt,
@@ -34,7 +34,7 @@ export function framesOf(
     engine.advance(at * US_PER_MS);
     const frame = engine.frame();
     frames.push(frame);
-    if (waitsOf(frame.outcome).length > 0) waitedAt = Math.max(waitedAt, at);
+    if (currentWaitsOf(frame.outcome).length > 0) waitedAt = Math.max(waitedAt, at);
   }
   if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
   return frames;

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { changedScenario, deliveryOf } from '../../src/engine/outcome/testing.ts';
+import { changedScenario, deliveryStateById } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { resultLabel } from '../../src/ui/state/outcome-labels.ts';
-import { spansAt } from '../../src/ui/subjects/spans.ts';
+import { spansPictureAt } from '../../src/ui/subjects/spans.ts';
 import { smallOf } from '../light.ts';
 import { tellerOf } from '../narration/teller.ts';
 
@@ -17,7 +17,7 @@ function momentOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
   const engine = engineAt(changedScenario(story, clicks), Math.round(seconds * US_PER_S));
   const frame = engine.frame();
   const tell = tellerOf(engine, story);
-  const { cause, lagMs } = deliveryOf(frame.outcome, 'cf-1');
+  const { cause, lagMs } = deliveryStateById(frame.outcome, 'cf-1');
   return {
     engine,
     frame,
@@ -38,7 +38,7 @@ test('after a capture’s death no store or Region is ever blamed', () => {
   while (engine.at < 8 * US_PER_S) {
     engine.advance(engine.at + 100_000);
     const frame = engine.frame();
-    const { cause } = deliveryOf(frame.outcome, 'cf-1');
+    const { cause } = deliveryStateById(frame.outcome, 'cf-1');
     roots.add(cause === null ? '' : describeCause(cause.says, frame));
   }
   expect([...roots].slice(0, 2)).toEqual(['capture B is down', 'capture A is taking over a span']);
@@ -103,7 +103,7 @@ test('the badge says that writes wait before the result changes', () => {
 
 test('the report follows a Region’s resolved ts to its root', () => {
   const { outcome } = momentOf(storyOf('stuck-quorum'), 7.5).engine.report();
-  const { why, cause } = deliveryOf(outcome, 'cf-1');
+  const { why, cause } = deliveryStateById(outcome, 'cf-1');
   expect(why).toEqual([
     'cause.several',
     [
@@ -117,19 +117,19 @@ test('the report follows a Region’s resolved ts to its root', () => {
 test('without an owner, a span that is still written has its own lag', () => {
   const { frame } = momentOf(FIRST, 5, KILL_A);
   expect(frame.changefeeds[0]?.state).toBe('no owner');
-  const lags = spansAt(frame).columns.map(({ lagUs }) => lagUs ?? Infinity);
+  const lags = spansPictureAt(frame).columns.map(({ lagUs }) => lagUs ?? Infinity);
   expect(lags).toHaveLength(2);
   // The changefeed's checkpoint has stood for the two seconds since the kill.
   expect(Math.max(...lags)).toBeLessThan(2 * US_PER_S);
 });
 
 test('the tables of a dead owner have no lag, since nobody knows it', () => {
-  const { columns } = spansAt(momentOf(storyOf('capture-joins', { commands: [] }), 3.1, KILL_A).frame);
+  const { columns } = spansPictureAt(momentOf(storyOf('capture-joins', { commands: [] }), 3.1, KILL_A).frame);
   expect(columns.map(({ lagUs }) => lagUs)).toEqual(Array.from({ length: 6 }, () => null));
 });
 
 test('healthy spans are not late on production timers', () => {
-  const { columns } = spansAt(momentOf(withTimers(storyOf('owner-switch'), 'real'), 19).frame);
+  const { columns } = spansPictureAt(momentOf(withTimers(storyOf('owner-switch'), 'real'), 19).frame);
   expect(columns.map(({ lagUs, isLate }) => [(lagUs ?? 0) > 2 * US_PER_S, isLate])).toEqual(
     columns.map(() => [true, undefined]),
   );

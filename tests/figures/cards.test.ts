@@ -1,5 +1,5 @@
-import { playPoint } from '../../src/engine/figures/play-point.ts';
-import type { Recording } from '../../src/ui/subjects/recorded.ts';
+import { playTradeOffPoint } from '../../src/engine/figures/play-point.ts';
+import type { RecordedResults } from '../../src/ui/subjects/recorded.ts';
 import { expectRecorded, readRecording } from './recording.ts';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
@@ -13,7 +13,7 @@ import type { DesignId } from '../../src/scenario/library/designs.ts';
 import { cardBaselineOf, HEADLINE_FIGURES } from '../../src/scenario/library/design-of.ts';
 import { measured } from '../measured.ts';
 
-type Headline = Recording['cards'][DesignId];
+type Headline = RecordedResults['cards'][DesignId];
 const recorded = () => readRecording().cards;
 const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
 
@@ -22,8 +22,8 @@ function headlineOf(design: DesignId, story = openerOf(design)): Headline {
   // Without another run, the story has both clusters, the global one first.
   const sides =
     other === null
-      ? playPoint(story).toReversed()
-      : [story, { ...other, stopWhenDrained: story.stopWhenDrained }].flatMap(playPoint);
+      ? playTradeOffPoint(story).toReversed()
+      : [story, { ...other, stopWhenDrained: story.stopWhenDrained }].flatMap(playTradeOffPoint);
   const figure = (side: number) => must(sides[side]?.figures[HEADLINE_FIGURES[design]], 'a figure');
   return { own: figure(0), baseline: figure(1) };
 }

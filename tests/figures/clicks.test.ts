@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf as checkedEngineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
@@ -8,15 +8,15 @@ import { US_PER_S } from '../../src/model/time.ts';
 import { withOtherRecoveryMethod } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { baselineOf } from '../../src/scenario/library/design-of.ts';
-import { stepRun } from '../../src/scenario/library/path-runs.ts';
-import { clickRows } from '../../src/ui/narration/click-table.ts';
-import { designColumns, nameOfSide, designTableRows } from '../../src/ui/narration/design-table.ts';
+import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
+import { clickComparisonRows } from '../../src/ui/narration/click-table.ts';
+import { designColumns, comparisonSideName, designTableRows } from '../../src/ui/narration/design-table.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-labels.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
-import { relayAt } from '../../src/ui/subjects/relay.ts';
+import { replicationRoutePictureAt } from '../../src/ui/subjects/relay.ts';
 import { tellerOf } from '../narration/teller.ts';
 import { cellsOf } from '../stories/cells.ts';
 import { engineOf, measured, verbClicks } from './moment.ts';
@@ -31,7 +31,7 @@ function runOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
   const engine = engineOf(story);
   for (const { at, ...action } of changedScenario({ ...story, commands: [] }, clicks).commands) {
     engine.advance(at, Infinity, true);
-    click(engine, action, { keeps: 'nothing', continues: 'always' });
+    performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
   }
   engine.advance(Math.round(seconds * US_PER_S), Infinity, true);
   return engine;
@@ -93,7 +93,7 @@ test('a shift is told as all pairs measured it', () => {
 test('the mean is of all writes up to the playhead', () => {
   const engine = runOf(FIRST, 5, '2s transferLeader region=4 store=3');
   const { experiment, stepsFrom: from } = narrateRun(engine, FIRST, 0, Infinity);
-  const { name, cells } = must(clickRows(must(experiment, 'an experiment'), null)[0], 'a row');
+  const { name, cells } = must(clickComparisonRows(must(experiment, 'an experiment'), null)[0], 'a row');
   expect(name).toBe('Mean write');
   const { doc, at: to } = engine;
   expect(
@@ -103,7 +103,9 @@ test('the mean is of all writes up to the playhead', () => {
 
 function litRows(story: ScenarioDoc, seconds: number, ...clicks: string[]): string[] {
   const { experiment } = narrateRun(runOf(story, seconds, ...clicks), story, 0, Infinity);
-  return clickRows(must(experiment, 'an experiment'), null).flatMap(({ name, isLit }) => (isLit ? name : []));
+  return clickComparisonRows(must(experiment, 'an experiment'), null).flatMap(({ name, isLit }) =>
+    isLit ? name : [],
+  );
 }
 
 test('retries light only their own row', () => {
@@ -130,9 +132,11 @@ test('nothing flows into a zone that is cut off, or is billed for it', () => {
   const before = engine.frame();
   const inside = before.stores.flatMap(({ id, az }) => (az === 'az-2' ? id : []));
   engine.advance(2.2 * US_PER_S, Infinity, true);
-  expect(relayAt(engine.frame()).copies.filter(({ to, isPaid }) => isPaid && inside.includes(to))).toEqual(
-    [],
-  );
+  expect(
+    replicationRoutePictureAt(engine.frame()).copies.filter(
+      ({ to, isPaid }) => isPaid && inside.includes(to),
+    ),
+  ).toEqual([]);
   engine.advance(3.5 * US_PER_S, Infinity, true);
   const frame = engine.frame();
   expect(frame.replication?.copies.filter(({ to }) => inside.includes(to))).toEqual([]);
@@ -160,7 +164,7 @@ test('views that were already down count as restarted', () => {
     verbClicks(engine).find(([first]) => first?.do === 'kill'),
     'Kill node',
   ))
-    click(engine, action, { keeps: 'nothing', continues: 'always' });
+    performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
   const other = baselineOf(design, engine.doc);
   const measure = (doc: ScenarioDoc) => measured(doc, engine.at, 7_570_000);
   const [row] = designTableRows(
@@ -176,10 +180,9 @@ test('a disaster’s moment does not read as its loss, and a baseline says that 
     measured(doc, 0, at),
     measured(must(withOtherRecoveryMethod(doc), 'a baseline'), 0, at),
   ];
-  expect(designColumns({ design: 'undo', own, baseline }).map((side) => nameOfSide(side, 'short'))).toEqual([
-    'flashback',
-    'undo, no log',
-  ]);
+  expect(
+    designColumns({ design: 'undo', own, baseline }).map((side) => comparisonSideName(side, 'short')),
+  ).toEqual(['flashback', 'undo, no log']);
   expect(own.frame.caveats.map(caveatTitle).join()).toMatch(/· at 5\.780\ss/);
 });
 
@@ -210,7 +213,7 @@ test.each(['en', 'zh'] as const)(
 );
 
 test('a violation that the run had before a click is not told as its result', () => {
-  const story = must(stepRun({ design: 'ticdc', step: 3 }), 'a step');
+  const story = must(scenarioOfLesson({ design: 'ticdc', step: 3 }), 'a step');
   const { doc, at: now } = runOf(story, 6.35, '4.46s kill process=store-2', '5.01s pause process=pd-1');
   const engine = checkedEngineOf(doc);
   engine.advance(now);
@@ -219,7 +222,7 @@ test('a violation that the run had before a click is not told as its result', ()
 });
 
 test('no Region of the sorter is the lowest while one without a stream holds the watermark', () => {
-  const story = must(stepRun({ design: 'ticdc', step: 3 }), 'a step');
+  const story = must(scenarioOfLesson({ design: 'ticdc', step: 3 }), 'a step');
   const box = { x: 200, y: 0, w: 700, h: 300 };
   const lowestIn = (engine: ReturnType<typeof runOf>) => {
     const axis = keyAxisOf(engine.frame().regions, { firstKeys: [], splitKeys: [] }, box, 1);
@@ -238,7 +241,7 @@ test('views that commit together with a slow one are not said to go on', () => {
 
 test('the worst age names the view that it leaves out', () => {
   const design = 'partial-checkpoints';
-  const own = measured(must(stepRun({ design, step: 5 }), 'a step'), 0, 4 * US_PER_S);
+  const own = measured(must(scenarioOfLesson({ design, step: 5 }), 'a step'), 0, 4 * US_PER_S);
   expect(designTableRows(design, designColumns({ design, own, baseline: null }))[1]?.name).toBe(
     'Worst age except alike',
   );
@@ -246,7 +249,7 @@ test('the worst age names the view that it leaves out', () => {
 
 test('a former leader’s copies are not counted beside the new one’s', () => {
   const engine = runOf(storyOf('fr-three-az-learners'), 1.9, '1.5s transferLeader region=1 store=3');
-  const paid = relayAt(engine.frame()).copies.filter(({ isPaid }) => isPaid);
+  const paid = replicationRoutePictureAt(engine.frame()).copies.filter(({ isPaid }) => isPaid);
   expect(paid.map(({ from, to }) => `${from}>${to}`).sort()).toEqual(['3>1', '3>2']);
 });
 
@@ -270,7 +273,7 @@ test('without agents, every follower has one ribbon after the leader has moved',
   const story = must(baselineOf('follower-replication', storyOf('fr-vs-leader')), 'a baseline');
   const engine = runOf(story, 1.9, '1.5s transferLeader region=1 store=3');
   expect(
-    relayAt(engine.frame())
+    replicationRoutePictureAt(engine.frame())
       .copies.map(({ to }) => to)
       .sort((a, b) => a - b),
   ).toEqual([1, 2, 4, 5, 6]);
@@ -295,6 +298,6 @@ test('“caught up” waits for a target that lacks a change below the checkpoin
 });
 
 test('the leader of another Region is not drawn as a follower that sends copies', () => {
-  const { copies } = relayAt(runOf(storyOf('fr-trouble'), 3).frame());
+  const { copies } = replicationRoutePictureAt(runOf(storyOf('fr-trouble'), 3).frame());
   expect(copies.map(({ from, to }) => `${from}>${to}`).sort()).toEqual(['1>2', '1>3', '1>5', '3>4', '3>6']);
 });

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { hash32 } from '../../src/base/hash.ts';
-import { playPoint } from '../../src/engine/figures/play-point.ts';
+import { playTradeOffPoint } from '../../src/engine/figures/play-point.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { parseDuration } from '../../src/model/time.ts';
-import { buildPointFigures, type PlottedId, type CurveKind } from '../../src/model/trade-off.ts';
+import { buildPointFigures, type PlottedFigureId, type CurveKind } from '../../src/model/trade-off.ts';
 import { DIAL_IDS, type DialId } from '../../src/scenario/trade-off/dials.ts';
 import { nameOfPoint, planVary, type VaryPlan } from '../../src/scenario/trade-off/plan.ts';
 import { resultOfPoint, type PlanResults } from '../../src/scenario/trade-off/report.ts';
@@ -26,7 +26,7 @@ function hashOf(id: DialId): number {
   return hash32(JSON.stringify([golden, documents]));
 }
 
-type Bounds = readonly (readonly [CurveKind, PlottedId, least: number, most: number])[];
+type Bounds = readonly (readonly [CurveKind, PlottedFigureId, least: number, most: number])[];
 
 /** What follows from each protocol, for a value in ms. The protocol pages give the reasons. */
 const ARITHMETIC: Readonly<Record<DialId, (value: number) => Bounds>> = {
@@ -75,7 +75,7 @@ function missesOf(id: DialId, plan: VaryPlan, answers: PlanResults): string[] {
 }
 
 test.each(DIAL_IDS)('the dial of %s shows what its runs measure @full', { timeout: 240_000 }, (id) => {
-  expectRecorded('dials', id, { of: hashOf(id), answers: planOf(id).runs.map(playPoint) });
+  expectRecorded('dials', id, { of: hashOf(id), answers: planOf(id).runs.map(playTradeOffPoint) });
 });
 
 test.each(DIAL_IDS)(
@@ -109,5 +109,5 @@ test.each(
   ),
 )('the dial of %s agrees with arithmetic on seed %i too @full', { timeout: 240_000 }, (id, seed) => {
   const plan = planOf(id, seed);
-  expect(missesOf(id, plan, plan.runs.map(playPoint))).toEqual([]);
+  expect(missesOf(id, plan, plan.runs.map(playTradeOffPoint))).toEqual([]);
 });

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { REGION_CHANGES } from '../../src/model/events/raft.ts';
 import type { TraceEvent, TraceRecord } from '../../src/model/trace.ts';
-import { labelOf } from '../../src/ui/causes/log-entries.tsx';
-import { replicasAt } from '../../src/ui/subjects/replicas.ts';
+import { logEntryLabel } from '../../src/ui/causes/log-entries.tsx';
+import { replicaLogsAt } from '../../src/ui/subjects/replicas.ts';
 
 function traceOf(story: string, seconds: number): TraceRecord[] {
   const engine = engineOf(storyOf(story), false);
@@ -44,14 +44,17 @@ test.each([
 });
 
 test('a rollback is named, and a write that does not fit shows its kind', () => {
-  const [replica] = replicasAt(traceOf('late-lock', 4.42), 2, Infinity).replicas.values();
-  const labels = (w: number) => [...(replica?.entries.values() ?? [])].map((entry) => labelOf(entry, w).text);
+  const [replica] = replicaLogsAt(traceOf('late-lock', 4.42), 2, Infinity).replicas.values();
+  const labels = (w: number) =>
+    [...(replica?.entries.values() ?? [])].map((entry) => logEntryLabel(entry, w).text);
   expect(labels(60).slice(-4)).toEqual(['Prewrite', 'Commit', 'Prewrite', 'Rollback']);
   expect(labels(34)).not.toContain('');
 });
 
 test('a change of a Region is named before any store has applied it', () => {
   const records = traceOf('merged-away', 3).filter(({ event }) => event.kind === 'raft.appended');
-  const [replica] = replicasAt(records, 2, Infinity).replicas.values();
-  expect([...(replica?.entries.values() ?? [])].map((entry) => labelOf(entry).text)).toContain('CommitMerge');
+  const [replica] = replicaLogsAt(records, 2, Infinity).replicas.values();
+  expect([...(replica?.entries.values() ?? [])].map((entry) => logEntryLabel(entry).text)).toContain(
+    'CommitMerge',
+  );
 });

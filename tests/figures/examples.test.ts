@@ -3,7 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { layoutOf, customTimersOf } from '../../src/scenario/layouts/layout.ts';
+import { reduceToLayout, customTimersOf } from '../../src/scenario/layouts/layout.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
@@ -88,7 +88,7 @@ test('downstream has the name that the stage gives it, and a speed is no odd fra
 
 test('a layout names the timers that are not production’s', () => {
   const timersWith = (...set: string[]) => {
-    const layout = layoutOf(changedScenario(withTimers(storyOf('first-light'), 'real'), [], set));
+    const layout = reduceToLayout(changedScenario(withTimers(storyOf('first-light'), 'real'), [], set));
     return customTimersOf(must(layout.ok ? layout.value : null, 'a layout'));
   };
   expect(timersWith()).toEqual([]);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { effectsText, outcomeText, resultLine } from '../../src/cli/outcome-text.ts';
-import { effectsBetween } from '../../src/engine/index.ts';
+import { comparisonVerdictText, outcomeText, resultLine } from '../../src/cli/outcome-text.ts';
+import { differencesBetweenRuns } from '../../src/engine/index.ts';
 import {
   storyWithoutCommands,
   changedScenario,
   playToEnd,
-  sentencesOf,
+  outcomeInEnglish,
 } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
@@ -32,8 +32,8 @@ test('refused writes are time without service, with their cause, until timestamp
 test('a run whose writes fail is introduced as worse, and not as faster', () => {
   const runOf = (scenario: ScenarioDoc) => ({ ...playToEnd(scenario).report(), scenario });
   const [a, b] = [runOf(STORY), runOf(changedScenario(STORY, [KILL_PD]))];
-  const effects = effectsBetween(a, b);
-  const text = effectsText(effects.ok ? effects.value : [], a.outcome, b.outcome, false);
+  const effects = differencesBetweenRuns(a, b);
+  const text = comparisonVerdictText(effects.ok ? effects.value : [], a.outcome, b.outcome, false);
   expect(text).toMatch(/^b is worse/);
   expect(text).toContain(`${b.outcome.service.failed} writes failed, not 0`);
   expect(text).not.toMatch(/better|on average/);
@@ -52,7 +52,7 @@ test('a lock timeout is a failed write, and one locked row is no outage of its R
   ]).report();
   expect(outcome.result).toBe('degraded');
   expect(outcome.service).toMatchObject({ failed: 1, gaps: [{ lockedKey: 't1_r3' }] });
-  for (const text of [outcomeText(outcome), sentencesOf(outcome)]) {
+  for (const text of [outcomeText(outcome), outcomeInEnglish(outcome)]) {
     expect(text).toContain('t1_r3');
     expect(text).not.toContain('no service');
   }

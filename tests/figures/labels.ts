@@ -1,16 +1,16 @@
 import type { EngineCore } from '../../src/engine/core.ts';
-import { rootsOf } from '../../src/model/cause.ts';
+import { rootCausesOf } from '../../src/model/cause.ts';
 import type { Disruption } from '../../src/model/disruption.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { SimTime } from '../../src/model/time.ts';
-import type { RootStatement } from '../../src/model/words/causes.ts';
+import type { RootCauseStatement } from '../../src/model/words/causes.ts';
 import type { ScenarioCommand } from '../../src/scenario/document/document.ts';
 import { isTestWrite } from '../../src/scenario/document/test-write.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
-import { costsOn, labelsOf } from '../../src/ui/story/cost-labels.ts';
-import type { Label, PlotMetric } from '../../src/ui/story/cost-labels.ts';
-import { CHARTS } from '../../src/ui/story/parts.ts';
+import { disruptionsOnPlot, disruptionCauseLabels } from '../../src/ui/story/cost-labels.ts';
+import type { DisruptionCauseLabel, PlotMetric } from '../../src/ui/story/cost-labels.ts';
+import { CHART_OF_DESIGN } from '../../src/ui/story/parts.ts';
 import { engineOf } from './moment.ts';
 
 /** Judges the chart's labels by runs that lack commands, and by the quantity that is plotted under each label. */
@@ -50,8 +50,8 @@ export function wrongLabels(engine: EngineCore, from: SimTime, others: Others = 
   const { frame } = trial;
   const known = { scenario: doc, journal: engine.journal(from, at), series: engine.series(from, at, 601) };
   const wrong = plotsOf(trial).flatMap(([quantity, place]) => {
-    const costs = costsOn(quantity, place, known, frame, at);
-    const labels = labelsOf(costs, frame);
+    const costs = disruptionsOnPlot(quantity, place, known, frame, at);
+    const labels = disruptionCauseLabels(costs, frame);
     return [
       ...costs.flatMap((cost) => {
         const own = labels.filter((label) => label.cost === cost);
@@ -82,7 +82,7 @@ function trialOf(engine: EngineCore, others: Others): Trial {
 
 function plotsOf({ engine, frame }: Trial): (readonly [PlotMetric, place: number])[] {
   const design = designOf(engine.doc);
-  const chart = design === null ? 'latency' : CHARTS[design];
+  const chart = design === null ? 'latency' : CHART_OF_DESIGN[design];
   if (chart === 'view-age') return frame.streams.map((_, place) => [chart, place]);
   return [
     [chart === 'latency' ? 'lag' : chart, 0],
@@ -91,7 +91,12 @@ function plotsOf({ engine, frame }: Trial): (readonly [PlotMetric, place: number
 }
 
 /** A labelled cost is gone without the commands, and what a label names is needed for it, or is enough for it. */
-function misnamed(quantity: PlotMetric, cost: Disruption, labels: readonly Label[], trial: Trial): string[] {
+function misnamed(
+  quantity: PlotMetric,
+  cost: Disruption,
+  labels: readonly DisruptionCauseLabel[],
+  trial: Trial,
+): string[] {
   const { frame, acts, without } = trial;
   const before = acts.filter(({ at }) => at <= cost.to);
   const sizeWithout = (left: Commands) => sizeOf(quantity, cost, without(left));
@@ -105,7 +110,7 @@ function misnamed(quantity: PlotMetric, cost: Disruption, labels: readonly Label
   return labels.flatMap(({ cause, words, from }) => {
     // The failures that take a majority are enough only together.
     const named = before.filter(
-      (command) => command.at <= from && rootsOf(cause).some((says) => speaksOf(says, command, frame)),
+      (command) => command.at <= from && rootCausesOf(cause).some((says) => speaksOf(says, command, frame)),
     );
     if (named.length === 0 || whole - sizeWithout(named) > leastUs) return [];
     const isEnough = sizeWithout(before.filter((each) => !named.includes(each))) - calm >= leastUs;
@@ -157,7 +162,11 @@ function worstLagOf(run: EngineCore, id: string, from: SimTime, to: SimTime): nu
 }
 
 /** Whether a root names what a command has done. */
-function speaksOf([kind, ...about]: RootStatement, command: ScenarioCommand, { processes }: Frame): boolean {
+function speaksOf(
+  [kind, ...about]: RootCauseStatement,
+  command: ScenarioCommand,
+  { processes }: Frame,
+): boolean {
   const names = new Set(JSON.stringify(about).split(/[^\w/-]+/));
   const is = (kinds: string) => new RegExp(`^cause\\.(${kinds})`).test(kind);
   const isInZone = (zone: string) =>

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { outcomeText } from '../../src/cli/outcome-text.ts';
-import { changedScenario, deliveryOf, sentencesOf } from '../../src/engine/outcome/testing.ts';
+import { changedScenario, deliveryStateById, outcomeInEnglish } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { lagAt } from '../../src/model/journal.ts';
 import { isCompleteToCheckpoint } from '../../src/model/refuted.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { lagUsOf } from '../../src/ui/base/lookup.ts';
-import { lagsUntil } from '../../src/ui/chart/lag.ts';
+import { changefeedLagUs } from '../../src/ui/base/lookup.ts';
+import { lagSamplesUntil } from '../../src/ui/chart/lag.ts';
 
 const FAST = storyOf('a-store-dies', { commands: [] });
 const PRODUCTION = withTimers(FAST, 'real');
@@ -21,9 +21,12 @@ test.each([
   const engine = engineOf(changedScenario(story, script));
   for (let at = 130 * US_PER_MS; at <= seconds * US_PER_S; at += 130 * US_PER_MS) {
     engine.advance(at);
-    const printedUs = must(lagUsOf(engine.frame(), 'cf-1'), 'a lag');
+    const printedUs = must(changefeedLagUs(engine.frame(), 'cf-1'), 'a lag');
     const curve = must(engine.journal(at, at).lags[0], 'a curve');
-    const drawn = [lagsUntil(curve, at).at(-1)?.value, lagAt(must(curve.checkpoint, 'a checkpoint'), at)];
+    const drawn = [
+      lagSamplesUntil(curve, at).at(-1)?.value,
+      lagAt(must(curve.checkpoint, 'a checkpoint'), at),
+    ];
     // Timestamps count whole milliseconds.
     for (const us of drawn)
       expect(Math.abs((us ?? NaN) - printedUs), `at ${at}`).toBeLessThanOrEqual(US_PER_MS);
@@ -35,14 +38,16 @@ test('keys that a scan has overtaken are told as that, and not as lag', () => {
   const engine = engineOf(changedScenario(PRODUCTION, CUT), false);
   engine.advance(22 * US_PER_S);
   const { outcome } = engine.frame();
-  const delivery = deliveryOf(outcome, 'cf-1');
+  const delivery = deliveryStateById(outcome, 'cf-1');
   expect(delivery.lagMs).toBeLessThan(7_500);
   expect(delivery.overtaken).toBeGreaterThan(0);
   expect(isCompleteToCheckpoint(outcome, delivery)).toBe(false);
-  expect(sentencesOf(outcome)).toMatch(new RegExp(`has ${delivery.overtaken} keys? behind its checkpoint`));
+  expect(outcomeInEnglish(outcome)).toMatch(
+    new RegExp(`has ${delivery.overtaken} keys? behind its checkpoint`),
+  );
   expect(outcomeText(outcome)).toMatch(new RegExp(`${delivery.overtaken} keys? behind the checkpoint`));
 
   engine.advance(26 * US_PER_S);
   const later = engine.frame().outcome;
-  expect(isCompleteToCheckpoint(later, deliveryOf(later, 'cf-1'))).toBe(true);
+  expect(isCompleteToCheckpoint(later, deliveryStateById(later, 'cf-1'))).toBe(true);
 });

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS } from '../../src/model/time.ts';
-import { advancePlayhead, slowMotionOf } from '../../src/ui/narration/pace.ts';
+import { advancePlayhead, slowMotionForSteps } from '../../src/ui/narration/pace.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { logAt } from '../../src/ui/subjects/log.ts';
+import { raftLogPictureAt } from '../../src/ui/subjects/log.ts';
 import { regionsApplyingLate } from '../../src/ui/subjects/open-log.ts';
 import { wrongLanes, wrongStripes } from './lanes-and-logs.ts';
 import { recordsOf } from './recount.ts';
@@ -47,7 +47,7 @@ test('a merge that two stores have not applied is named and striped, and cuts th
   engine.advance(ms(2_350));
   const [frame, records] = [engine.frame(), recordsOf(engine.doc, engine.at)];
   expect(regionsApplyingLate(frame)[0]).toBe(2);
-  const { rows, indexes } = logAt(records, 2, frame.at, null, frame.peers);
+  const { rows, indexes } = raftLogPictureAt(records, 2, frame.at, null, frame.peers);
   expect(indexes.slice(0, 2)).toEqual([85, 80]);
   expect(rows.map(({ appliedTo }) => appliedTo)).toEqual([80, 80, undefined]);
   expect(rows[0]?.slots[0]?.entry?.kind).toBe('commit-merge');
@@ -73,7 +73,7 @@ test.each([
   engine.advance(from);
   expect(gapsIn(engine.frame())).toEqual([]);
   const { steps, stepsFrom } = narrateRun(engine, story, ms(1_000));
-  const pace = slowMotionOf(stepsFrom, steps, story.rate);
+  const pace = slowMotionForSteps(stepsFrom, steps, story.rate);
   const end = Math.max(...steps.map(({ at }) => at ?? 0)) + ms(200);
   const seenUs = { ended: 0, scanning: 0 };
   for (let at = from; at < end; at = advancePlayhead(pace, at, ms(20), story.rate)) {

@@ -2,7 +2,7 @@ import type { CaptureSpanRow, Frame } from '../../src/model/frame.ts';
 import { encodeRawKey } from '../../src/model/key.ts';
 import { rangeContains } from '../../src/model/region.ts';
 import type { EventOf, TraceRecord } from '../../src/model/trace.ts';
-import { isUnapplied, logAt } from '../../src/ui/subjects/log.ts';
+import { isEntryUnapplied, raftLogPictureAt } from '../../src/ui/subjects/log.ts';
 
 /** Judges the lanes' gaps and the Log's stripes by what the stores wrote into the trace. */
 
@@ -111,9 +111,9 @@ export function wrongStripes({ at, peers, stores }: Frame, records: readonly Tra
     const wrong = `store ${store} has applied ${applied} of ${commit} in Region ${region} since ${since}`;
     if (isApplyLate !== (Math.min(commit, persisted) > applied && at - since >= LATE_US)) return wrong;
     if (!isApplyLate) return [];
-    const row = logAt(records, region, at, null, peers).rows.find((each) => each.store === store);
+    const row = raftLogPictureAt(records, region, at, null, peers).rows.find((each) => each.store === store);
     return row?.slots.every(
-      ({ index }) => isUnapplied(row, index) === (index > applied && index <= commit),
+      ({ index }) => isEntryUnapplied(row, index) === (index > applied && index <= commit),
     ) === true
       ? []
       : wrong;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { SorterView } from '../../src/model/sorter-view.ts';
@@ -9,15 +9,15 @@ import { US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { DESIGN_IDS, designOfStory, type DesignId } from '../../src/scenario/library/designs.ts';
-import { stepRun } from '../../src/scenario/library/path-runs.ts';
-import { stepHref, stepsOf } from '../../src/scenario/library/paths.ts';
+import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
+import { stepHref, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
 import { readAddress, runAddress, writeAddress } from '../../src/scenario/link/address.ts';
-import type { Histories } from '../../src/ui/subjects/histories.ts';
+import type { CommitHistoriesPicture } from '../../src/ui/subjects/histories.ts';
 import { partOf } from '../matrix.ts';
 import { engineOf, verbClicks } from './moment.ts';
 import { pictureAt, wrongPictures } from './pictures.ts';
 
-const runOf = (design: DesignId, step: number) => must(stepRun({ design, step }), 'a step');
+const runOf = (design: DesignId, step: number) => must(scenarioOfLesson({ design, step }), 'a step');
 
 function engineAt(scenario: ScenarioDoc, seconds: number): EngineCore {
   const engine = engineOf(scenario);
@@ -25,7 +25,7 @@ function engineAt(scenario: ScenarioDoc, seconds: number): EngineCore {
   return engine;
 }
 
-async function historiesAt(engine: EngineCore): Promise<Histories> {
+async function historiesAt(engine: EngineCore): Promise<CommitHistoriesPicture> {
   const picture = await pictureAt(engine);
   return must(picture.is === 'histories' ? picture : null, 'two histories');
 }
@@ -33,7 +33,7 @@ async function historiesAt(engine: EngineCore): Promise<Histories> {
 test.each(DESIGN_IDS)(
   'each step of %s has an address, a run that fits a link, and a story on its card',
   async (design) => {
-    for (const { step } of stepsOf(design)) {
+    for (const { step } of stepsOfLearningPath(design)) {
       const run = runOf(design, step);
       expect(await readAddress(stepHref({ design, step }))).toMatchObject({
         value: { address: { kind: 'path', design, step } },
@@ -131,7 +131,8 @@ test.each(
     const from = seconds * (name.includes('production') ? 5 : 1);
     for (const actions of partOf(verbClicks(engineAt(run, from)), 2)) {
       const engine = engineAt(run, from);
-      for (const action of actions) click(engine, action, { keeps: 'nothing', continues: 'always' });
+      for (const action of actions)
+        performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
       const at = engine.at + 430_000;
       const seen = async () => [await pictureAt(engine), engine.sorter('cf-1', ''), engine.frame().streams];
       engine.advance(at, Infinity, true);

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { must } from '../../src/base/assert.ts';
-import { createCore } from '../../src/engine/core.ts';
+import { createEngineCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
@@ -13,15 +13,15 @@ import { rewindTargetOf } from '../../src/ui/base/playable.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { clientVerb } from '../../src/ui/narration/client-verb.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
-import { chosenRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import { actionTargetRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
 import { traceKindsToKeep } from '../../src/ui/subjects/for-story.ts';
-import { isImported } from '../../src/scenario/document/imported.ts';
+import { isImportedScenario } from '../../src/scenario/document/imported.ts';
 import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
-import { stepRun } from '../../src/scenario/library/path-runs.ts';
-import { stepsOf } from '../../src/scenario/library/paths.ts';
+import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
+import { stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
 import { readGolden } from '../goldens.ts';
 import { withLightLoad } from '../light.ts';
 import { quickButtons } from '../offers.ts';
@@ -36,9 +36,11 @@ const REQUESTS_PER_S = { watchable: 30, real: 10 };
 
 const CHEAP = libraryList()
   .map(({ id }) => storyOf(id))
-  .filter((story) => !isImported(story) && readGolden(story.id).events <= EVENTS_MAX)
+  .filter((story) => !isImportedScenario(story) && readGolden(story.id).events <= EVENTS_MAX)
   .filter(({ cluster }) => cluster.splitKeys.length < REGIONS_MAX);
-const PATHS = DESIGN_IDS.flatMap((design) => stepsOf(design).map((place) => must(stepRun(place), 'a step')));
+const PATHS = DESIGN_IDS.flatMap((design) =>
+  stepsOfLearningPath(design).map((place) => must(scenarioOfLesson(place), 'a step')),
+);
 /** The first screen is drawn as often as all the paths. */
 const STORIES = [...CHEAP, ...PATHS, ...PATHS.map(() => storyOf('a-store-dies'))];
 
@@ -54,7 +56,7 @@ const PLAN = fc.record({
 });
 
 export function engineOf(story: ScenarioDoc): EngineCore {
-  const built = createCore(story, {
+  const built = createEngineCore(story, {
     history: true,
     isOpenEnded: true,
     checks: [],
@@ -101,13 +103,13 @@ export function drawMoment(seed: number, mayTouch = true, id?: string) {
     refused.push(...verbs.flat().filter((action) => engine.impossible(action) !== null));
     const offered = isVerb && verbs.length > 0 ? verbs : likely;
     for (const action of offered[which % offered.length] ?? [])
-      click(engine, action, { keeps: 'nothing', continues: 'always' });
+      performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
   }
   const touch = mayTouch ? drawn : null;
   if (touch !== null) wait(lookAfterMs % 700);
   for (const action of touchOf(touch, engine)) {
     if (engine.impossible(action) !== null) refused.push(action);
-    click(engine, action, { keeps: 'nothing', continues: 'always' });
+    performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
   }
   wait(lookAfterMs);
   return { story, engine, refused };
@@ -119,7 +121,7 @@ function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
   if (touch === null || rewindTargetOf(frame) !== null) return [];
   if (touch === 'balance') return balanceOffers(frame).flatMap(({ action, also = [] }) => [action, ...also]);
   if (touch === 'write') {
-    const verb = clientVerb(scenario, scenario.commands, frame, chosenRegion(frame, null, null));
+    const verb = clientVerb(scenario, scenario.commands, frame, actionTargetRegion(frame, null, null));
     return verb.action === null ? [] : [verb.action, ...(verb.also ?? [])];
   }
   const since = scenario.commands.findLast(({ at }) => at <= frame.at)?.at ?? 0;
@@ -135,7 +137,7 @@ function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
 
 export function verbClicks(engine: EngineCore): Action[][] {
   const [scenario, frame] = [engine.doc, engine.frame()];
-  const region = chosenRegion(frame, null, null);
+  const region = actionTargetRegion(frame, null, null);
   const usual = defaultVerbs(frame, region, null, undefined);
   return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual }).flatMap((verb) =>
     verb.action === null ? [] : [[verb.action, ...(verb.also ?? [])]],

@@ -6,7 +6,7 @@ import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { writesRows } from '../../src/scenario/workloads/traits.ts';
-import { clickRows } from '../../src/ui/narration/click-table.ts';
+import { clickComparisonRows } from '../../src/ui/narration/click-table.ts';
 import { designColumns, designTableRows } from '../../src/ui/narration/design-table.ts';
 import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
@@ -43,7 +43,7 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
   const summary = engine.summary(from, at);
   const own = { doc, records, from, to: at, waitsUs: engine.journal(at, at).waitsUs };
   if (episode !== null && told.experiment !== null && told.compares) {
-    const rows = clickRows(told.experiment, doc.cluster.changefeeds[0]?.id ?? null);
+    const rows = clickComparisonRows(told.experiment, doc.cluster.changefeeds[0]?.id ?? null);
     const column = (i: number) => rows.map(({ name, cells }): Cell => [name, cells[i]]);
     const commands = doc.commands.filter((_, i) => !episode.spec.commands.includes(i));
     wrong.push(

@@ -8,8 +8,8 @@ import type { StreamRow } from '../../src/model/streaming/rows.ts';
 import type { TraceEvent, TraceKind } from '../../src/model/trace.ts';
 import { TS_ZERO, type Ts } from '../../src/model/ts.ts';
 import { subjectFor } from '../../src/ui/subjects/for-story.ts';
-import { pictureOf, type Picture } from '../../src/ui/subjects/picture.ts';
-import { sorterKeyOf } from '../../src/ui/subjects/sorter-key.ts';
+import { pictureDataAt, type PictureData } from '../../src/ui/subjects/picture.ts';
+import { keyOfSorterToShow } from '../../src/ui/subjects/sorter-key.ts';
 import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
 import { wrongLanes, wrongStripes } from './lanes-and-logs.ts';
 import { recordsOf } from './recount.ts';
@@ -25,7 +25,7 @@ export async function wrongPictures(
   const frame = engine.frame();
   const found = [
     ...frame.changefeeds.flatMap(({ id }) =>
-      wrongSorter(engine.sorter(id, sorterKeyOf(frame, id, null, undefined)), events),
+      wrongSorter(engine.sorter(id, keyOfSorterToShow(frame, id, null, undefined)), events),
     ),
     ...frame.streams.flatMap((stream) => wrongEpochs(stream, events)),
     ...wrongLanes(frame, records),
@@ -36,9 +36,9 @@ export async function wrongPictures(
   return found.filter((each) => each !== false);
 }
 
-export async function pictureAt(engine: EngineCore): Promise<Picture> {
+export async function pictureAt(engine: EngineCore): Promise<PictureData> {
   const subject = subjectFor(engine.doc);
-  return pictureOf(
+  return pictureDataAt(
     subject,
     engine.frame(),
     await fetchSubjectRecords(subject, engine.at, async (filter) => engine.search(filter, undefined)),
@@ -129,7 +129,7 @@ function wrongTags({ peers, stores }: Frame, events: readonly TraceEvent[]) {
     });
 }
 
-function wrongHistories(picture: Picture, { undo }: Frame, events: readonly TraceEvent[]) {
+function wrongHistories(picture: PictureData, { undo }: Frame, events: readonly TraceEvent[]) {
   if (picture.is !== 'histories') return [];
   const pair = events.findLast((event) => event.kind === 'syncpoint.written');
   const copies = writesIn(events, 'recovery').filter(({ key }) => key.startsWith('t1_'));

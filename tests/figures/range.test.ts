@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
@@ -130,7 +130,7 @@ describe.each([
       engine.advance(engine.at + rng.between(unitUs / 2, 2 * unitUs), Infinity, true);
       const offered = [...verbClicks(engine), ...FAULTS];
       for (const action of offered[rng.below(offered.length)] ?? [])
-        click(engine, action, { keeps: 'nothing', continues: 'always' });
+        performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
     }
     engine.advance(engine.at + 2 * unitUs, Infinity, true);
     const ranges = Array.from({ length: 25 }, () => {

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { actionsOf, replayedCommands } from '../../src/scenario/library/lessons/switches.ts';
-import { stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
+import { actionsOfButtonPress, replayedCommands } from '../../src/scenario/library/lessons/switches.ts';
+import { learningStepAt, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 import type { PathStepRef } from '../../src/scenario/library/paths.ts';
 import { timestampScaleOf } from '../../src/ui/pictures/clocks-scale.ts';
-import { accountSourcesOf } from '../../src/ui/subjects/accounts.ts';
+import { accountSpansByCapture } from '../../src/ui/subjects/accounts.ts';
 import { engineOf } from './moment.ts';
 import { pictureAt } from './pictures.ts';
 
-const engineFor = (place: PathStepRef) => engineOf(must(stepRun(place), 'a step'));
+const engineFor = (place: PathStepRef) => engineOf(must(scenarioOfLesson(place), 'a step'));
 
 function yourTurn(place: PathStepRef) {
-  const { on, switches = [] } = must(stepAt(place)?.stops.at(-1), 'a stop');
+  const { on, switches = [] } = must(learningStepAt(place)?.stops.at(-1), 'a stop');
   const engine = engineFor(place);
   engine.advance(must('at' in on ? on.at : null, 'a moment'), Infinity, true);
   return { engine, switches };
@@ -48,8 +48,8 @@ test.each([
   for (const name of presses.split(', ')) {
     const found = switches.find(({ label }) => label === name);
     const pressed = must(found && !('replays' in found) ? found : null, name);
-    for (const action of actionsOf(pressed, engine.frame(), engine.doc.commands))
-      expect(click(engine, action, { keeps: 'nothing', continues: 'always' }).ok).toBe(true);
+    for (const action of actionsOfButtonPress(pressed, engine.frame(), engine.doc.commands))
+      expect(performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' }).ok).toBe(true);
     engine.advance(engine.at + 3 * US_PER_S, Infinity, true);
   }
   const picture = await clocksOf(engine);
@@ -67,7 +67,7 @@ test('each capture stands above the accounts that it copies', async () => {
   const engine = engineFor({ design: 'undo', step: 1 });
   engine.advance(2 * US_PER_S, Infinity, true);
   const picture = await pictureAt(engine);
-  expect(picture.is === 'accounts' && accountSourcesOf(engine.frame(), picture.accounts).spans).toEqual([
+  expect(picture.is === 'accounts' && accountSpansByCapture(engine.frame(), picture.accounts).spans).toEqual([
     { process: 'capture-a', first: 5, count: 5 },
     { process: 'capture-b', first: 0, count: 5 },
   ]);

@@ -1,18 +1,18 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { expect } from 'vitest';
-import type { Recording } from '../../src/ui/subjects/recorded.ts';
+import type { RecordedResults } from '../../src/ui/subjects/recorded.ts';
 
 const FILE = new URL('../../src/ui/subjects/recorded.json', import.meta.url);
 
 export const RECORD_AGAIN =
   'record it again: TEST_ALL=1 UPDATE_GOLDEN=1 npx vitest run tests/figures --no-file-parallelism -t "its runs measure"';
 
-export const readRecording = () => JSON.parse(readFileSync(FILE, 'utf8')) as Recording;
+export const readRecording = () => JSON.parse(readFileSync(FILE, 'utf8')) as RecordedResults;
 
-export function expectRecorded<Part extends keyof Recording>(
+export function expectRecorded<Part extends keyof RecordedResults>(
   part: Part,
-  id: keyof Recording[Part],
+  id: keyof RecordedResults[Part],
   measured: unknown,
 ): void {
   const before = readRecording();

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { stepRun } from '../../src/scenario/library/path-runs.ts';
+import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 
 test('the agent’s lesson stops on the real messages, whose ranges agree with the replicas’ logs', () => {
-  const run = must(stepRun({ design: 'follower-replication', step: 2 }), 'a step');
+  const run = must(scenarioOfLesson({ design: 'follower-replication', step: 2 }), 'a step');
   const engine = engineOf(run, true);
   const stopAt = (id: string) => {
     const { on } = must(

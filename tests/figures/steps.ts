@@ -1,6 +1,6 @@
 import type { EngineCore } from '../../src/engine/core.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../src/model/trace.ts';
-import type { Step } from '../../src/ui/narration/evidence.ts';
+import type { ProtocolStep } from '../../src/ui/narration/evidence.ts';
 
 /** Judges the steps under the sentence. A promised one needs a rule or an exemption. */
 
@@ -69,14 +69,18 @@ const EXEMPTIONS: readonly (readonly [RegExp, reason: string])[] = [
 /** The page cannot foresee that PD gives an operator up, or what the script does next. Either releases it from its promises. */
 const releases = is('pd.operator-cancelled', 'command.applied');
 
-function ruleOf({ words }: Step): ((event: TraceEvent) => boolean) | undefined {
+function ruleOf({ words }: ProtocolStep): ((event: TraceEvent) => boolean) | undefined {
   const found = RULES.find(([pattern]) => pattern.test(words));
   const named = found?.[0].exec(words)?.[1];
   return found && ((event) => found[1](event, named));
 }
 
 /** A finished step with a rule has its record at its very moment. */
-export function wrongSteps(steps: readonly Step[], records: readonly TraceRecord[], now: number): string[] {
+export function wrongSteps(
+  steps: readonly ProtocolStep[],
+  records: readonly TraceRecord[],
+  now: number,
+): string[] {
   return steps.flatMap((step) => {
     const rule = ruleOf(step);
     if (rule === undefined || step.at === null || step.at > now) return [];
@@ -87,7 +91,7 @@ export function wrongSteps(steps: readonly Step[], records: readonly TraceRecord
 }
 
 /** Plays on without a click. */
-export function brokenPromises(engine: EngineCore, steps: readonly Step[]): string[] {
+export function brokenPromises(engine: EngineCore, steps: readonly ProtocolStep[]): string[] {
   let open = steps.filter(
     ({ at, words, isObstacle }) =>
       at === null && isObstacle !== true && !EXEMPTIONS.some(([pattern]) => pattern.test(words)),

@@ -5,14 +5,14 @@ import { must } from '../../src/base/assert.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { drawingAreaOf } from '../../src/ui/base/drawing-area.ts';
-import { notesOf } from '../../src/ui/causes/notes.ts';
-import { promiseReceipt } from '../../src/ui/causes/receipt-promises.ts';
+import { statusNotesInFrame } from '../../src/ui/causes/notes.ts';
+import { orderOrProgressReceipt } from '../../src/ui/causes/receipt-promises.ts';
 import { effectText } from '../../src/ui/narration/effect.ts';
 import { storyResultText } from '../../src/ui/narration/result.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { CopiesPicture } from '../../src/ui/pictures/copies-picture.tsx';
+import { ReplicatedKeysPicture } from '../../src/ui/pictures/copies-picture.tsx';
 import { RelayPicture } from '../../src/ui/pictures/relay-picture.tsx';
-import { relayAt } from '../../src/ui/subjects/relay.ts';
+import { replicationRoutePictureAt } from '../../src/ui/subjects/relay.ts';
 import { cellsOf } from '../stories/cells.ts';
 import { measured } from './moment.ts';
 
@@ -26,7 +26,9 @@ test('keys that were not compared are not counted', async () => {
   const run = measured(storyOf('rawkv-case-1'), 0, 2e6);
   const picture = { is: 'copies', keys: run.frame.downstream } as const;
   expect(picture.keys).toBeNull();
-  expect(renderToStaticMarkup(createElement(CopiesPicture, { picture, sheet }))).not.toMatch(/\d keys/);
+  expect(renderToStaticMarkup(createElement(ReplicatedKeysPicture, { picture, sheet }))).not.toMatch(
+    /\d keys/,
+  );
   const engine = engineOf(run.scenario, true);
   engine.advance(2e6);
   const result = await storyResultText(run, null, (filter) => Promise.resolve(engine.trace(filter)));
@@ -37,7 +39,7 @@ test('keys that were not compared are not counted', async () => {
 test('traffic that was not measured has no bill', () => {
   const { frame } = measured(storyOf('fr-vs-leader'), 0, 1e6);
   const [known, unknown] = [frame, { ...frame, replication: null }].map((each) =>
-    renderToStaticMarkup(createElement(RelayPicture, { picture: relayAt(each), sheet })),
+    renderToStaticMarkup(createElement(RelayPicture, { picture: replicationRoutePictureAt(each), sheet })),
   );
   expect(known).toMatch(/paid copies, \$\d/);
   expect(unknown).not.toMatch(/\$|paid cop/);
@@ -50,7 +52,9 @@ test.each([
   const engine = engineOf(storyOf(story), false);
   engine.advance(at);
   expect(engine.frame().timers).toContainEqual(expect.objectContaining({ what, leftUs: 0 }));
-  expect(JSON.stringify([notesOf(engine.frame()), cellsOf(engine.frame())])).not.toMatch(/\b0\.00.s/);
+  expect(JSON.stringify([statusNotesInFrame(engine.frame()), cellsOf(engine.frame())])).not.toMatch(
+    /\b0\.00.s/,
+  );
 });
 
 test('a changefeed that was removed has not caught up', () => {
@@ -64,6 +68,11 @@ test('a changefeed that was removed has not caught up', () => {
   const effects = [{ figure: 'lag', subject: 'cf-1', a: 7_000, b: 3_000 }] as const;
   const circumstances = { tookUs: null, clientZone: null, isMine: true, design: null };
   expect(effectText({ ...experiment, effects }, engine.frame(), circumstances)).toBe('');
-  const receipt = promiseReceipt(['resolved-ts-progress.stands-still', 1, 1, 0], 4e6, engine.frame(), []);
+  const receipt = orderOrProgressReceipt(
+    ['resolved-ts-progress.stands-still', 1, 1, 0],
+    4e6,
+    engine.frame(),
+    [],
+  );
   expect([receipt?.found.value, receipt?.waitUs]).toEqual(['–', undefined]);
 });

@@ -1,7 +1,7 @@
 import { must } from '../../src/base/assert.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { flowOf, recordedUntil, Recorder } from '../../src/engine/flow/index.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { buildMessageFlow, flowRecordingEnd, MessageFlowRecorder } from '../../src/engine/flow/index.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -9,7 +9,7 @@ import { designOf } from '../../src/scenario/library/design-of.ts';
 import { describeLastAction } from '../../src/ui/messages/flow/action.ts';
 import { buildFlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
-import { ownWriteAt } from '../../src/ui/narration/write-steps.ts';
+import { latestUserWriteAt } from '../../src/ui/narration/write-steps.ts';
 import { engineOf } from '../figures/moment.ts';
 
 /** Clicks in a story at a moment, and plays on for `forUs`. */
@@ -21,7 +21,8 @@ export function acted(
 ) {
   const engine = engineOf(story);
   engine.advance(at, Infinity, true);
-  for (const action of choose(engine)) click(engine, action, { keeps: 'nothing', continues: 'always' });
+  for (const action of choose(engine))
+    performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
   engine.advance(at + forUs, Infinity, true);
   return engine;
 }
@@ -31,7 +32,7 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   const { doc: scenario, at: now } = engine;
   const episodes = episodesOf(story, scenario, scenario.commands, 0);
   const episode = must(episodeAt(episodes, now), 'an episode');
-  const write = ownWriteAt(episodes, now);
+  const write = latestUserWriteAt(episodes, now);
   const follower = write && engine.followCommand(write);
   while (follower?.advance(now, 10_000) === false);
   const experiment = engine.experiment(episode.spec);
@@ -44,8 +45,8 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
     ownWrite: follower?.followed ?? null,
   });
   if (action === null) return null;
-  const recorder = new Recorder(engine.copyAt(action.spec.from - 1));
-  while (!recorder.advance(recordedUntil(action.spec), 10_000));
-  const flow = flowOf(action.spec, recorder.recording);
+  const recorder = new MessageFlowRecorder(engine.copyAt(action.spec.from - 1));
+  while (!recorder.advance(flowRecordingEnd(action.spec), 10_000));
+  const flow = buildMessageFlow(action.spec, recorder.recording);
   return { action, flow, told: buildFlowDiagram(action, flow) };
 }

@@ -11,10 +11,10 @@ import type { Frame } from '../../src/model/frame.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { overlaps } from '../../src/ui/base/geometry.ts';
 import { upstreamRegions } from '../../src/ui/base/lookup.ts';
-import { isWorthDrawing } from '../../src/ui/messages/flow/action.ts';
+import { isFlowWorthDrawing } from '../../src/ui/messages/flow/action.ts';
 import type { FlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { layoutFlow } from '../../src/ui/messages/flow/layout.ts';
-import { mermaidOf } from '../../src/ui/messages/flow/mermaid.ts';
+import { flowToMermaid } from '../../src/ui/messages/flow/mermaid.ts';
 import { defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { acted, flowAt } from './acted.ts';
@@ -187,12 +187,12 @@ function expectComplete(
   needs: readonly string[],
 ): void {
   const { action, flow, told } = must(found, 'a flow');
-  const text = mermaidOf(told);
+  const text = flowToMermaid(told);
   expect(
     needs.filter((need) => !new RegExp(need, 'm').test(text)),
     text,
   ).toEqual([]);
-  expect([action.isFinished, isWorthDrawing(action, flow)], text).toEqual([true, true]);
+  expect([action.isFinished, isFlowWorthDrawing(action, flow)], text).toEqual([true, true]);
   expect(flow.arrows.length, text).toBeLessThanOrEqual(35);
   expectInTrace(engine, flow);
   expectOrdered(told);
@@ -241,7 +241,7 @@ test('an unfinished flow shows the steps that are expected, and a disaster gives
   const story = storyFor(1);
   const engine = acted(story, 1.6 * S, (run) => [capture(false)(run.frame(), Rng.fromSeed(1))], 100 * MS);
   const { action, flow, told } = must(flowAt(engine, story), 'a flow');
-  expect([flow.arrows, isWorthDrawing(action, flow)]).toEqual([[], true]);
+  expect([flow.arrows, isFlowWorthDrawing(action, flow)]).toEqual([[], true]);
   expect(told.columns.filter(({ at }) => at === Infinity)).toHaveLength(4);
 
   const undo = storyOf('dr-undo', { commands: [] });
@@ -252,7 +252,7 @@ test('an unfinished flow shows the steps that are expected, and a disaster gives
     ),
     'a flow',
   );
-  expect(isWorthDrawing(lost.action, lost.flow)).toBe(false);
+  expect(isFlowWorthDrawing(lost.action, lost.flow)).toBe(false);
 });
 
 test('a transaction has no flow, since the workload’s messages would be drawn among its own', () => {
@@ -272,7 +272,7 @@ test('a transaction has no flow, since the workload’s messages would be drawn 
 test('a visitor’s key is text in Mermaid', () => {
   const story = storyFor(1);
   const engine = acted(story, S, () => [{ do: 'put', key: 'a;<b>#%%', value: '1' }], 50 * MS);
-  const text = mermaidOf(must(flowAt(engine, story), 'a flow').told);
+  const text = flowToMermaid(must(flowAt(engine, story), 'a flow').told);
   expect(text).toContain('a#59;#60;b#62;#35;#37;#37;');
   expect(text.replaceAll(/#\d+;|-?->>/g, '')).not.toMatch(/[;<>#%]/);
 });

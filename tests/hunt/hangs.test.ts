@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { cli } from '../../src/cli/testing.ts';
 import type { HuntReport } from '../../src/cli/hunt/report.ts';
-import { runTrial, shrink } from '../../src/engine/index.ts';
+import { runTrial, shrinkFailingScenario } from '../../src/engine/index.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, engineOf, storyOf } from '../../src/engine/testing.ts';
-import { futureScenario } from '../../src/hunt/index.ts';
+import { rerolledScenarioFrom } from '../../src/hunt/index.ts';
 import type { Report } from '../../src/model/report.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../src/scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { scenarioOf } from '../../src/scenario/library/story.ts';
+import { scenarioFromParts } from '../../src/scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../src/scenario/workloads/mixed.ts';
-import { variantOf } from '../../src/engine/recovery/testing.ts';
+import { storyVariantOf } from '../../src/engine/recovery/testing.ts';
 
 /** A run that never recovers is a failure, and its document fails in the same way. */
 
@@ -28,7 +28,7 @@ function small(commands: readonly ScenarioCommand[], changes: Partial<ScenarioDo
     endAtUs: 2 * S,
   } as const;
   return {
-    ...scenarioOf({
+    ...scenarioFromParts({
       ...{ id: 'small', title: '', shows: '', config: FAST_TIMERS_CONFIG, untilUs: 4 * S },
       cluster: { splitKeys: ['m'], captures: [], recovery: null, changefeeds: [] },
     }),
@@ -92,7 +92,7 @@ describe('expectRecovery', () => {
 
   test('waits for a sink whose backoff has grown during a long outage', () => {
     const script = ['at=2s kill process=mysql-1', 'at=68s restart process=mysql-1', 'at=69s expectRecovery'];
-    const scenario = variantOf('sql-sink', script, [
+    const scenario = storyVariantOf('sql-sink', script, [
       'workload.0.endAtUs=2.5s',
       'untilUs=140s',
       'stopWhenDrained=false',
@@ -143,7 +143,7 @@ describe('a trial', () => {
   test('fails where a majority is gone for good, and shrinks to that', () => {
     const { failure, scenario } = trialOf(small(LOST_MAJORITY, { workload: [] }), true);
     expect(failure?.words).toMatch(/Region \d+ does not serve/);
-    const shrunk = shrink(must(scenario, 'a document'), must(failure, 'a failure'));
+    const shrunk = shrinkFailingScenario(must(scenario, 'a document'), must(failure, 'a failure'));
     expect(shrunk.scenario.commands.map((each) => each.do)).toEqual([
       'loseDisk',
       'loseDisk',
@@ -211,7 +211,7 @@ describe('the futures of a hang', () => {
     { at: 0.4, later: ['expectRecovery'], fails: false },
     { at: 0.5, later: ['expectRecovery'], fails: true },
   ])('from $at s keep $later, and are judged', ({ at, later, fails }) => {
-    const future = futureScenario(scenario, at * S, 'dropped', 0);
+    const future = rerolledScenarioFrom(scenario, at * S, 'dropped', 0);
     expect(future.commands.filter((each) => each.at > at * S).map((each) => each.do)).toEqual(later);
     const { violations, owesRecovery, refusals } = engineAt(future, future.untilUs);
     expect([violations.length > 0, owesRecovery, refusals]).toEqual([fails, false, []]);
@@ -227,7 +227,7 @@ describe('the futures of a hang', () => {
       { at: 2 * S, do: 'evictLeader', store: 2, state: 'off' },
     ] as const;
     const from = (at: number) =>
-      futureScenario(small([...trouble, ...repairs, DEMAND]), at, 'dropped', 0).commands.filter(
+      rerolledScenarioFrom(small([...trouble, ...repairs, DEMAND]), at, 'dropped', 0).commands.filter(
         (each) => each.at > at,
       );
     expect(from(S)).toEqual([...repairs, DEMAND]);

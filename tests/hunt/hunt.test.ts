@@ -5,9 +5,9 @@ import { Rng } from '../../src/base/rng.ts';
 import { doHuntJob } from '../../src/engine/index.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { trialSourcesFor } from '../../src/hunt/sources.ts';
-import { drawRace } from '../../src/hunt/draw/race.ts';
-import type { HuntAnswer, HuntJob, HuntPlan, HuntState, RunJobs } from '../../src/hunt/index.ts';
-import { DEFAULT_PLAN, futureScenario, hunt } from '../../src/hunt/index.ts';
+import { drawRegionRaceScenario } from '../../src/hunt/draw/race.ts';
+import type { HuntJobResult, HuntJob, HuntPlan, HuntState, RunJobs } from '../../src/hunt/index.ts';
+import { DEFAULT_HUNT_PLAN, rerolledScenarioFrom, hunt } from '../../src/hunt/index.ts';
 import type { PlannedTrial } from '../../src/hunt/trials.ts';
 import { TrialPlanner } from '../../src/hunt/trials.ts';
 import { US_PER_S } from '../../src/model/time.ts';
@@ -15,14 +15,14 @@ import { english } from '../../src/model/words/index.ts';
 import { formatStatement } from '../../src/model/words/statement.ts';
 import { validate } from '../../src/scenario/document/validate.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
-import { RULES, withRule } from '../../src/scenario/rules/index.ts';
+import { RULES, withRuleSwitched } from '../../src/scenario/rules/index.ts';
 
 const S = US_PER_S;
 
 /** A job's answer depends on the job alone, so the hunts of this file share them. */
-const answers = new Map<string, HuntAnswer>();
+const answers = new Map<string, HuntJobResult>();
 
-function answerOf(job: HuntJob): HuntAnswer {
+function answerOf(job: HuntJob): HuntJobResult {
   const key = JSON.stringify(job);
   const answer = answers.get(key) ?? structuredClone(doHuntJob(structuredClone(job)));
   answers.set(key, answer);
@@ -41,7 +41,7 @@ function workers(count: number, answer = answerOf): RunJobs {
 
 async function statesOf(plan: Partial<HuntPlan>, runJobs = workers(1)) {
   const states: HuntState[] = [];
-  const result = await hunt({ ...DEFAULT_PLAN, ...plan }, runJobs, (state) => states.push(state));
+  const result = await hunt({ ...DEFAULT_HUNT_PLAN, ...plan }, runJobs, (state) => states.push(state));
   if (!result.ok) throw new Error(result.error);
   return { states, last: result.value };
 }
@@ -68,7 +68,7 @@ describe('a hunt for a rule', () => {
     expect(replay.violations[0]).toMatchObject({ check: finding.check, at: finding.at, says: finding.says });
     expect(formatStatement(must(finding.says, 'a statement'), english)).toBe(finding.words);
     expect(replay.differsFrom(print)).toBeNull();
-    const control = { ...linked, rules: withRule(linked.rules, RULE, true) };
+    const control = { ...linked, rules: withRuleSwitched(linked.rules, RULE, true) };
     expect(engineAt(control, control.untilUs).violations).toEqual([]);
   });
 
@@ -84,7 +84,7 @@ describe('a hunt for a rule', () => {
     expect(kept.map(({ at }) => at)).toEqual(dropped.map(({ at }) => at));
     expect(kept[0]?.fails).toContain(true);
     expect(
-      engineAt(futureScenario(scenario, command.at - 1, 'dropped', 3), scenario.untilUs).violations,
+      engineAt(rerolledScenarioFrom(scenario, command.at - 1, 'dropped', 3), scenario.untilUs).violations,
     ).toEqual([]);
     expect([...new Set(states.map(({ phase }) => phase))]).toEqual([
       'hunting',
@@ -109,7 +109,7 @@ describe('a hunt for a rule', () => {
   });
 
   test('plans valid trials, among them some with small quotas and some with a long outage of PD', () => {
-    const trials = TrialPlanner.of({ ...DEFAULT_PLAN, off: ['R-SORT'] });
+    const trials = TrialPlanner.of({ ...DEFAULT_HUNT_PLAN, off: ['R-SORT'] });
     if (!trials.ok) throw new Error(trials.error);
     const all = Array.from({ length: 400 }, (_, i) => trials.value.next(i));
     const scripts = all.filter(({ job }) => !job.nemesis);
@@ -132,13 +132,15 @@ describe('a hunt for a rule', () => {
     ['is none if its control does not either', true, 'not-at-rest'],
   ])('a run that does not come to rest %s', async (_, controlHangs, outcome) => {
     const finding = { check: 'not-drained', says: null, words: '', at: S, seenAt: S };
-    const hanging = (job: HuntJob): HuntAnswer => {
+    const hanging = (job: HuntJob): HuntJobResult => {
       const answer = answerOf(job);
       return answer.ok ? ok({ ...answer.value, finding, control: controlHangs ? finding : null }) : answer;
     };
     const stop = { aborted: false };
     const onState = ({ dots }: HuntState) => void (stop.aborted = dots.length > 0);
-    expect(await hunt({ ...DEFAULT_PLAN, off: [RULE] }, workers(1, hanging), onState, stop)).toMatchObject({
+    expect(
+      await hunt({ ...DEFAULT_HUNT_PLAN, off: [RULE] }, workers(1, hanging), onState, stop),
+    ).toMatchObject({
       value: { dots: [{ outcome }] },
     });
   });
@@ -147,7 +149,7 @@ describe('a hunt for a rule', () => {
     // It stops before the harm is shrunk, which takes long.
     const stop = { aborted: false };
     const onState = ({ harm }: HuntState) => void (stop.aborted = Boolean(harm?.find));
-    const ended = await hunt({ ...DEFAULT_PLAN, off: [RULE], harm: true }, workers(1), onState, stop);
+    const ended = await hunt({ ...DEFAULT_HUNT_PLAN, off: [RULE], harm: true }, workers(1), onState, stop);
     const last = must(ended.ok ? ended.value : null, 'a state');
     expect(last.shrunk?.noticed).toEqual([]);
     const { scenario, finding } = must(last.harm?.find, 'the harm');
@@ -193,7 +195,7 @@ describe('a hunt that finds nothing', () => {
   test('can be stopped, by its flag or by workers that give up', async () => {
     const stop = { aborted: false };
     const onState = ({ dots }: HuntState) => void (stop.aborted = dots.length > 0);
-    expect(await hunt({ ...DEFAULT_PLAN, ...plan }, workers(1), onState, stop)).toMatchObject({
+    expect(await hunt({ ...DEFAULT_HUNT_PLAN, ...plan }, workers(1), onState, stop)).toMatchObject({
       value: { phase: 'done', stopped: true, next: 1 },
     });
     expect((await statesOf(plan, () => Promise.resolve())).last).toMatchObject({ stopped: true, dots: [] });
@@ -202,7 +204,7 @@ describe('a hunt that finds nothing', () => {
 
 test('races recover, and reach states of a replica that take several events in one place @full', () => {
   const played = Array.from({ length: 200 }, (_, seed) => {
-    const scenario = { ...drawRace(Rng.fromSeed(seed)), seed };
+    const scenario = { ...drawRegionRaceScenario(Rng.fromSeed(seed)), seed };
     const answer = doHuntJob({ scenario, goal: { on: 'violation' }, nemesis: false, control: null });
     if (!answer.ok) throw new Error(answer.error);
     return answer.value;

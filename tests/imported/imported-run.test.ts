@@ -1,18 +1,18 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { randomSketch, regionText, storeText } from '../../src/dump/compose.ts';
+import { randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
 import type { ClusterSketch } from '../../src/dump/compose.ts';
-import { simulationOf } from '../../src/dump/document/index.ts';
-import { planOf } from '../../src/dump/plan/index.ts';
-import { importedFrom } from '../../src/dump/testing.ts';
+import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
+import { planClusterChange } from '../../src/dump/plan/index.ts';
+import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { createEngine } from '../../src/engine/index.ts';
-import { sentencesOf } from '../../src/engine/outcome/testing.ts';
+import { outcomeInEnglish } from '../../src/engine/outcome/testing.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { formatLongDuration } from '../../src/ui/strings/format.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
-import { curvesAt } from '../../src/ui/cluster/board/imported-curves.ts';
+import { outageAndProgressCurves } from '../../src/ui/cluster/board/imported-curves.ts';
 import { storeBarsAt } from '../../src/ui/cluster/board/imported-stores.ts';
 import { withRealIds } from '../../src/ui/subjects/imported.ts';
 
@@ -22,18 +22,18 @@ const S = 1_000_000;
 /** Each Region of the run stands for so many, as in a dump that was reduced. */
 const JOINED = 7;
 const SKETCH: ClusterSketch = {
-  stores: randomSketch(1, 1).stores,
-  regions: randomSketch(12, 1).regions.map((region, i) =>
+  stores: randomClusterSketch(1, 1).stores,
+  regions: randomClusterSketch(12, 1).regions.map((region, i) =>
     i === 4 ? { ...region, voters: [14, 15, 17], leader: 14 } : region,
   ),
 };
 const heldBy = (store: number) => SKETCH.regions.filter(({ voters }) => voters.includes(store)).length;
 
 function documentOf(sketch: ClusterSketch, change?: string): ScenarioDoc {
-  const imported = importedFrom(storeText(sketch), regionText(sketch));
-  const plan = change === undefined ? null : planOf(imported, change);
+  const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
+  const plan = change === undefined ? null : planClusterChange(imported, change);
   if (plan?.ok === false) throw new Error(plan.error.join());
-  return must(simulationOf(imported, { plan: plan?.value }).scenario, 'a document');
+  return must(scenarioOfImportedCluster(imported, { plan: plan?.value }).scenario, 'a document');
 }
 
 function watch(scenario: ScenarioDoc) {
@@ -47,7 +47,14 @@ function watch(scenario: ScenarioDoc) {
     act: (action: Action) => expect(engine.act(action).ok).toBe(true),
     sentence: () => narrateRun(engine, scenario).plain,
     bars: () => storeBarsAt(scenario, engine.frame(), counts()).zones.flatMap(({ bars }) => bars),
-    curves: () => curvesAt(scenario, counts(), engine.series(0, S, 200).census ?? [], engine.at, engine.at),
+    curves: () =>
+      outageAndProgressCurves(
+        scenario,
+        counts(),
+        engine.series(0, S, 200).census ?? [],
+        engine.at,
+        engine.at,
+      ),
   };
 }
 
@@ -117,7 +124,7 @@ test('the outcome counts Regions in the operator’s numbers too', () => {
   engine.advance(S / 2);
   for (const az of ['az-1', 'az-2', 'az-3']) act({ do: 'killAz', az });
   engine.advance(3 * S);
-  expect(sentencesOf(engine.frame().outcome)).toContain(
+  expect(outcomeInEnglish(engine.frame().outcome)).toContain(
     `${JOINED * regions.length} Regions have had no service`,
   );
 });

@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { pdCtlOutput, regionText, rowKey, storeText } from '../../src/dump/compose.ts';
+import {
+  pdCtlOutput,
+  pdCtlRegionOutput,
+  encodedTidbRowKey,
+  pdCtlStoreOutput,
+} from '../../src/dump/compose.ts';
 import type { ClusterSketch, StoreSketch } from '../../src/dump/compose.ts';
-import { simulationOf } from '../../src/dump/document/index.ts';
+import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { sum } from '../../src/dump/lists.ts';
-import { planOf } from '../../src/dump/plan/index.ts';
-import { importedFrom } from '../../src/dump/testing.ts';
+import { planClusterChange } from '../../src/dump/plan/index.ts';
+import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { diskUsageOf } from '../../src/model/placement/store-spec.ts';
 import { US_PER_S } from '../../src/model/time.ts';
@@ -26,7 +31,7 @@ function sketchOf(count: number, mib: number, own: Record<number, Partial<StoreS
       return { id: i + 1, labels: { zone, ...labels }, status: { used_size: used, ...status }, ...rest };
     }),
     regions: Array.from({ length: count }, (_, i) => ({
-      ...{ id: 100 + i, voters, mib, start: i === 0 ? '' : rowKey(100 + i) },
+      ...{ id: 100 + i, voters, mib, start: i === 0 ? '' : encodedTidbRowKey(100 + i) },
       leader: (own[1]?.state === 'Down' ? voters[1 + (i % 2)] : voters[i % 3]) ?? 0,
     })),
   };
@@ -41,10 +46,10 @@ const limitsText = (limits: Record<number, readonly [add: number, remove: number
   );
 
 function simulated(sketch: ClusterSketch, change: string | null, ...texts: string[]) {
-  const imported = importedFrom(storeText(sketch), regionText(sketch), ...texts);
-  const plan = change === null ? null : planOf(imported, change);
+  const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch), ...texts);
+  const plan = change === null ? null : planClusterChange(imported, change);
   if (plan?.ok === false) throw new Error(plan.error.join());
-  const made = simulationOf(imported, { plan: plan?.value });
+  const made = scenarioOfImportedCluster(imported, { plan: plan?.value });
   if (made.scenario === null) throw new Error(made.why.join());
   return made;
 }

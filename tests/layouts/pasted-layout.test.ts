@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { randomSketch, regionText, storeText } from '../../src/dump/compose.ts';
-import { simulationOf } from '../../src/dump/document/index.ts';
-import { importedFrom } from '../../src/dump/testing.ts';
+import { randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
+import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
+import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { playLayoutJob } from '../../src/engine/index.ts';
 import type { FailureRun, HealthyRun } from '../../src/model/layouts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { validate } from '../../src/scenario/document/validate.ts';
-import { layoutOf } from '../../src/scenario/layouts/layout.ts';
-import { pairKey, withCityMap } from '../../src/scenario/layouts/city-map.ts';
+import { reduceToLayout } from '../../src/scenario/layouts/layout.ts';
+import { cityPairKey, withCityMap } from '../../src/scenario/layouts/city-map.ts';
 import { DEFAULT_CONFIG } from '../../src/scenario/document/defaults.ts';
 
-const { stores, regions } = randomSketch(40, 1);
+const { stores, regions } = randomClusterSketch(40, 1);
 
 /** Forty Regions over three zones. The last has two of its three voters in the first zone. */
 function pasted(): ScenarioDoc {
@@ -25,8 +25,12 @@ function pasted(): ScenarioDoc {
     })),
   };
 
-  const layout = layoutOf(
-    must(simulationOf(importedFrom(storeText(sketch), regionText(sketch))).scenario, 'a document'),
+  const layout = reduceToLayout(
+    must(
+      scenarioOfImportedCluster(clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch)))
+        .scenario,
+      'a document',
+    ),
   );
   return must(layout.ok ? layout.value : null, 'a layout');
 }
@@ -45,14 +49,14 @@ test('a pasted cluster keeps its misplaced Region, and is the same layout when i
   expect(layout.cluster.regions?.map(({ voters }) => zonesOf(voters)).sort((a, b) => a - b)).toEqual([
     2, 3, 3, 3, 3, 3,
   ]);
-  expect(layoutOf(layout)).toEqual({ ok: true, value: layout });
+  expect(reduceToLayout(layout)).toEqual({ ok: true, value: layout });
 });
 
 test('it is run against its failures, with the distances that are given', () => {
   const near = pasted();
   const zones = near.cluster.azs.map(({ id }) => id);
   const cityOf = new Map(zones.map((zone, i) => [zone, i === 2 ? 'b' : 'a']));
-  const far = withCityMap(near, { cityOf, roundTripsUs: new Map([[pairKey('a', 'b'), 40_000]]) });
+  const far = withCityMap(near, { cityOf, roundTripsUs: new Map([[cityPairKey('a', 'b'), 40_000]]) });
   const writeMs = (layout: ScenarioDoc) => (played(layout, `rest:${zones[2]}`) as HealthyRun).writeMs ?? NaN;
   expect(writeMs(far)).toBeGreaterThan(writeMs(near) + 35);
   expect(played(far, 'city:b') as FailureRun).toMatchObject({ violated: [], remedy: null, lostWrites: 0 });

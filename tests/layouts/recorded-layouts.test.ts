@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { playLayoutJob } from '../../src/engine/index.ts';
-import { LAYOUT_LOADS } from '../../src/model/layouts.ts';
-import type { LayoutLoad } from '../../src/model/layouts.ts';
+import { LAYOUT_WORKLOADS } from '../../src/model/layouts.ts';
+import type { LayoutWorkload } from '../../src/model/layouts.ts';
 import type { FinishedLayoutRuns } from '../../src/scenario/layouts/cells.ts';
-import { failuresOf } from '../../src/scenario/layouts/failures.ts';
+import { possibleFailuresOf } from '../../src/scenario/layouts/failures.ts';
 import { PRESET_IDS, presetLayout, DEFAULT_PRESETS } from '../../src/scenario/layouts/presets.ts';
 import type { PresetId } from '../../src/scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS, layoutRunIds } from '../../src/scenario/layouts/runs.ts';
 import type { LayoutColumn } from '../../src/ui/layouts/columns.ts';
-import { cellsOf, comparisonSentence } from '../../src/ui/layouts/sentence.ts';
-import { cellText, stoppedRegionsText } from '../../src/ui/layouts/text.ts';
+import { finishedFailureCells, comparisonSentence } from '../../src/ui/layouts/sentence.ts';
+import { failureCellText, stoppedRegionsText } from '../../src/ui/layouts/text.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { TEST_ALL } from '../matrix.ts';
 
-function columnOf(preset: PresetId, load: LayoutLoad = 'txn'): LayoutColumn {
+function columnOf(preset: PresetId, load: LayoutWorkload = 'txn'): LayoutColumn {
   const text = readFileSync(
     new URL(`../../src/ui/layouts/recorded/${preset}.${load}.json`, import.meta.url),
     'utf8',
@@ -33,13 +33,13 @@ function columnOf(preset: PresetId, load: LayoutLoad = 'txn'): LayoutColumn {
 const EVERY = TEST_ALL ? 5 : 15;
 
 describe.each(PRESET_IDS)('the recorded runs of %s; `npm run layouts:record` writes them anew', (preset) => {
-  test.each(LAYOUT_LOADS)('are complete and true: %s @full', (load) => {
+  test.each(LAYOUT_WORKLOADS)('are complete and true: %s @full', (load) => {
     const { layout, known } = columnOf(preset, load);
     const runs = layoutRunIds(layout);
     expect(Object.entries(known).map(([id, all]) => [id, all?.length])).toEqual(
       runs.map((id) => [id, LAYOUT_SEEDS.length]),
     );
-    const turn = 2 * PRESET_IDS.indexOf(preset) + LAYOUT_LOADS.indexOf(load);
+    const turn = 2 * PRESET_IDS.indexOf(preset) + LAYOUT_WORKLOADS.indexOf(load);
     for (const [i, run] of runs.entries()) {
       if ((i + turn) % EVERY !== 0) continue;
       const nth = i % LAYOUT_SEEDS.length;
@@ -83,7 +83,9 @@ describe('the page', () => {
 
   test('does not call writes as fast as before where a few Regions are slow, or the application has moved', () => {
     const noteOf = (preset: PresetId, id: string) =>
-      cellsOf(columnOf(preset)).flatMap((cell) => (cell.failure.id === id ? cellText(cell).note : []));
+      finishedFailureCells(columnOf(preset)).flatMap((cell) =>
+        cell.failure.id === id ? failureCellText(cell).note : [],
+      );
     expect(noteOf('three-zones', 'slow:a1/a2')).toEqual(['some Regions take']);
     expect(noteOf('three-cities', 'city:a')).toEqual(['then a write takes']);
   });
@@ -95,16 +97,22 @@ describe('the page', () => {
     ['city:a', 'all Regions', 'bad'],
     ['cut:a2/a3', '', 'good'],
   ])('says how much of three zones stops with %s', (id, share, tone) => {
-    const cells = cellsOf(columnOf('three-zones')).filter(({ failure }) => failure.id === id);
-    expect(cells.map((cell) => [stoppedRegionsText(cell), cellText(cell).tone])).toEqual([[share, tone]]);
+    const cells = finishedFailureCells(columnOf('three-zones')).filter(({ failure }) => failure.id === id);
+    expect(cells.map((cell) => [stoppedRegionsText(cell), failureCellText(cell).tone])).toEqual([
+      [share, tone],
+    ]);
   });
 
   test('never gives a stop without an end as a number', () => {
-    const cells = PRESET_IDS.flatMap((id) => LAYOUT_LOADS.flatMap((load) => cellsOf(columnOf(id, load))));
+    const cells = PRESET_IDS.flatMap((id) =>
+      LAYOUT_WORKLOADS.flatMap((load) => finishedFailureCells(columnOf(id, load))),
+    );
     const stopped = cells.filter(({ remedy }) => remedy !== null);
-    expect(cells).toHaveLength(2 * PRESET_IDS.map(presetLayout).flatMap(failuresOf).length);
+    expect(cells).toHaveLength(2 * PRESET_IDS.map(presetLayout).flatMap(possibleFailuresOf).length);
     expect(stopped.length).toBeGreaterThan(10);
-    expect(stopped.map(cellText).filter(({ head, tone }) => /\d/.test(head) || tone === 'good')).toEqual([]);
+    expect(
+      stopped.map(failureCellText).filter(({ head, tone }) => /\d/.test(head) || tone === 'good'),
+    ).toEqual([]);
     expect(stopped.filter(({ remedy }) => remedy === 'investigate')).toEqual([]);
   });
 });

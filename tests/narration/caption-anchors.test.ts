@@ -3,17 +3,17 @@ import { must } from '../../src/base/assert.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';
-import { parseTimed } from '../../src/scenario/actions/parse-action.ts';
-import type { Beat } from '../../src/scenario/document/document.ts';
-import { anchorsAt } from '../../src/ui/state/authoring.ts';
+import { parseTimedCommand } from '../../src/scenario/actions/parse-action.ts';
+import type { CaptionSpec } from '../../src/scenario/document/document.ts';
+import { captionAnchorsAtPlayhead } from '../../src/ui/state/authoring.ts';
 import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 
 const S = 1_000_000;
 const AFTER_US = 2 * S;
 
 /** Plays until shortly after the action. So few records are kept that the run has forgotten its beginning, as it has when it is long. */
-function played(line: string, at: number, beats: readonly Beat[]) {
-  const { action } = orThrow(parseTimed(`at=0s ${line}`));
+function played(line: string, at: number, beats: readonly CaptionSpec[]) {
+  const { action } = orThrow(parseTimedCommand(`at=0s ${line}`));
   const scenario = storyOf('a-store-dies', { commands: [{ at, ...action }], beats });
   const engine = orThrow(createEngine(scenario, { history: true, recordsMax: 500, checks: [] }));
   engine.advance(at + AFTER_US);
@@ -37,7 +37,10 @@ test.each([
     selection,
     cursor,
   };
-  const found = await anchorsAt({ trace: (filter) => Promise.resolve(engine.trace(filter)) }, state);
+  const found = await captionAnchorsAtPlayhead(
+    { trace: (filter) => Promise.resolve(engine.trace(filter)) },
+    state,
+  );
   const anchor = must(orThrow(found)[0], 'an anchor');
   expect(anchor.event).toMatchObject(event);
   expect(anchor.at).toBeGreaterThanOrEqual(S);

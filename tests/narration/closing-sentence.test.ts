@@ -3,7 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import type { Action } from '../../src/model/command.ts';
 import { encodeRawKey } from '../../src/model/key.ts';
-import { PAIRS_TO_CONFIRM } from '../../src/model/outcome.ts';
+import { RUN_PAIRS_TO_CONFIRM } from '../../src/model/outcome.ts';
 import { rangeContains } from '../../src/model/region.ts';
 import type { KeyRange } from '../../src/model/region.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
@@ -11,7 +11,7 @@ import { physicalMs } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, VERBS, defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import { actionTargetRegion, VERBS, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { partOf } from '../matrix.ts';
 
 /**
@@ -171,7 +171,7 @@ function recount(
     [
       `(?:Region \\d’s writes|Writes to those keys) now take ${TIME} (longer|less)(?:: the client is in zone 1)?\\.`,
       ([, by, way]) => {
-        const pairs = Array.from({ length: PAIRS_TO_CONFIRM }, (_, salt) =>
+        const pairs = Array.from({ length: RUN_PAIRS_TO_CONFIRM }, (_, salt) =>
           salt === 0 ? runs : pairOf(salt),
         );
         const shifts = pairs.flatMap((pair) => {
@@ -212,7 +212,7 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
       for (let at = wanted; action === null; at += 100_000) {
         engine.seek(at);
         const frame = engine.frame();
-        const region = chosenRegion(frame, null, null);
+        const region = actionTargetRegion(frame, null, null);
         action = defaultVerbs(frame, region, null, undefined).find((verb) => verb.id === id)?.action ?? null;
         const named = [region?.id, action?.do === 'mergeRegion' ? action.target : null];
         ranges = frame.regions.filter((each) => named.includes(each.id));

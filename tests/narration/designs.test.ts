@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Engine } from '../../src/engine/api.ts';
@@ -10,11 +10,11 @@ import { withOtherReplicationMode } from '../../src/scenario/document/baselines.
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
-import { designResult } from '../../src/ui/narration/design-result.ts';
+import { describeDesignResult } from '../../src/ui/narration/design-result.ts';
 import { designColumns, designTableRows } from '../../src/ui/narration/design-table.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, nameOfVerb, defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import { actionTargetRegion, nameOfVerb, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
 import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
 import type { DesignComparison } from '../../src/ui/subjects/sides.ts';
@@ -57,7 +57,7 @@ const RESULTS: readonly [DesignId, RegExp][] = [
 for (const [design, words] of RESULTS)
   test(`${design} ends with its result beside the baseline${design === 'partial-checkpoints' ? '' : ' @full'}`, () => {
     expect(designOf(openerOf(design))).toBe(design);
-    expect(designResult(atEnd(design))).toMatch(words);
+    expect(describeDesignResult(atEnd(design))).toMatch(words);
   });
 
 test('TiCDC’s baseline has no stopped process and no fault, but the added capture', () => {
@@ -83,7 +83,7 @@ test('TiCDC’s baseline has no stopped process and no fault, but the added capt
 test('the ending of two databases counts the first failure, when they were still isolated', () => {
   const own = measured(storyOf('ckpt-two-databases'));
   const other = must(baselineOf('partial-checkpoints', own.scenario) ?? undefined, 'a baseline');
-  expect(designResult({ design: 'partial-checkpoints', own, baseline: measured(other) })).toBe(
+  expect(describeDesignResult({ design: 'partial-checkpoints', own, baseline: measured(other) })).toBe(
     'At the first failure, checkpoints by database restarted two views; a global checkpoint restarted four.',
   );
 });
@@ -91,7 +91,7 @@ test('the ending of two databases counts the first failure, when they were still
 test('a script that tries undo and then the redo log is compared with no second undo', () => {
   const own = measured(storyOf('ddl-no-way-back'));
   expect(baselineOf('undo', own.scenario)).toBeNull();
-  expect(designResult({ design: 'undo', own, baseline: null })).toMatch(
+  expect(describeDesignResult({ design: 'undo', own, baseline: null })).toMatch(
     /^A redo log lost .*\(RTO\)\. Of the RTO, [^;]*$/,
   );
 });
@@ -122,7 +122,7 @@ test('the ending of follower replication agrees with the bytes that the network 
 
 function verbsAt(engine: Engine): readonly Verb[] {
   const [scenario, frame] = [engine.doc, engine.frame()];
-  const region = chosenRegion(frame, null, null);
+  const region = actionTargetRegion(frame, null, null);
   const usual = defaultVerbs(frame, region, null, undefined);
   return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual });
 }
@@ -135,7 +135,7 @@ function press(engine: Engine, id: VerbId): boolean {
   );
   if (verb.action === null) return false;
   for (const action of [verb.action, ...(verb.also ?? [])])
-    expect(click(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({
+    expect(performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({
       ok: true,
       value: null,
     });
@@ -293,5 +293,5 @@ test('the goal for overhead is not called met while writes hang', () => {
   const other = must(baselineOf('rawkv-cdc', story), 'a baseline');
   const [own, baseline] = [measured(story, 2 * US_PER_S), measured(other, 2 * US_PER_S)];
   expect(own.summary.figures.waitingWrites).toBeGreaterThan(0);
-  expect(designResult({ design: 'rawkv-cdc', own, baseline })).toBeNull();
+  expect(describeDesignResult({ design: 'rawkv-cdc', own, baseline })).toBeNull();
 });

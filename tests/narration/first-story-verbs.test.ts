@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import type { Engine } from '../../src/engine/index.ts';
 import type { Action } from '../../src/model/command.ts';
@@ -8,7 +8,7 @@ import { US_PER_MS as MS, US_PER_S as S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { aStoreDies } from '../../src/scenario/library/a-store-dies.ts';
-import { THIS_SCREEN } from '../../src/scenario/library/lessons/this-screen.ts';
+import { SCREEN_TOUR_LESSON } from '../../src/scenario/library/lessons/this-screen.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 
 const STORY: ScenarioDoc = { ...aStoreDies, commands: [] };
@@ -27,9 +27,10 @@ function engineAt(scenario: ScenarioDoc, at: number): Engine {
 }
 
 function press(engine: Engine, action: Action): void {
-  expect(click(engine, action, { keeps: 'nothing', continues: 'if-ended', sendsTestWrite: true }).ok).toBe(
-    true,
-  );
+  expect(
+    performClickedAction(engine, action, { keeps: 'nothing', continues: 'if-ended', sendsTestWrite: true })
+      .ok,
+  ).toBe(true);
 }
 
 const lastAt = ({ doc }: Engine) => must(doc.commands.at(-1), 'a command').at;
@@ -90,12 +91,12 @@ test.each([
 );
 
 test('after Explain and a split, a merge of the small Region has a cost, and keeps its write on other timers', () => {
-  const engine = engineAt(THIS_SCREEN.run, 10 * S);
+  const engine = engineAt(SCREEN_TOUR_LESSON.run, 10 * S);
   press(engine, { ...SPLIT, region: 7 });
   engine.advance(12 * S);
   press(engine, { do: 'mergeRegion', region: 7 });
   engine.advance(14 * S);
-  const { plain, experiment } = narrateRun(engine, THIS_SCREEN.run);
+  const { plain, experiment } = narrateRun(engine, SCREEN_TOUR_LESSON.run);
   expect(plain).toMatch(/^You merged Region 7 into 4\. A test write, sent just then, had to try again/);
   expect(experiment?.pair.testWrites).toHaveLength(1);
   expect(withTimers(engine.doc, 'real').commands.at(-1)?.at).toBe(lastAt(engine) + 108 * S);

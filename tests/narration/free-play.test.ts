@@ -1,23 +1,24 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import { actionTargetRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import type { VerbId } from '../../src/ui/narration/verbs.ts';
-import { repairsLeft, repairsForCommand } from '../../src/ui/narration/repairs.ts';
+import { remainingRepairButtons, repairsForCommand } from '../../src/ui/narration/repairs.ts';
 import { withLightLoad } from '../light.ts';
 import { quickButtons } from '../offers.ts';
 
 const FIRST = storyOf('a-store-dies', { commands: [] });
 
 function actionOf(frame: Frame, verb: VerbId) {
-  return defaultVerbs(frame, chosenRegion(frame, null, null), null, undefined).find(({ id }) => id === verb)
-    ?.action;
+  return defaultVerbs(frame, actionTargetRegion(frame, null, null), null, undefined).find(
+    ({ id }) => id === verb,
+  )?.action;
 }
 
 test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=slow-disk process=store-3'])(
@@ -79,14 +80,14 @@ test.each([
 ])('after “%s” and a click, a button replaces the script’s “%s”', (fault, repair, label) => {
   const story = changedScenario(FIRST, [`0.5s ${fault}`, `1.2s ${repair}`]);
   const engine = engineAt(story, US_PER_S);
-  const left = () => repairsLeft(engine.frame(), engine.doc.commands, story);
+  const left = () => remainingRepairButtons(engine.frame(), engine.doc.commands, story);
   expect(left()).toEqual([]);
-  click(engine, { do: 'kill', process: 'capture-b' }, ALONE);
+  performClickedAction(engine, { do: 'kill', process: 'capture-b' }, ALONE);
   engine.advance(1.5 * US_PER_S);
   expect(left().map(({ words }) => words)).toEqual([label]);
   const { action } = must(left()[0], 'a repair');
   expect(story.commands[1]).toMatchObject(action);
-  expect(click(engine, action, ALONE).ok).toBe(true);
+  expect(performClickedAction(engine, action, ALONE).ok).toBe(true);
   engine.advance(2 * US_PER_S);
   expect(left()).toEqual([]);
 });
@@ -94,10 +95,10 @@ test.each([
 test('a view that the script has slowed in two clusters gets one button', () => {
   const story = storyOf('ckpt-global-vs-partial');
   const engine = engineAt(story, 3.1 * US_PER_S);
-  const left = () => repairsLeft(engine.frame(), engine.doc.commands, story);
-  click(engine, { do: 'sql', text: 'SELECT * FROM alike' }, ALONE);
+  const left = () => remainingRepairButtons(engine.frame(), engine.doc.commands, story);
+  performClickedAction(engine, { do: 'sql', text: 'SELECT * FROM alike' }, ALONE);
   expect(left()).toMatchObject([{ words: 'Restore the speed of alike' }]);
-  click(engine, must(left()[0], 'a repair').action, ALONE);
+  performClickedAction(engine, must(left()[0], 'a repair').action, ALONE);
   expect(left()).toEqual([]);
 });
 

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import type { Action } from '../../src/model/command.ts';
-import { groupOf, GROUPS } from '../../src/scenario/library/catalogue.ts';
+import { topicOfStory, STORY_TOPICS } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
-import { isReady } from '../../src/ui/offers/offer.ts';
+import { isOneClickAction } from '../../src/ui/offers/offer.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { withLightLoad } from '../light.ts';
@@ -21,9 +21,9 @@ const followed = new Set<string>();
 const kindOf = (action: Action): string => (action.do === 'fault' ? action.fault : action.do);
 
 /** The story of each group that has the fewest Regions and still something to do. */
-const STORIES = GROUPS.map((group) => {
+const STORIES = STORY_TOPICS.map((group) => {
   const scenarios = libraryList().flatMap((entry) =>
-    groupOf(entry.id) === group ? [must(libraryDoc(entry.id), entry.id)] : [],
+    topicOfStory(entry.id) === group ? [must(libraryDoc(entry.id), entry.id)] : [],
   );
   const lasting = scenarios.filter(
     ({ untilUs, stopWhenDrained }) => untilUs > 4 * CLICK_US && !stopWhenDrained,
@@ -78,7 +78,7 @@ test.each(partOf(STORIES, 5))(
     const before = narrateRun(engine, story, 0).plain;
     const message = offersFor(frame, refTo.message(frame.flights[0]?.id ?? 0));
     const offers = judgedBy(engine, [...allOffers(frame), ...message])
-      .filter(isReady)
+      .filter(isOneClickAction)
       .filter(({ impossible }) => impossible === '');
     expect(offers.length).toBeGreaterThan(10);
     const isSampled = !TEST_ALL || offers.length > OFFERS_MAX;

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { groupOffers } from '../../src/ui/actions/group-offers.ts';
+import { groupOffersByTarget } from '../../src/ui/actions/group-offers.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
@@ -28,7 +28,7 @@ test.each(STORIES)('%s: a grouped menu has each offer once, and no two look alik
     await loadLanguage(language);
     for (const ref of new Set([...peers, ...allOffers(frame).flatMap(({ about }) => about)])) {
       const offers = offersFor(frame, ref);
-      const seen = groupOffers(
+      const seen = groupOffersByTarget(
         offers.map((offer) => ({ offer })),
         frame,
       ).flatMap(({ title, lines }) =>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { dropTargetsFor } from '../../src/ui/offers/drops.ts';
-import { isReady } from '../../src/ui/offers/offer.ts';
+import { isOneClickAction } from '../../src/ui/offers/offer.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
 import { judgedBy, quickButtons } from '../offers.ts';
 
@@ -38,7 +38,9 @@ test('a dead store takes no leader, and its quick button restarts it', () => {
   const run = engineAt(storyOf('first-light', { commands: [] }), 500_000);
   run.act({ do: 'kill', process: 'store-3' });
   const frame = run.frame();
-  expect(dropTargetsFor(frame, 'peer:1@1', judgedBy(run, allOffers(frame).filter(isReady)))).toMatchObject([
+  expect(
+    dropTargetsFor(frame, 'peer:1@1', judgedBy(run, allOffers(frame).filter(isOneClickAction))),
+  ).toMatchObject([
     { store: 2, impossible: '' },
     { store: 3, impossible: 'store 3 is down', offers: [] },
   ]);
@@ -52,7 +54,7 @@ test.each(['first-light', 'fr-vs-leader', 'ddl-by-name'])(
     // A fault can also begin while its process is down.
     const reasons = () =>
       judgedBy(run, allOffers(run.frame())).flatMap((each) =>
-        isReady(each) || each.group === 'faults' ? [] : each.impossible,
+        isOneClickAction(each) || each.group === 'faults' ? [] : each.impossible,
       );
     expect([...new Set(reasons())]).toEqual(['']);
     for (const { id: process } of run.frame().processes) run.act({ do: 'kill', process });

@@ -3,17 +3,17 @@ import { must } from '../../src/base/assert.ts';
 import { english } from '../../src/dump/words/index.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
-import { createCore } from '../../src/engine/core.ts';
+import { createEngineCore } from '../../src/engine/core.ts';
 import { WriteReplay } from '../../src/engine/waterfall/replay.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { labelHistory } from '../../src/ui/breaking/fork/history/labels.ts';
-import { describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
-import { headlineOf } from '../../src/ui/breaking/headline.ts';
+import { labelRaceHistory } from '../../src/ui/breaking/fork/history/labels.ts';
+import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
+import { failureHeadline } from '../../src/ui/breaking/headline.ts';
 import { splitAtCode } from '../../src/ui/cluster/paste/split-at-code.ts';
-import { markCaption, piecesOf, stripMarkup } from '../../src/ui/narration/markup.ts';
+import { markUpCaption, parseMarkup, stripMarkup } from '../../src/ui/narration/markup.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { marked } from '../../src/ui/strings/marked.ts';
@@ -27,7 +27,7 @@ const KEY = '**k**[[|]]]';
 const VALUE = '[[|$&]]**v**';
 const RULE = 'R-NO-EARLY-VOTE';
 
-const stressed = (words: string) => piecesOf(words).flatMap((piece) => (piece.marked ? piece.words : []));
+const stressed = (words: string) => parseMarkup(words).flatMap((piece) => (piece.marked ? piece.words : []));
 
 const LEASE = storyOf('forgotten-lease');
 
@@ -59,10 +59,10 @@ function explained(key: string, old: string, newer: string) {
   const retyped = JSON.parse(JSON.stringify(fork), (_, each: unknown) => typed.get(each) ?? each) as Fork;
   const own = { ...retyped, origin: { ...fork.origin, says } };
   const run = { ...both, scenario, damage: own.origin };
-  const { cards, origin, keys, needs, names } = describeFork(own, run);
-  const { marks } = labelHistory(own, must(own.history, 'a history'), names);
+  const { cards, origin, keys, needs, names } = describeFailureFork(own, run);
+  const { marks } = labelRaceHistory(own, must(own.history, 'a history'), names);
   return {
-    headline: stripMarkup(headlineOf(run, own)),
+    headline: stripMarkup(failureHeadline(run, own)),
     cards: cards.map(({ text }) => text).join(' '),
     marks: marks.map(({ label }) => label).join(' '),
     origin,
@@ -95,7 +95,7 @@ test('a long key gets a letter, and only a note has its beginning', () => {
 test('a command on a span is named, and not folded like a request', () => {
   const commands = [{ at: 0, do: 'moveSpan', changefeed: 'cf-1', key: 'store-2', to: 'capture-b' } as const];
   const needs = { all: [0], commands: [0], isProved: true };
-  const told = describeFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
+  const told = describeFailureFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
   expect(told.needs.named).toEqual(['move the span of cf-1 that holds "store-2" to capture B (0.000 s)']);
 });
 
@@ -103,7 +103,7 @@ test.each(['**a**', '[[store:1|a]]', ']]', 'a]', '[', '|', '*', '$&', 'a\u2060b'
   '%s stays text inside, beside and between marks',
   (text) => {
     const inner = marked`[[store:1|${text}]]`;
-    expect(piecesOf(marked`${text}${inner}${text}[[|${text}]]`)).toEqual([
+    expect(parseMarkup(marked`${text}${inner}${text}[[|${text}]]`)).toEqual([
       { words: text, refs: [], marked: false },
       { words: text, refs: ['store:1'], marked: true },
       { words: text, refs: [], marked: false },
@@ -113,12 +113,12 @@ test.each(['**a**', '[[store:1|a]]', ']]', 'a]', '[', '|', '*', '$&', 'a\u2060b'
 );
 
 test('a caption keeps its author’s marks', () => {
-  const words = markCaption('**This one** and [[region:4 region:5|those]] wait.', 'store:2');
-  expect(piecesOf(words).filter((piece) => piece.marked)).toMatchObject([
+  const words = markUpCaption('**This one** and [[region:4 region:5|those]] wait.', 'store:2');
+  expect(parseMarkup(words).filter((piece) => piece.marked)).toMatchObject([
     { words: 'This one', refs: ['store:2'] },
     { words: 'those', refs: ['region:4', 'region:5'] },
   ]);
-  expect(stripMarkup(markCaption('[[region:2|Region 2]] waits.', undefined))).toBe('Region 2 waits.');
+  expect(stripMarkup(markUpCaption('[[region:2|Region 2]] waits.', undefined))).toBe('Region 2 waits.');
 });
 
 describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as it is', (language) => {
@@ -136,7 +136,7 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
   });
 
   test('by its cards', () => {
-    const { cards, origin } = describeFork(fork, both);
+    const { cards, origin } = describeFailureFork(fork, both);
     expect(cards.map(({ text }) => text).join()).toContain(KEY);
     for (const text of [KEY, VALUE]) expect(origin).toContain(text);
   });
@@ -165,7 +165,7 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
   });
 
   test('by a waterfall', () => {
-    const core = valueOf(createCore(STALE, { history: true }));
+    const core = valueOf(createEngineCore(STALE, { history: true }));
     core.advance(2 * US_PER_S);
     const replay = new WriteReplay(core, must(core.slowestWrite(0, core.at), 'a write'));
     while (!replay.advance(core.newest, 1_000));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { cli } from '../../src/cli/testing.ts';
-import { exampleText } from '../../src/dump/example.ts';
+import { examplePdCtlOutput } from '../../src/dump/example.ts';
 import * as raftide from '../../src/package/index.ts';
 import type { Result } from '../../src/package/index.ts';
 
@@ -21,7 +21,7 @@ const portable = (json: string): unknown =>
   JSON.parse(json, (name, value: unknown) => (name === 'wallMs' || name === 'version' ? undefined : value));
 
 async function expectAsPrinted(value: unknown, ...argv: string[]) {
-  const { out } = await cli([...argv, '--json'], { real: true, files: { dump: exampleText() } });
+  const { out } = await cli([...argv, '--json'], { real: true, files: { dump: examplePdCtlOutput() } });
   expect(portable(JSON.stringify(value))).toEqual(portable(out));
 }
 
@@ -60,7 +60,7 @@ test('so does sweep', async () => {
 });
 
 test('so does inspect', async () => {
-  const report = valueOf(raftide.inspect([{ name: 'dump', text: exampleText() }], { price: 0.5 }));
+  const report = valueOf(raftide.inspect([{ name: 'dump', text: examplePdCtlOutput() }], { price: 0.5 }));
   await expectAsPrinted(report, 'inspect', 'dump', '--price', '0.5');
 });
 
@@ -85,7 +85,7 @@ test('a bad argument gets one line', async () => {
   expect(await sweep({ seeds, checks: ['causalty'] })).toContain('did you mean causality');
   expect(errorOf(raftide.inspect(5 as never))).toContain('texts: expected a list');
   expect(errorOf(raftide.inspect('hello'))).not.toBe('accepted');
-  expect(errorOf(raftide.inspect(exampleText(), { zoneLabel: 'moon' }))).toContain(
+  expect(errorOf(raftide.inspect(examplePdCtlOutput(), { zoneLabel: 'moon' }))).toContain(
     'options.zoneLabel: expected',
   );
 });

@@ -5,7 +5,7 @@ import { cli } from '../../src/cli/testing.ts';
 import { ACTIONS } from '../../src/scenario/actions/index.ts';
 import { parseAction } from '../../src/scenario/actions/parse-action.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
-import { cloneAsJson, toSparse } from '../../src/scenario/document/sparse.ts';
+import { cloneAsJson, omitDefaults } from '../../src/scenario/document/sparse.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 
 const ajv = new Ajv({ strict: true, code: { optimize: false } });
@@ -16,7 +16,7 @@ const BARE = { v: 1, id: 'mine' };
 test('every story fits the JSON Schema, with its defaults and without', () => {
   for (const { id } of libraryList()) {
     const scenario = must(libraryDoc(id), id);
-    expect(problemOf(toSparse(scenario)), id).toBeNull();
+    expect(problemOf(omitDefaults(scenario)), id).toBeNull();
     expect(problemOf(cloneAsJson(scenario)), id).toBeNull();
   }
 });

@@ -5,19 +5,29 @@ import { FAULTS } from '../../src/faults/index.ts';
 import type { Action } from '../../src/model/command.ts';
 import { ACTIONS, type DraftAction } from '../../src/scenario/actions/index.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
-import { type Choice, choiceOf, declaredChoices, searchTextOf } from '../../src/ui/actions/choices.ts';
 import {
-  actionOf,
+  type PaletteChoice,
+  paletteChoiceForOffer,
+  choicesForAllActionKinds,
+  searchTextOf,
+} from '../../src/ui/actions/choices.ts';
+import {
+  actionFromFieldTexts,
   type FieldTexts,
   initialFieldTexts,
   parseTypedAction,
 } from '../../src/ui/actions/form/entries.ts';
-import { EMPTY_DRAFTS, fieldsOf, kindOf, actionKindStrings } from '../../src/ui/actions/form/fields.ts';
-import { rank } from '../../src/ui/actions/palette-rank.ts';
-import { formerLabel } from '../../src/ui/offers/former-label.ts';
+import {
+  EMPTY_ACTION_DRAFTS,
+  formFieldsForAction,
+  actionOrFaultKind,
+  actionKindStrings,
+} from '../../src/ui/actions/form/fields.ts';
+import { paletteMatchScore } from '../../src/ui/actions/palette-rank.ts';
+import { legacyMenuLabel } from '../../src/ui/offers/former-label.ts';
 import { COMMON_ACTIONS } from '../../src/ui/offers/common-offers.ts';
 import { allOffers } from '../../src/ui/offers/offers.ts';
-import { isRedundant } from '../../src/ui/offers/redundant.ts';
+import { isRedundantAction } from '../../src/ui/offers/redundant.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { judgedBy } from '../offers.ts';
 
@@ -27,11 +37,11 @@ engine.act({ do: 'fault', id: 'slow', fault: 'slow-disk', with: { process: 'stor
 const frame = engine.frame();
 
 const ignore = () => undefined;
-const declared = () => declaredChoices(ignore, ignore);
-const found = (words: string, choices: readonly Choice[] = declared()) =>
-  choices.filter((choice) => rank(searchTextOf(choice), words) > 0).map(({ hint }) => hint);
+const declared = () => choicesForAllActionKinds(ignore, ignore);
+const found = (words: string, choices: readonly PaletteChoice[] = declared()) =>
+  choices.filter((choice) => paletteMatchScore(searchTextOf(choice), words) > 0).map(({ hint }) => hint);
 const filled = (draft: DraftAction, typed: FieldTexts = {}) =>
-  actionOf(draft, { ...initialFieldTexts(draft, frame), ...typed }, frame);
+  actionFromFieldTexts(draft, { ...initialFieldTexts(draft, frame), ...typed }, frame);
 const fault = (kind: string): DraftAction => ({ do: 'fault', id: 'f', fault: kind });
 
 afterEach(() => loadLanguage('en'));
@@ -41,11 +51,11 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
     await loadLanguage(language);
     for (const { id } of [...ACTIONS.filter((each) => each.id !== 'fault'), ...FAULTS])
       expect(found(id)).toContain(id);
-    const titles = [...EMPTY_DRAFTS, fault('unknown')].map((draft) => actionKindStrings(draft)[0]);
+    const titles = [...EMPTY_ACTION_DRAFTS, fault('unknown')].map((draft) => actionKindStrings(draft)[0]);
     expect(new Set(titles).size).toBe(titles.length);
-    for (const draft of EMPTY_DRAFTS) {
+    for (const draft of EMPTY_ACTION_DRAFTS) {
       const [title, labels] = actionKindStrings(draft);
-      const fields = fieldsOf(draft);
+      const fields = formFieldsForAction(draft);
       expect(/\p{Script=Han}/u.test(title), title).toBe(language === 'zh');
       expect(Object.keys(labels), title).toEqual(fields.map(({ name }) => name));
       expect(
@@ -96,11 +106,11 @@ test.each([
   await loadLanguage(language);
   const offers = allOffers(frame);
   for (const words of all) {
-    expect(offers.map(formerLabel)).toContain(words);
+    expect(offers.map(legacyMenuLabel)).toContain(words);
     expect(
       found(
         words,
-        offers.map((offer) => choiceOf(offer, ignore)),
+        offers.map((offer) => paletteChoiceForOffer(offer, ignore)),
       ),
     ).not.toEqual([]);
   }
@@ -109,7 +119,7 @@ test.each([
 test('menus omit only what the engine refuses', () => {
   const omitted = judgedBy(
     engine,
-    allOffers(frame).filter((offer) => isRedundant(offer, frame)),
+    allOffers(frame).filter((offer) => isRedundantAction(offer, frame)),
   );
   expect(omitted.map(({ words }) => words)).toEqual(
     expect.arrayContaining(['Restart store 1', 'Kill store 3']),
@@ -131,10 +141,10 @@ test('a form that is saved untouched leaves every command of the library as it i
 });
 
 test('a new form is valid as it opens, unless the run has nothing to choose', () => {
-  for (const draft of EMPTY_DRAFTS) {
-    const action = filled(draft.do === 'fault' ? fault(kindOf(draft)) : draft);
+  for (const draft of EMPTY_ACTION_DRAFTS) {
+    const action = filled(draft.do === 'fault' ? fault(actionOrFaultKind(draft)) : draft);
     for (const problem of Object.values(action.ok ? {} : action.error))
-      expect(problem, kindOf(draft)).toContain('nothing to choose');
+      expect(problem, actionOrFaultKind(draft)).toContain('nothing to choose');
   }
 });
 

@@ -2,28 +2,28 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ok } from '../../src/base/result.ts';
 import { captionTimeOf } from '../../src/scenario/document/captions.ts';
-import type { Beat } from '../../src/scenario/document/document.ts';
+import type { CaptionSpec } from '../../src/scenario/document/document.ts';
 import { World } from '../../src/sim/world.ts';
-import { removeCaptions, editStoryText, undoRemoval } from '../../src/ui/script/edit-story-text.ts';
+import { removeCaptions, editStoryText, undoCaptionRemoval } from '../../src/ui/script/edit-story-text.ts';
 import { applyClick } from '../../src/ui/state/apply-click.ts';
-import { withCaption } from '../../src/ui/state/authoring.ts';
+import { insertCaption } from '../../src/ui/state/authoring.ts';
 import { undo } from '../../src/ui/state/command-edits.ts';
-import { goToStop } from '../../src/ui/state/lesson-moves.ts';
+import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { stopsOf } from '../../src/ui/state/lesson.ts';
 import { openTab, type TestTab } from './tab.ts';
 
 const KILL = { do: 'kill', process: 'store-3' } as const;
 const PUT = { do: 'put', key: 'z', value: '1' } as const;
 
-const addCaption = (tab: TestTab, caption: string, on: Beat['on'] = { at: tab.state.cursor }) =>
+const addCaption = (tab: TestTab, caption: string, on: CaptionSpec['on'] = { at: tab.state.cursor }) =>
   editStoryText(tab, (telling) =>
-    ok({ ...telling, beats: withCaption(telling.beats, { caption, on }, Infinity, []) }),
+    ok({ ...telling, beats: insertCaption(telling.beats, { caption, on }, Infinity, []) }),
   );
 
 const captionsIn = ({ state }: TestTab) => state.scenario?.beats.map(({ caption }) => caption);
 
 async function allStops(tab: TestTab): Promise<number[]> {
-  await goToStop(tab.controller, 99);
+  await goToLessonStop(tab.controller, 99);
   return tab.state.lesson === null ? [] : stopsOf(tab.state.lesson).map(({ at }) => at);
 }
 
@@ -42,7 +42,7 @@ test('editing or removing words computes no event, and the stage stands', async 
   );
   await removeCaptions(tab, ({ on }) => 'kind' in on);
   expect(tab.state.marks.map(({ kind }) => kind)).not.toContain('caption');
-  await undoRemoval(tab);
+  await undoCaptionRemoval(tab);
   await tab.controller.idle();
   expect([step.mock.calls.length, new Set(stands), tab.state.title]).toEqual([0, new Set([true]), 'Mine']);
   expect(moments()).toEqual(before);
@@ -79,7 +79,7 @@ test('Undo brings back what Back to the lesson has taken away', async () => {
   const tab = await openTab('#/h5-merge-without-flush?look=lesson&stop=2');
   await applyClick(tab.controller, KILL);
   const { commands } = tab.state;
-  await goToStop(tab.controller, 1);
+  await goToLessonStop(tab.controller, 1);
   expect(tab.state.commands).not.toEqual(commands);
   await undo(tab.controller);
   expect(tab.state.commands).toEqual(commands);
@@ -93,7 +93,7 @@ test('a removal can be undone after other edits and a reload, but not in another
   const reloaded = await openTab(await tab.link());
   expect(captionsIn(reloaded)).toEqual([]);
   for (const each of [other, reloaded, reloaded]) {
-    await undoRemoval(each);
+    await undoCaptionRemoval(each);
     expect(captionsIn(each)).toEqual(written);
   }
 });

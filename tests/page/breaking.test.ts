@@ -3,13 +3,13 @@ import { must } from '../../src/base/assert.ts';
 import { ms } from '../../src/model/fork-testing.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { GUARDED_RULES, withRule } from '../../src/scenario/rules/index.ts';
-import { runWithAndWithout } from '../../src/ui/breaking/run-both.ts';
+import { CHECKED_RULES, withRuleSwitched } from '../../src/scenario/rules/index.ts';
+import { runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 
 const STORY = must(libraryDoc('h1-transfer-without-flush'), 'the story');
 const RULE = must(
-  GUARDED_RULES.find(({ id }) => id === 'R-FLUSH-LEADER'),
+  CHECKED_RULES.find(({ id }) => id === 'R-FLUSH-LEADER'),
   'the rule',
 );
 
@@ -23,13 +23,13 @@ describe('both runs of a story with three requests', () => {
         close: () => open--,
       });
     };
-    const result = await runWithAndWithout(start, rule, scenario, (share) => shares.push(share));
+    const result = await runWithAndWithoutRule(start, rule, scenario, (share) => shares.push(share));
     expect(open, 'engines left open').toBe(0);
     expect([0, ...shares, 1]).toEqual([0, ...shares, 1].sort((a, b) => a - b));
     if (!result.ok) throw new Error(result.error);
     return result.value;
   }
-  const withFlush = (isOn: boolean) => ({ ...STORY, rules: withRule(STORY.rules, RULE.id, isOn) });
+  const withFlush = (isOn: boolean) => ({ ...STORY, rules: withRuleSwitched(STORY.rules, RULE.id, isOn) });
 
   test('answer the same read, wrongly without the rule and rightly with it', async () => {
     const both = must(await run(RULE), 'a violation');

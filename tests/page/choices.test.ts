@@ -1,10 +1,14 @@
 import { expect, test, vi } from 'vitest';
-import { CHOICE_PARAMS, nonDefaultChoices, NO_CHOICES } from '../../src/scenario/link/choices.ts';
+import {
+  CHOICE_PARAMS,
+  nonDefaultChoices,
+  DEFAULT_DISPLAY_CHOICES,
+} from '../../src/scenario/link/choices.ts';
 import { composeStoryView } from '../../src/ui/state/composition.ts';
-import { goToStop } from '../../src/ui/state/lesson-moves.ts';
-import { showEverything } from '../../src/ui/state/lesson.ts';
+import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
+import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
 import { openTradeOff } from '../../src/ui/state/open-trade-off.ts';
-import { rerun, switchTimers } from '../../src/ui/state/rerun.ts';
+import { rerun, rerunWithTimerPreset } from '../../src/ui/state/rerun.ts';
 import { OTHER_CHOICES } from './other-choices.ts';
 import { openTab, type TestTab } from './tab.ts';
 
@@ -24,7 +28,7 @@ test.each<[string, (tab: TestTab) => Promise<unknown>]>([
         config: { ...config, causalTs: { ...config.causalTs, generation: 'hlc' } },
       })),
   ],
-  ['the timers', ({ controller }) => switchTimers(controller, 'real')],
+  ['the timers', ({ controller }) => rerunWithTimerPreset(controller, 'real')],
   [
     'a trade-off’s point',
     (tab) => openTradeOff(tab, { vary: '--over config.net.crossAzUs=1ms,2ms --until 4s' }),
@@ -55,9 +59,9 @@ test.each(['#/one-write?t=0.2s', '#/design/rawkv-cdc/1?look=story&t=0.2s'])(
 test('a lesson has its author’s choices, also after its reader has made others', async () => {
   const reader = await openTab(await (await chosenTab()).lessonLink());
   expect(nonDefaultChoices(reader.state)).toEqual(OTHER_CHOICES);
-  showEverything(reader.store);
-  reader.store.setState(NO_CHOICES);
-  await goToStop(reader.controller, 0);
+  exitLessonToFullView(reader.store);
+  reader.store.setState(DEFAULT_DISPLAY_CHOICES);
+  await goToLessonStop(reader.controller, 0);
   expect(nonDefaultChoices(reader.state)).toEqual(OTHER_CHOICES);
 });
 
@@ -65,7 +69,7 @@ test('another story starts without them, and Back returns to them', async () => 
   const tab = await chosenTab();
   await tab.address.remember();
   await tab.opener.openStory('one-write');
-  expect(tab.state).toMatchObject(NO_CHOICES);
+  expect(tab.state).toMatchObject(DEFAULT_DISPLAY_CHOICES);
   expect(nonDefaultChoices((await openTab(tab.earlier.at(-1) ?? '')).state)).toEqual(OTHER_CHOICES);
 });
 
@@ -77,5 +81,8 @@ test('a changefeed or a Region that the run lacks gives way to the default', asy
 
 test('malformed choices are left out, and named', async () => {
   const { state } = await openTab(`#/one-write?${CHOICE_PARAMS.map((name) => `${name}=%3Cb`).join('&')}`);
-  expect(state).toMatchObject({ ...NO_CHOICES, banner: expect.stringContaining(CHOICE_PARAMS.join(', ')) });
+  expect(state).toMatchObject({
+    ...DEFAULT_DISPLAY_CHOICES,
+    banner: expect.stringContaining(CHOICE_PARAMS.join(', ')),
+  });
 });

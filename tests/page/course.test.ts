@@ -3,10 +3,10 @@ import { expect, test, vi } from 'vitest';
 import { runAtAddress } from '../../src/app/address.ts';
 import { must } from '../../src/base/assert.ts';
 import { cli } from '../../src/cli/testing.ts';
-import { PATH_IDS, stepsOf } from '../../src/scenario/library/paths.ts';
-import { goToStop } from '../../src/ui/state/lesson-moves.ts';
-import { showEverything } from '../../src/ui/state/lesson.ts';
-import { isFinished, nextStep, stepAfter } from '../../src/ui/state/progress.ts';
+import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
+import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
+import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
+import { isLessonFinished, firstUnfinishedLesson, lessonAfterPath } from '../../src/ui/state/progress.ts';
 import { lessonAddress } from '../../src/ui/state/viewpoint.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 import { openTab, valueOf } from './tab.ts';
@@ -60,7 +60,7 @@ test('a chapter that was shared with a reader’s command keeps its run', async 
 test('a step’s short link stands only for an unchanged run', async () => {
   const tab = await openTab('#/course/2?part=predict');
   expect(lessonAddress(tab.state)).toMatchObject({ design: 'basics', step: 3, isQuestion: true });
-  showEverything(tab.store);
+  exitLessonToFullView(tab.store);
   await tab.controller.act({ do: 'kill', process: 'store-2' });
   expect(lessonAddress(tab.state)).toBeNull();
   const { out } = await cli(['url', '#/course/2', '--seed', '9']);
@@ -71,14 +71,14 @@ test('finished chapters count, and a step is finished at its last stop', async (
   const tab = await openTab('#/design/basics/5');
   const stored = new Map([['raftide.course', 'write leader sink']]);
   vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
-  await goToStop(tab.controller, 2);
-  expect(nextStep()).toEqual({ design: 'basics', step: 5 });
-  await goToStop(tab.controller, 3);
-  expect(PATH_IDS.flatMap(stepsOf).filter(isFinished)).toEqual([
-    ...stepsOf('basics').slice(0, 5),
+  await goToLessonStop(tab.controller, 2);
+  expect(firstUnfinishedLesson()).toEqual({ design: 'basics', step: 5 });
+  await goToLessonStop(tab.controller, 3);
+  expect(LEARNING_PATH_IDS.flatMap(stepsOfLearningPath).filter(isLessonFinished)).toEqual([
+    ...stepsOfLearningPath('basics').slice(0, 5),
     { design: 'ticdc', step: 6 },
   ]);
-  expect(stepAfter('follower-replication')).toEqual({ design: 'basics', step: 6 });
+  expect(lessonAfterPath('follower-replication')).toEqual({ design: 'basics', step: 6 });
 });
 
 test.each(['undo', 'follower-replication'] as const)(

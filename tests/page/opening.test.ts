@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { firstScreen, runAtAddress, releaseAt } from '../../src/app/address.ts';
+import { guessInitialScreen, runAtAddress, releaseNamedInLink } from '../../src/app/address.ts';
 import { applyClick } from '../../src/ui/state/apply-click.ts';
-import { goToStop, scrubTo } from '../../src/ui/state/lesson-moves.ts';
-import { showEverything } from '../../src/ui/state/lesson.ts';
+import { goToLessonStop, scrubLessonTo } from '../../src/ui/state/lesson-moves.ts';
+import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
 import { openBuilder, openHunt, showBrokenRule } from '../../src/ui/state/navigate.ts';
 import { showTool } from '../../src/ui/state/tools.ts';
 import { openTab, valueOf, type TestTab } from './tab.ts';
@@ -58,7 +58,7 @@ test.each<[string, object]>([
 
 test('an address alone tells its first screen and its release', async () => {
   const links = ['#/course', '#/course/1', '#/layouts', '#/new', '#/one-write?edit', '#/one-write', ''];
-  expect(links.map((link) => firstScreen(link).kind)).toEqual([
+  expect(links.map((link) => guessInitialScreen(link).kind)).toEqual([
     'course',
     'run',
     'layouts',
@@ -67,7 +67,7 @@ test('an address alone tells its first screen and its release', async () => {
     'run',
     'run',
   ]);
-  expect(await Promise.all(['#/unknown?r=9.0.0', '#/one-write'].map(releaseAt))).toEqual([
+  expect(await Promise.all(['#/unknown?r=9.0.0', '#/one-write'].map(releaseNamedInLink))).toEqual([
     '9.0.0',
     undefined,
   ]);
@@ -126,7 +126,7 @@ test.each<[string, (tab: TestTab) => unknown, entries: number]>([
 
 test('a lesson plays to its next stop, and its address follows', async () => {
   const tab = await openTab(LESSON);
-  const moving = goToStop(tab.controller, 1, 'play');
+  const moving = goToLessonStop(tab.controller, 1, 'play');
   await vi.waitUntil(() => tab.state.playing, { interval: 1, timeout: 30_000 });
   let frames = 0;
   for (; tab.state.playing; frames++) await tab.frame();
@@ -136,9 +136,9 @@ test('a lesson plays to its next stop, and its address follows', async () => {
   await expect.poll(() => tab.address.href, SOON).toContain('look=lesson&stop=2');
   const { cursor } = tab.state;
   expect((await openTab(`${LESSON}&t=${cursor}us`)).state).toMatchObject(atStop(1));
-  await scrubTo(tab.controller, 0.5);
+  await scrubLessonTo(tab.controller, 0.5);
   expect(tab.state).toMatchObject({ cursor: Math.round(cursor / 2), lesson: { isOpen: true } });
-  showEverything(tab.store);
+  exitLessonToFullView(tab.store);
   await expect.poll(() => tab.address.href, SOON).toContain('look=story&stop=2');
 });
 

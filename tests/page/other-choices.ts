@@ -1,7 +1,7 @@
-import type { PartialChoices } from '../../src/scenario/link/choices.ts';
+import type { PartialDisplayChoices } from '../../src/scenario/link/choices.ts';
 
 /** For each choice, a value that is not its default. A new choice does not compile without one. */
-export const OTHER_CHOICES: Required<PartialChoices> = {
+export const OTHER_CHOICES: Required<PartialDisplayChoices> = {
   stageView: 'sorter',
   changefeed: 'cf-sql',
   pinnedLog: 2,

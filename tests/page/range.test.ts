@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { selectRange, zoomTo } from '../../src/ui/state/range.ts';
+import { selectRange, zoomChartTo } from '../../src/ui/state/range.ts';
 import { showTool } from '../../src/ui/state/tools.ts';
 import { openTab } from './tab.ts';
 
@@ -15,7 +15,7 @@ async function tabWithRange(link = '#/a-store-dies?t=1s') {
 
 test('a link keeps the range and its zoom, and its reader gets the same table', async () => {
   const tab = await tabWithRange();
-  await zoomTo(tab.controller, RANGE);
+  await zoomChartTo(tab.controller, RANGE);
   await tab.controller.idle();
   const { rangeTable } = tab.state;
   expect(rangeTable).toMatchObject({ selected: RANGE, before: { from: 100_000, to: 399_999 } });

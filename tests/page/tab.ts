@@ -3,7 +3,7 @@ import { AddressBar } from '../../src/app/history.ts';
 import { RunOpener } from '../../src/app/opener.ts';
 import type { Result } from '../../src/base/result.ts';
 import type { Frame } from '../../src/model/frame.ts';
-import type { MarkRow } from '../../src/model/series.ts';
+import type { TimeAxisMark } from '../../src/model/series.ts';
 import { writeAddress } from '../../src/scenario/link/address.ts';
 import { addressAsLesson } from '../../src/ui/share/lesson-address.ts';
 import { Controller } from '../../src/ui/state/controller.ts';
@@ -22,7 +22,7 @@ export type TestTab = Awaited<ReturnType<typeof openTab>>;
 function startEngine() {
   const host = new EngineHost({
     frame: (frame: Frame) => frame,
-    marks: (marks: readonly MarkRow[]) => marks,
+    marks: (marks: readonly TimeAxisMark[]) => marks,
   });
   return Object.assign(host, { close: () => undefined });
 }

@@ -3,24 +3,24 @@ import { ok } from '../../src/base/result.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/chance.ts';
 import { CHOICE_KEYS, nonDefaultChoices } from '../../src/scenario/link/choices.ts';
-import { withRule } from '../../src/scenario/rules/index.ts';
-import { removeCaptions, editStoryText, undoRemoval } from '../../src/ui/script/edit-story-text.ts';
+import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
+import { removeCaptions, editStoryText, undoCaptionRemoval } from '../../src/ui/script/edit-story-text.ts';
 import { applyClick } from '../../src/ui/state/apply-click.ts';
-import { withCaption } from '../../src/ui/state/authoring.ts';
+import { insertCaption } from '../../src/ui/state/authoring.ts';
 import { undo } from '../../src/ui/state/command-edits.ts';
-import { goToStop } from '../../src/ui/state/lesson-moves.ts';
+import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import {
   openLessonOf,
-  isReadersTurn,
+  isUserActingInLesson,
   isRunUnchanged,
-  showEverything,
+  exitLessonToFullView,
   stopsOf,
   shownStop,
 } from '../../src/ui/state/lesson.ts';
-import { clicksOf } from '../../src/ui/state/original.ts';
+import { userCommandIndexesOf } from '../../src/ui/state/original.ts';
 import { rerun } from '../../src/ui/state/rerun.ts';
 import { showTool } from '../../src/ui/state/tools.ts';
-import { pressSwitch } from '../../src/ui/state/your-turn.ts';
+import { pressLessonSwitch } from '../../src/ui/state/your-turn.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { OTHER_CHOICES } from './other-choices.ts';
 import { openTab, type TestTab } from './tab.ts';
@@ -30,7 +30,7 @@ import { openTab, type TestTab } from './tab.ts';
 type Act = (tab: TestTab, rng: Rng) => unknown;
 
 async function reachStop(tab: TestTab, index: number): Promise<void> {
-  await goToStop(tab.controller, index);
+  await goToLessonStop(tab.controller, index);
   const { lesson, cursor } = tab.state;
   if (lesson === null) return;
   const stops = stopsOf(lesson);
@@ -42,22 +42,22 @@ async function reachStop(tab: TestTab, index: number): Promise<void> {
 const outside =
   (act: Act): Act =>
   (tab, rng) => {
-    showEverything(tab.store);
+    exitLessonToFullView(tab.store);
     return act(tab, rng);
   };
 
 const ACTS: Readonly<Record<string, Act>> = {
   stop: (tab, rng) => reachStop(tab, rng.below(tab.state.lesson?.stops.length || 1)),
   async 'overtaken stop'(tab) {
-    void goToStop(tab.controller, 0);
+    void goToLessonStop(tab.controller, 0);
     await reachStop(tab, 1);
   },
   async press(tab, rng) {
     const stops = tab.state.lesson?.stops ?? [];
     const index = stops.findIndex(({ switches }) => switches !== undefined);
     if (index < 0) return;
-    if (!isReadersTurn(tab.state)) await reachStop(tab, index);
-    await pressSwitch(tab.controller, pick(stops[index]?.switches ?? [], rng));
+    if (!isUserActingInLesson(tab.state)) await reachStop(tab, index);
+    await pressLessonSwitch(tab.controller, pick(stops[index]?.switches ?? [], rng));
     await tab.frame();
     expect(openLessonOf(tab.state)).toMatchObject({ index });
   },
@@ -73,7 +73,7 @@ const ACTS: Readonly<Record<string, Act>> = {
     store.setState({ [key]: OTHER_CHOICES[key] });
   }),
   rule: outside(({ controller }, rng) =>
-    rerun(controller, ({ rules }) => ({ rules: withRule(rules, 'R-PREVOTE', rng.chance(1, 2)) })),
+    rerun(controller, ({ rules }) => ({ rules: withRuleSwitched(rules, 'R-PREVOTE', rng.chance(1, 2)) })),
   ),
   title: outside((tab, rng) =>
     editStoryText(tab, (telling) => ok({ ...telling, title: `第 ${rng.below(1_000)} 课` })),
@@ -84,17 +84,17 @@ const ACTS: Readonly<Record<string, Act>> = {
       ? { at: Math.floor(at) }
       : ({ kind: 'raft.committed', nth: 1 + rng.below(3) } as const);
     return editStoryText(tab, (telling) =>
-      ok({ ...telling, beats: withCaption(telling.beats, { caption: 'Look.', on }, at, marks) }),
+      ok({ ...telling, beats: insertCaption(telling.beats, { caption: 'Look.', on }, at, marks) }),
     );
   }),
   remove: outside((tab, rng) => removeCaptions(tab, () => rng.chance(1, 2))),
-  'undo removal': outside(undoRemoval),
+  'undo removal': outside(undoCaptionRemoval),
 };
 
 async function seenIn({ state, engine }: TestTab) {
   const { cursor, frame, selection, tool, differsFrom } = state;
   // A Your turn that was played is shared as its run, on the whole page.
-  const lesson = isReadersTurn(state) ? null : openLessonOf(state);
+  const lesson = isUserActingInLesson(state) ? null : openLessonOf(state);
   return {
     ...{
       document: await engine.document(),
@@ -106,7 +106,7 @@ async function seenIn({ state, engine }: TestTab) {
       selection,
       tool,
       ...nonDefaultChoices(state),
-      ...clicksOf(state),
+      ...userCommandIndexesOf(state),
       stop: lesson && shownStop(lesson)?.id,
     },
   };

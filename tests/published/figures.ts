@@ -8,7 +8,7 @@ import type { Ts } from '../../src/model/ts.ts';
 import { DEFAULT_CONFIG } from '../../src/scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { medianOf } from '../../src/scenario/layouts/cells.ts';
-import type { Figure } from '../../src/scenario/published/rows.ts';
+import type { ValidationMetric } from '../../src/scenario/published/rows.ts';
 import { toTenth } from '../../src/scenario/published/simulated.ts';
 
 interface Played {
@@ -49,7 +49,7 @@ function checkpointsOf({ records }: Played) {
     .filter(({ ts }, i, all) => physicalMs(ts) > physicalMs(all[i - 1]?.ts ?? TS_ZERO));
 }
 
-const FIGURES: Readonly<Record<Figure, (run: Played) => number>> = {
+const FIGURES: Readonly<Record<ValidationMetric, (run: Played) => number>> = {
   outage: ({ report: { outcome } }) => {
     // The end of the run would otherwise pass for the end of the outage.
     assert(
@@ -123,6 +123,6 @@ const FIGURES: Readonly<Record<Figure, (run: Played) => number>> = {
 };
 
 /** Plays the document and reads the figure, to a tenth of its unit. */
-export function measure(scenario: ScenarioDoc, figure: Figure, faultAt: number): number {
+export function measure(scenario: ScenarioDoc, figure: ValidationMetric, faultAt: number): number {
   return toTenth(FIGURES[figure](play(scenario, faultAt)));
 }

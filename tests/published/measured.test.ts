@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MEASURED } from '../../src/scenario/published/measured.ts';
+import { REAL_CLUSTER_MEASUREMENTS } from '../../src/scenario/published/measured.ts';
 
 /** `never`: what was waited for did not happen before the experiment ended. */
 type Amount = number | 'never';
@@ -57,6 +57,6 @@ test('the README and the docs count the predictions that agreed with the real cl
 });
 
 test('the table in the docs is a selection of these figures', () => {
-  for (const { title, real, predicted } of Object.values(MEASURED))
+  for (const { title, real, predicted } of Object.values(REAL_CLUSTER_MEASUREMENTS))
     expect(FIGURES, title).toContainEqual(expect.objectContaining({ real, predicted }));
 });

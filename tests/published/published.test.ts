@@ -1,16 +1,16 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { medianOf } from '../../src/scenario/layouts/cells.ts';
-import { documentOf, FAULT_AT } from '../../src/scenario/published/documents.ts';
+import { publishedScenario, FAULT_AT } from '../../src/scenario/published/documents.ts';
 import {
   agreesWithReal,
-  faultAtOf,
-  MEASURED,
+  faultTimeForSeed,
+  REAL_CLUSTER_MEASUREMENTS,
   MEASURED_IDS,
   MEASURED_SEEDS,
   measuredDocumentOf,
 } from '../../src/scenario/published/measured.ts';
-import { PUBLISHED, PUBLISHED_IDS, PUBLISHED_SEEDS } from '../../src/scenario/published/rows.ts';
+import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS, PUBLISHED_SEEDS } from '../../src/scenario/published/rows.ts';
 import { partOf } from '../matrix.ts';
 import { measure } from './figures.ts';
 
@@ -36,8 +36,8 @@ function checkedFigures(id: string, seeds: readonly number[], figureOf: (seed: n
 }
 
 test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not @full', (id) => {
-  const row = PUBLISHED[id];
-  const scenario = documentOf(id, row.title, row);
+  const row = PUBLISHED_MEASUREMENTS[id];
+  const scenario = publishedScenario(id, row.title, row);
   const figures = checkedFigures(id, PUBLISHED_SEEDS, (seed) =>
     measure({ ...scenario, seed }, row.figure, FAULT_AT),
   );
@@ -48,9 +48,9 @@ test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not
 });
 
 test.each(MEASURED_IDS)('%s agrees with the real cluster, unless the row says why not @full', (id) => {
-  const row = MEASURED[id];
+  const row = REAL_CLUSTER_MEASUREMENTS[id];
   const figures = checkedFigures(id, MEASURED_SEEDS, (seed) =>
-    measure(measuredDocumentOf(id, seed), row.figure, faultAtOf(seed)),
+    measure(measuredDocumentOf(id, seed), row.figure, faultTimeForSeed(seed)),
   );
   const agrees = agreesWithReal(row, figures);
   expect(agrees, `${figures.join(', ')} against ${row.real.join(', ')}`).toBe(row.differs === undefined);

@@ -2,7 +2,7 @@ import initSqlJs from 'sql.js';
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { SqliteMirror } from '../../src/database/mirror.ts';
-import { tablesIn, txnsIn } from '../../src/database/testing.ts';
+import { readAllTables, splitIntoTransactions } from '../../src/database/testing.ts';
 import type { Engine } from '../../src/engine/index.ts';
 import { everyDdlWithCrashes, tablesInStores } from '../../src/engine/servers/testing.ts';
 import type { Tables } from '../../src/engine/servers/testing.ts';
@@ -63,7 +63,7 @@ function canalChanges({ table, type, data }: Canal): readonly string[] {
 function executed(txns: readonly (readonly string[])[]): Tables {
   const mirror = new SqliteMirror(sql);
   mirror.follow({ from: 0, tables: initialTables(engine.doc.cluster.tables), txns, length: 1, digest: 0 });
-  return tablesIn(mirror);
+  return readAllTables(mirror);
 }
 
 /** A schema change that came twice is executed once. */
@@ -87,10 +87,12 @@ test('statements.sql gives its tables in SQLite, and so does the database of the
     engine.written().find(({ path }) => path === 'mysql-1/statements.sql'),
     'script',
   );
-  expect(executed(txnsIn(text.replaceAll(/^CREATE \w+ IF NOT EXISTS .*\n/gm, '')))).toEqual(upstream);
+  expect(executed(splitIntoTransactions(text.replaceAll(/^CREATE \w+ IF NOT EXISTS .*\n/gm, '')))).toEqual(
+    upstream,
+  );
   const mirror = new SqliteMirror(sql);
   mirror.follow(must(engine.committed('mysql-1', SQL_HISTORY_START), 'what was committed'));
-  expect(tablesIn(mirror)).toEqual(upstream);
+  expect(readAllTables(mirror)).toEqual(upstream);
 });
 
 test('a topic in Canal-JSON gives its tables, and the consumer has as many rows', () => {

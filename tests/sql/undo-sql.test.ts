@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { SqliteMirror } from '../../src/database/mirror.ts';
-import { tablesIn, txnsIn } from '../../src/database/testing.ts';
-import { PlayedRun, variantOf } from '../../src/engine/recovery/testing.ts';
+import { readAllTables, splitIntoTransactions } from '../../src/database/testing.ts';
+import { PlayedRun, storyVariantOf } from '../../src/engine/recovery/testing.ts';
 import { tablesInStores } from '../../src/engine/servers/testing.ts';
-import type { ChangedRow } from '../../src/formats/row-change.ts';
-import { ACCOUNTS_ONLY, initialTables } from '../../src/model/catalogue.ts';
+import type { KeyValueChange } from '../../src/formats/row-change.ts';
+import { ACCOUNTS_ONLY_HISTORY, initialTables } from '../../src/model/catalogue.ts';
 import { UNDO_MODES } from '../../src/model/recovery.ts';
-import { ACCOUNTS, encodeRow, readableValue } from '../../src/model/table-row.ts';
+import { ACCOUNTS_TABLE, encodeRow, readableValue } from '../../src/model/table-row.ts';
 import type { Ts } from '../../src/model/ts.ts';
 import { inversesOf, sqlOfInverses } from '../../src/systems/recovery/inverse.ts';
 
@@ -25,7 +25,7 @@ function afterScript(rows: Readonly<Record<string, string | null>>, script: stri
     ),
   );
   const mirror = new SqliteMirror(sql);
-  mirror.follow({ from: 0, txns: [inserts, ...txnsIn(script)], length: 1, digest: 0 });
+  mirror.follow({ from: 0, txns: [inserts, ...splitIntoTransactions(script)], length: 1, digest: 0 });
   const answer = mirror.query(SELECT);
   return answer.ok
     ? Object.fromEntries(answer.value.rows.map(([key, value]) => [String(key), value]))
@@ -35,7 +35,7 @@ function afterScript(rows: Readonly<Record<string, string | null>>, script: stri
 test.each(UNDO_MODES)(
   'undo.sql takes SQLite from the state of the disaster to that of the syncpoint: %s',
   (mode) => {
-    const run = new PlayedRun(variantOf('dr-undo', ['at=4.7s disaster']), 4.8);
+    const run = new PlayedRun(storyVariantOf('dr-undo', ['at=4.7s disaster']), 4.8);
     run.type(`cdc cli undo --mode ${mode}`, 0);
     run.until('recovery.phase', 2);
     const torn = run.accounts('recovery');
@@ -59,7 +59,7 @@ test.each(UNDO_MODES)(
       'workload[1].rows=30',
       'workload[1].deletePercent=50',
     ];
-    const run = new PlayedRun(variantOf('ddl-no-way-back', [column], set), 6.5);
+    const run = new PlayedRun(storyVariantOf('ddl-no-way-back', [column], set), 6.5);
     const { primaryTs } = must(run.all('syncpoint.written').at(-1), 'syncpoint');
     const then = tablesInStores(run.engine, 'upstream', primaryTs);
     run.type('disaster', 0.1);
@@ -81,8 +81,8 @@ test.each(UNDO_MODES)(
     ];
     const mirror = new SqliteMirror(sql);
     const tables = initialTables(run.engine.doc.cluster.tables);
-    mirror.follow({ from: 0, tables, txns: [setup, ...txnsIn(text)], length: 1, digest: 0 });
-    expect(tablesIn(mirror)).toEqual(then);
+    mirror.follow({ from: 0, tables, txns: [setup, ...splitIntoTransactions(text)], length: 1, digest: 0 });
+    expect(readAllTables(mirror)).toEqual(then);
 
     run.until('recovery.served');
     expect(tablesInStores(run.engine, 'recovery')).toEqual(then);
@@ -102,7 +102,7 @@ test('redo into an SQL database writes each row by the schema of its commit ts',
     'at=2.6s ddl op=renameTable table=journal to=ledger',
   ];
   const run = new PlayedRun(
-    variantOf(
+    storyVariantOf(
       'ddl-every-kind',
       ['at=1.9s kill process=mysql-1', ...commands],
       ['cluster.changefeeds[0].redo={"flushUs":500000}'],
@@ -118,44 +118,44 @@ test('redo into an SQL database writes each row by the schema of its commit ts',
   expect(run.bill).toMatchObject({ claimedTs: resolved, equal: true, tornTxns: 0 });
   const mirror = new SqliteMirror(sql);
   mirror.follow(must(run.engine.committed('mysql-1', mirror.followed), 'what was committed'));
-  expect(tablesIn(mirror)).toEqual(then);
+  expect(readAllTables(mirror)).toEqual(then);
   expect(then['bank.ledger']?.[0]).toEqual(['id', 'amount', 'fee']);
   expect(run.violated).toEqual([]);
   expect(run.type('recover way=redo')).toBe('the database answers with error 1146 (no such table)');
 });
 
 test('both modes reach the same state from random histories, also when cut short after any transaction and begun again', () => {
-  const stateOf = (changes: readonly ChangedRow[]) => [
+  const stateOf = (changes: readonly KeyValueChange[]) => [
     ...new Map(changes.map(({ key, value }) => [key, value])),
   ];
-  const rowsOf = (changes: readonly ChangedRow[]) =>
+  const rowsOf = (changes: readonly KeyValueChange[]) =>
     Object.fromEntries(
       stateOf(changes).flatMap(([key, value]) =>
         value === null ? [] : [[key, readableValue(key, value)] as const],
       ),
     );
   /** With the old values that a change log would tell. */
-  const commit = (log: ChangedRow[], rows: readonly Pick<ChangedRow, 'key' | 'value'>[]): void => {
+  const commit = (log: KeyValueChange[], rows: readonly Pick<KeyValueChange, 'key' | 'value'>[]): void => {
     const ts = (log.length + 1) as Ts;
     for (const { key, value } of rows)
       log.push({ key, value, ts, oldValue: new Map(stateOf(log)).get(key) ?? null });
   };
   for (let seed = 0; seed < 20; seed++) {
     const rng = Rng.fromSeed(seed);
-    const log: ChangedRow[] = [];
+    const log: KeyValueChange[] = [];
     for (let txn = 0; txn < 14; txn++)
       commit(
         log,
         [rng.below(3), 3 + rng.below(3)].map((id) => ({
           key: `t1_r${id}`,
-          value: rng.below(3) === 0 ? null : encodeRow(ACCOUNTS, [rng.below(3), 'x']),
+          value: rng.below(3) === 0 ? null : encodeRow(ACCOUNTS_TABLE, [rng.below(3), 'x']),
         })),
       );
     const point = 2 * rng.below(8);
     const then = rowsOf(log.slice(0, point));
     for (const mode of UNDO_MODES) {
       const txns = inversesOf(log.slice(point), mode, 64);
-      expect(afterScript(rowsOf(log), sqlOfInverses(txns, ACCOUNTS_ONLY))).toEqual(then);
+      expect(afterScript(rowsOf(log), sqlOfInverses(txns, ACCOUNTS_ONLY_HISTORY))).toEqual(then);
       for (let done = 0; done <= txns.length; done++) {
         const again = [...log];
         for (const rows of txns.slice(0, done)) commit(again, rows);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { advanceTo, runWithAndWithout } from '../../src/ui/breaking/run-both.ts';
+import { advanceTo, runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
 import { bankReceiptAt } from '../../src/ui/causes/receipt.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
@@ -36,7 +36,7 @@ describe('"Now break it"', () => {
 
   test('a wrong sum has its receipt where there are two banks', async () => {
     const rule = must(ruleById('R-BDR-SOURCE'), 'the rule');
-    const both = await runWithAndWithout(startEngine, rule, {
+    const both = await runWithAndWithoutRule(startEngine, rule, {
       ...must(libraryDoc(rule.story), 'the story'),
       seed: 1,
     });

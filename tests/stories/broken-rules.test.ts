@@ -5,11 +5,11 @@ import { must } from '../../src/base/assert.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import type { RuleDifference } from '../../src/model/history.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { BREAKABLE_RULES } from '../../src/scenario/rules/index.ts';
+import { RULES_WITH_FAILING_STORY } from '../../src/scenario/rules/index.ts';
 import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
-import { describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
-import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
-import { receiptOf } from '../../src/ui/causes/receipt.ts';
+import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
+import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
+import { evaluateReceiptQuery } from '../../src/ui/causes/receipt.ts';
 import type { ReceiptQuery } from '../../src/ui/causes/receipt.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { TEST_ALL } from '../matrix.ts';
@@ -51,7 +51,7 @@ const SAMPLE = [
   'R-TXN-PRIMARY-FIRST',
 ];
 
-const results = new Map<string, Promise<{ both: BreakResult; fork: Fork }>>();
+const results = new Map<string, Promise<{ both: BrokenRuleResult; fork: Fork }>>();
 
 function explained(rule: string) {
   const result = results.get(rule) ?? bothOf(rule).then(async (both) => ({ both, fork: await forkOf(both) }));
@@ -67,13 +67,15 @@ async function raceOf(rule: string) {
 afterEach(() => loadLanguage('en'));
 
 test('the sample, the races and the records name only rules that have a story', () => {
-  expect(BREAKABLE_RULES.map(({ id }) => id)).toEqual(
+  expect(RULES_WITH_FAILING_STORY.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...SAMPLE, ...RACES, ...RECORDED.map(({ rule }) => rule)]),
   );
 });
 
 describe.each(
-  BREAKABLE_RULES.filter(({ id }) => TEST_ALL || SAMPLE.includes(id)).map((rule) => [rule.id, rule] as const),
+  RULES_WITH_FAILING_STORY.filter(({ id }) => TEST_ALL || SAMPLE.includes(id)).map(
+    (rule) => [rule.id, rule] as const,
+  ),
 )('without %s', { timeout: 120_000 }, (id, rule) => {
   test('the receipt and the headline tell the harm', async () => {
     expectHarmTold(rule, (await explained(id)).both);
@@ -136,7 +138,9 @@ test('a receipt to which nothing has answered is neither right nor wrong', async
     { is: 'view', stream: 'orders', view: 'totals', epoch: 1 },
     { is: 'promise', says: (await explained('R-TSO-CLEAR')).both.damage.says, at: 0 },
   ];
-  expect(questions.map((each) => receiptOf(each, frame, [])?.holds)).toEqual(questions.map(() => null));
+  expect(questions.map((each) => evaluateReceiptQuery(each, frame, [])?.holds)).toEqual(
+    questions.map(() => null),
+  );
 });
 
 test('a stale leader is told from the cut to the checkpoint, with the two timestamps marked', async () => {
@@ -150,7 +154,7 @@ test('a stale leader is told from the cut to the checkpoint, with the two timest
     'capture-a changefeed.checkpoint',
   ]);
   expect(misorderedValuesIn(fork)?.join()).toMatch(/^3\s298 · 202,3\s498 · 1$/);
-  expect(describeFork(fork, both).later).toContain('48 keys differ');
+  expect(describeFailureFork(fork, both).later).toContain('48 keys differ');
 });
 
 test.each(['R-READ-EPOCH-RECHECK', 'R-VOTE-AFTER-PERSIST'])(

@@ -3,9 +3,9 @@ import { engineOf } from '../../src/engine/testing.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { formatSeconds, describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
-import { headlineOf } from '../../src/ui/breaking/headline.ts';
-import { runWithAndWithout, type BreakResult } from '../../src/ui/breaking/run-both.ts';
+import { formatSeconds, describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
+import { failureHeadline } from '../../src/ui/breaking/headline.ts';
+import { runWithAndWithoutRule, type BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { EngineHost } from '../../src/worker/host.ts';
@@ -16,9 +16,9 @@ export const startEngine = () =>
   });
 
 /** What breaks without a rule, by default in its story. For null, the rule is to be found. */
-export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise<BreakResult> {
+export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise<BrokenRuleResult> {
   const rule = id === null ? null : must(ruleById(id), 'the rule');
-  const both = await runWithAndWithout(
+  const both = await runWithAndWithoutRule(
     startEngine,
     rule,
     scenario ?? must(libraryDoc(rule?.story ?? ''), 'the story'),
@@ -28,7 +28,7 @@ export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise
 }
 
 /** In the smallest portions, as no result may depend on them. */
-export async function forkOf({ scenario, rule, damage: harm, violations }: BreakResult): Promise<Fork> {
+export async function forkOf({ scenario, rule, damage: harm, violations }: BrokenRuleResult): Promise<Fork> {
   const engine = startEngine();
   for (;;) {
     const answer = await engine.findFork({ scenario, rule: rule?.id ?? null, harm, violations }, 0);
@@ -37,10 +37,10 @@ export async function forkOf({ scenario, rule, damage: harm, violations }: Break
 }
 
 /** What the screen says, line by line. A star marks the rule's step. */
-export function explanationOf(both: BreakResult, fork: Fork): string[] {
-  const { cards, needs, origin } = describeFork(fork, both);
+export function explanationOf(both: BrokenRuleResult, fork: Fork): string[] {
+  const { cards, needs, origin } = describeFailureFork(fork, both);
   return [
-    stripMarkup(headlineOf(both, fork)),
+    stripMarkup(failureHeadline(both, fork)),
     ...cards.map(({ at, text, lapse, isStep }) =>
       [formatSeconds(at), text, isStep ? `* ${lapse}` : ''].filter(Boolean).join(' '),
     ),

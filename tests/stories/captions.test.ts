@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
-import { RULES, withRule } from '../../src/scenario/rules/index.ts';
+import { RULES, withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { captionsValidUntil } from '../../src/ui/narration/script.ts';
 
 const stories = libraryList().map(({ id }) => must(libraryDoc(id), 'a story'));
@@ -17,7 +17,7 @@ describe('what a story tells fits the run that stands on the page', () => {
     for (const { id, story } of RULES) {
       const scenario = libraryDoc(story);
       if (scenario === null) continue;
-      const rules = withRule(scenario.rules, id, false);
+      const rules = withRuleSwitched(scenario.rules, id, false);
       if (JSON.stringify(rules) === JSON.stringify(scenario.rules)) continue;
       expect(captionsValidUntil(scenario, { ...scenario, rules }, scenario.commands)).toBeLessThanOrEqual(0);
       // What a beginning speaks of: which Regions there are, where, and who leads them.

@@ -4,9 +4,9 @@ import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { StoryId } from '../../src/scenario/library/catalogue.ts';
-import { quorumMarkOf } from '../../src/ui/causes/count.ts';
-import { causeLineOf } from '../../src/ui/causes/line.ts';
-import { notesOf } from '../../src/ui/causes/notes.ts';
+import { quorumCountMark } from '../../src/ui/causes/count.ts';
+import { lineToRootCause } from '../../src/ui/causes/line.ts';
+import { statusNotesInFrame } from '../../src/ui/causes/notes.ts';
 import { cellsOf } from './cells.ts';
 
 const STEP_US = 100 * US_PER_MS;
@@ -30,7 +30,7 @@ test('a split vote is two counts that both fall short', () => {
   );
   expect(
     rounds
-      .map((round) => quorumMarkOf(round, round.term, '').dots)
+      .map((round) => quorumCountMark(round, round.term, '').dots)
       .sort((a, b) => (a.join() < b.join() ? -1 : 1)),
   ).toEqual([[['none', 'no', 'yes']], [['none', 'yes', 'no']]]);
 });
@@ -54,7 +54,7 @@ test.each([
 ] as const)('in %s the Line ends at the former leader', (id, seconds) => {
   const frame = frameOf(id, seconds);
   const cause = must(frame.outcome.delivery[0]?.cause, 'a cause');
-  expect(causeLineOf(frame, cause).ends).toContain('store-1');
+  expect(lineToRootCause(frame, cause).ends).toContain('store-1');
 });
 
 test.each([
@@ -63,7 +63,7 @@ test.each([
   ['slow-disk-evicted', 3.9, /^store 1: PD keeps leaders off it/],
   ['slow-capture', 3.9, /^store 1: CDC quota \d+ % used/],
 ] as const)('in %s the store says what is happening to it', (id, seconds, words) => {
-  expect(notesOf(frameOf(id, seconds)).map(({ sentence }) => sentence)).toContainEqual(
+  expect(statusNotesInFrame(frameOf(id, seconds)).map(({ sentence }) => sentence)).toContainEqual(
     expect.stringMatching(words),
   );
 });
@@ -71,7 +71,7 @@ test.each([
 test('PD’s wait for a dead store is not shown where no other could replace it', () => {
   const frame = frameOf('a-store-dies', 6.5);
   expect(frame.timers).toMatchObject([{ what: 'store-down', of: 'store-3' }]);
-  expect(notesOf(frame)).toEqual([]);
+  expect(statusNotesInFrame(frame)).toEqual([]);
 });
 
 test('the memory lock of a transaction names its row', () => {
@@ -86,6 +86,6 @@ test('a healthy cluster has no mark', () => {
   const engine = engineOf(scenario, false);
   for (let at = STEP_US; at < (scenario.commands[0]?.at ?? 0); at += STEP_US / 3) {
     engine.advance(Math.round(at));
-    expect([cellsOf(engine.frame()), notesOf(engine.frame())], `${at} µs`).toEqual([{}, []]);
+    expect([cellsOf(engine.frame()), statusNotesInFrame(engine.frame())], `${at} µs`).toEqual([{}, []]);
   }
 });

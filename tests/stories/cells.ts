@@ -1,6 +1,6 @@
 import type { Frame } from '../../src/model/frame.ts';
 import { describeMark } from '../../src/ui/causes/cell-mark.tsx';
-import { cellMarkOf, blockingLocks } from '../../src/ui/causes/cells.ts';
+import { markForReplicaCell, blockingLocks } from '../../src/ui/causes/cells.ts';
 
 /** What the cells of running stores say, by replica. */
 export function cellsOf(frame: Frame): Record<string, string> {
@@ -10,7 +10,7 @@ export function cellsOf(frame: Frame): Record<string, string> {
     frame.peers
       .filter(({ store }) => running.some(({ id }) => id === store))
       .flatMap((peer) => {
-        const mark = cellMarkOf(frame, peer, peer.role, locks);
+        const mark = markForReplicaCell(frame, peer, peer.role, locks);
         return mark === null ? [] : [[`${peer.region}@${peer.store}`, describeMark(mark)]];
       }),
   );

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { withChanges } from '../../src/scenario/document/variant.ts';
+import { applyVariantChanges } from '../../src/scenario/document/variant.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
-import { withRule } from '../../src/scenario/rules/index.ts';
+import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { exampleVariantFor } from '../../src/ui/compare/example.ts';
 import { runExample } from '../../src/ui/panels/console-example.ts';
 import { compareRuns } from '../../src/ui/state/comparison.ts';
@@ -26,7 +26,7 @@ function kindOf(id: string): string {
 describe('the example of Compare', () => {
   async function effectsIn(a: ScenarioDoc) {
     const { changes, until } = exampleVariantFor(a);
-    const b = valueOf(withChanges(a, changes));
+    const b = valueOf(applyVariantChanges(a, changes));
     return valueOf(await compareRuns(startEngine, { a, b }, until, () => undefined)).effects;
   }
 
@@ -43,7 +43,10 @@ describe('the example of Compare', () => {
   const story = docOf('h1-transfer-without-flush');
 
   test('brings back a rule that the visitor has switched off', async () => {
-    const effects = await effectsIn({ ...story, rules: withRule(story.rules, 'R-FLUSH-LEADER', false) });
+    const effects = await effectsIn({
+      ...story,
+      rules: withRuleSwitched(story.rules, 'R-FLUSH-LEADER', false),
+    });
     expect(effects[0]).toMatchObject({ figure: 'violation', b: 0 });
   });
 

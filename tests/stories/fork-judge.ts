@@ -1,18 +1,18 @@
 import { expect } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { samePlain } from '../../src/base/same.ts';
+import { isDeepEqual } from '../../src/base/same.ts';
 import { isSameFailure } from '../../src/engine/fork/same-failure.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { faultEndsOf } from '../../src/hunt/healing.ts';
+import { faultEndingCommands } from '../../src/hunt/healing.ts';
 import type { RunRules } from '../../src/model/config.ts';
 import { VIOLATION_GRACE_US, type Fork } from '../../src/model/fork.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
-import { isContinuation } from '../../src/scenario/document/continuation.ts';
+import { isContinueRun } from '../../src/scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
-import { describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
-import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
+import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
+import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { RECORDED } from './cards.ts';
 import { RACES } from './races.ts';
@@ -46,14 +46,14 @@ function expectInOrder(cards: Fork['cards'], records: readonly TraceRecord[]): v
   for (const { at, events } of cards)
     for (const event of events) {
       const from = last;
-      last = records.findIndex((each, n) => n > from && each.at === at && samePlain(each.event, event));
+      last = records.findIndex((each, n) => n > from && each.at === at && isDeepEqual(each.event, event));
       expect(last, `${event.kind} at ${at}`).toBeGreaterThan(from);
     }
   const moments = cards.map(({ at }) => at);
   expect(moments).toEqual(moments.toSorted((a, b) => a - b));
 }
 
-export async function expectTrueCards(rule: string, both: BreakResult, fork: Fork): Promise<void> {
+export async function expectTrueCards(rule: string, both: BrokenRuleResult, fork: Fork): Promise<void> {
   const { cards, origin, arrows } = fork;
   expect(cards.length).toBeGreaterThanOrEqual(2);
   expect(cards.length).toBeLessThanOrEqual(6);
@@ -70,7 +70,7 @@ export async function expectTrueCards(rule: string, both: BreakResult, fork: For
   }
   for (const language of ['zh', 'en'] as const) {
     await loadLanguage(language);
-    const told = describeFork(fork, both);
+    const told = describeFailureFork(fork, both);
     const text = [
       ...[...told.cards, ...told.instead].map((card) => card.text + card.lapse),
       told.origin,
@@ -82,10 +82,10 @@ export async function expectTrueCards(rule: string, both: BreakResult, fork: For
 }
 
 /** Runs only the commands that an explanation names, with the healings of their faults, unless that is the run itself. */
-export function expectNamedToFail({ scenario }: BreakResult, { needs, origin }: Fork): void {
-  const healings = faultEndsOf(scenario.commands).filter((_, i) => needs.all.includes(i));
+export function expectNamedToFail({ scenario }: BrokenRuleResult, { needs, origin }: Fork): void {
+  const healings = faultEndingCommands(scenario.commands).filter((_, i) => needs.all.includes(i));
   const commands = scenario.commands.filter(
-    (each, i) => needs.all.includes(i) || healings.includes(each) || isContinuation(each),
+    (each, i) => needs.all.includes(i) || healings.includes(each) || isContinueRun(each),
   );
   if (scenario.commands.every((each) => each.at > origin.at || commands.includes(each))) return;
   // Without its later commands, a run may come to rest before the harm.
@@ -96,7 +96,7 @@ export function expectNamedToFail({ scenario }: BreakResult, { needs, origin }: 
   expect(fails(), JSON.stringify(commands)).toBe(true);
 }
 
-export function expectStepToDecide(rule: string, { scenario }: BreakResult, fork: Fork): void {
+export function expectStepToDecide(rule: string, { scenario }: BrokenRuleResult, fork: Fork): void {
   const { cards, origin, instead, ending } = fork;
   const { at } = must(
     cards.find(({ isStep }) => isStep),

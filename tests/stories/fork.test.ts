@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { EVENT_KINDS_BY_RULE } from '../../src/engine/fork/rule-events.ts';
-import { variantOf } from '../../src/engine/recovery/testing.ts';
-import { GUARDED_RULES } from '../../src/scenario/rules/index.ts';
+import { storyVariantOf } from '../../src/engine/recovery/testing.ts';
+import { CHECKED_RULES } from '../../src/scenario/rules/index.ts';
 import { forkEn } from '../../src/ui/strings/en/fork/index.ts';
 import { forkZh } from '../../src/ui/strings/zh/fork/index.ts';
 import { bothOf, forkOf } from './broken.ts';
@@ -10,7 +10,7 @@ import { bothOf, forkOf } from './broken.ts';
 
 test('a visitor’s own run has a step, also for a rule without a story', async () => {
   const rule = 'R-REDO-ALL-SPANS';
-  const own = variantOf('dr-redo', ['at=1.5s kill process=capture-a'], ['untilUs=6s']);
+  const own = storyVariantOf('dr-redo', ['at=1.5s kill process=capture-a'], ['untilUs=6s']);
   const { cards, ending } = await forkOf(await bothOf(rule, own));
   expect(ending).toBe('clean');
   expect(cards.map(({ isStep, events }) => (isStep ? 'step' : events[0]?.kind))).toEqual(
@@ -19,7 +19,7 @@ test('a visitor’s own run has a step, also for a rule without a story', async 
 });
 
 test('every guarded rule has its clause in both languages, and concerns name only rules', () => {
-  const ids = GUARDED_RULES.map(({ id }) => id).sort();
+  const ids = CHECKED_RULES.map(({ id }) => id).sort();
   for (const { lapses } of [forkEn, forkZh]) expect(Object.keys(lapses).sort()).toEqual(ids);
   expect(ids).toEqual(expect.arrayContaining(Object.keys(EVENT_KINDS_BY_RULE)));
 });

@@ -1,10 +1,16 @@
 import { must } from '../../src/base/assert.ts';
-import { samePlain } from '../../src/base/same.ts';
+import { isDeepEqual } from '../../src/base/same.ts';
 import { startRun } from '../../src/engine/run/start.ts';
 import { isStore, storeActor } from '../../src/engine/servers/stores.ts';
 import type { RunRules } from '../../src/model/config.ts';
 import { VIOLATION_GRACE_US, type Fork } from '../../src/model/fork.ts';
-import type { StateBar, StateBarOf, RuleDifference, RaceHistory, StateId } from '../../src/model/history.ts';
+import type {
+  RaceBar,
+  RaceBarOf,
+  RuleDifference,
+  RaceHistory,
+  RaceStateId,
+} from '../../src/model/history.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -18,7 +24,7 @@ const RELEASE: readonly TraceKind[] = ['txn.commit-proposed', 'txn.rollback-prop
 const FEED_ENDS: readonly TraceKind[] = ['cdc.error', 'cdc.unsubscribed', CRASH];
 
 /** The records that end a state, if they concern the same thing. */
-const ENDS: Readonly<Record<Exclude<StateId, 'lease'>, readonly TraceKind[]>> = {
+const ENDS: Readonly<Record<Exclude<RaceStateId, 'lease'>, readonly TraceKind[]>> = {
   leads: ROLE,
   asks: ROLE,
   uncommitted: [...ROLE, 'raft.committed'],
@@ -46,7 +52,7 @@ const ENDS: Readonly<Record<Exclude<StateId, 'lease'>, readonly TraceKind[]>> = 
 };
 
 /** Another process may end these: a new leader, a target, or the fault's healing. */
-const ENDED_ELSEWHERE: readonly StateId[] = ['fault', 'not-copied', 'not-sent', 'lock', 'lost-lock'];
+const ENDED_ELSEWHERE: readonly RaceStateId[] = ['fault', 'not-copied', 'not-sent', 'lock', 'lost-lock'];
 
 interface Observed {
   readonly records: readonly TraceRecord[];
@@ -102,7 +108,7 @@ function subjectOf({ by, event }: TraceRecord): unknown {
   return event.kind === 'etcd.lease-expired' ? event.owner : (fieldsOf(event)['process'] ?? by);
 }
 
-function isEndOf(bar: Exclude<StateBar, StateBarOf<'lease'>>, record: TraceRecord): boolean {
+function isEndOf(bar: Exclude<RaceBar, RaceBarOf<'lease'>>, record: TraceRecord): boolean {
   const [own, other] = [fieldsOf(bar.event), fieldsOf(record.event)];
   const agrees = (field: string) => !(field in own && field in other) || own[field] === other[field];
   const { kind } = record.event;
@@ -125,7 +131,7 @@ function isEndOf(bar: Exclude<StateBar, StateBarOf<'lease'>>, record: TraceRecor
 }
 
 function falseInBar(
-  bar: Exclude<StateBar, StateBarOf<'lease'>>,
+  bar: Exclude<RaceBar, RaceBarOf<'lease'>>,
   { records }: Observed,
   end: SimTime,
 ): string | null {
@@ -133,7 +139,7 @@ function falseInBar(
   const first = records.find(
     (record) =>
       record.at === bar.from &&
-      (bar.state === 'lost-lock' ? isLoss(record) : samePlain(record.event, bar.event)),
+      (bar.state === 'lost-lock' ? isLoss(record) : isDeepEqual(record.event, bar.event)),
   );
   if (first === undefined) return 'has no record that begins it';
   const named = bar.state === 'fault' ? (['', ...bar.event.says] as unknown[]) : [subjectOf(first)];
@@ -147,7 +153,7 @@ function falseInBar(
 }
 
 function falseInLease(
-  { lane, event, from, to }: StateBarOf<'lease'>,
+  { lane, event, from, to }: RaceBarOf<'lease'>,
   { leases }: Observed,
   end: SimTime,
 ): string | null {
@@ -158,7 +164,7 @@ function falseInLease(
   return holds(from - 1) || (to !== null && holds(to)) ? 'is too short' : null;
 }
 
-const falseIn = (bar: StateBar, seen: Observed, end: SimTime) =>
+const falseIn = (bar: RaceBar, seen: Observed, end: SimTime) =>
   bar.state === 'lease' ? falseInLease(bar, seen, end) : falseInBar(bar, seen, end);
 
 /** What a store does as a leader, or by its lease, lies on such a bar if it has any. */
@@ -185,7 +191,7 @@ export function falsehoodsIn(scenario: ScenarioDoc, history: RaceHistory, end: S
   });
   const flights = history.flights.flatMap(({ kind, from, to, sentAt, at }) => {
     const delivery = seen.deliveries.find((each) =>
-      samePlain(
+      isDeepEqual(
         [each.message.kind, each.from, each.to, each.sentAt, each.arrivedAt],
         [kind, from, to, sentAt, at],
       ),
@@ -205,7 +211,7 @@ export function falsehoodsIn(scenario: ScenarioDoc, history: RaceHistory, end: S
 /** These fields depend on the timing, so they may differ in the same event of another run. */
 const INCIDENTAL = ['index', 'digest', 'request', 'requestId', 'requestIds', 'regions', 'count'];
 
-function beginsAgain(bar: StateBar, { records, leases }: Observed, from: SimTime, to: SimTime): boolean {
+function beginsAgain(bar: RaceBar, { records, leases }: Observed, from: SimTime, to: SimTime): boolean {
   const isInside = ({ at }: { readonly at: SimTime }) => from <= at && at <= to;
   if (bar.state === 'lease')
     return must(leases.get(`${bar.lane} ${bar.event.region}`), 'the leases').some(
@@ -235,7 +241,7 @@ export function falseDifferencesIn(
   const holds = (each: RuleDifference): boolean => {
     if (each.is === 'event')
       return saved.records.some(
-        ({ at, event }) => at === each.at && at >= stepAt && samePlain(event, each.event),
+        ({ at, event }) => at === each.at && at >= stepAt && isDeepEqual(event, each.event),
       );
     if (each.is === 'end' || each.is === 'no-bar') {
       const bar = must(history.bars[each.bar], 'the bar');
@@ -252,7 +258,7 @@ export function falseDifferencesIn(
         (event) => ENDS.request.includes(event.kind) && fieldsOf(event)['request'] === own['request'],
       );
     const fields = Object.keys(own).filter((field) => !INCIDENTAL.includes(field));
-    return !later.some((event) => fields.every((field) => samePlain(fieldsOf(event)[field], own[field])));
+    return !later.some((event) => fields.every((field) => isDeepEqual(fieldsOf(event)[field], own[field])));
   };
   return history.differences.filter((each) => !holds(each));
 }

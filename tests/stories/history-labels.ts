@@ -2,12 +2,12 @@ import { must } from '../../src/base/assert.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import { overlaps } from '../../src/ui/base/geometry.ts';
 import { layoutHistory } from '../../src/ui/breaking/fork/history/layout.ts';
-import { labelHistory } from '../../src/ui/breaking/fork/history/labels.ts';
-import { describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
-import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
+import { labelRaceHistory } from '../../src/ui/breaking/fork/history/labels.ts';
+import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
+import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 
-function badLabelsAt(width: number, told: ReturnType<typeof labelHistory>): string[] {
+function badLabelsAt(width: number, told: ReturnType<typeof labelRaceHistory>): string[] {
   const bad: string[] = [];
   const { bars, marks, flights, overlaps: shaded, saved } = layoutHistory(told, width, 280);
   const labels = [...bars, ...marks, ...flights, ...shaded, ...(saved?.marks ?? [])].flatMap(({ text }) =>
@@ -25,11 +25,15 @@ function badLabelsAt(width: number, told: ReturnType<typeof labelHistory>): stri
 }
 
 /** Labels that lie on another, leave the picture, or found no place. */
-export async function badLabelsIn(both: BreakResult, fork: Fork): Promise<string[]> {
+export async function badLabelsIn(both: BrokenRuleResult, fork: Fork): Promise<string[]> {
   const bad: string[] = [];
   for (const language of ['zh', 'en'] as const) {
     await loadLanguage(language);
-    const told = labelHistory(fork, must(fork.history, 'a history'), describeFork(fork, both).names);
+    const told = labelRaceHistory(
+      fork,
+      must(fork.history, 'a history'),
+      describeFailureFork(fork, both).names,
+    );
     bad.push(...[870, 1320, 1870].flatMap((width) => badLabelsAt(width, told)));
   }
   return bad;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { runWithAndWithout } from '../../src/ui/breaking/run-both.ts';
+import { runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { forkOf, startEngine } from './broken.ts';
@@ -32,7 +32,7 @@ test.each(TEST_ALL ? RACES : SAMPLE)(
     const story = must(libraryDoc(rule.story), 'the story');
     // Some races are lost by chance, so this takes the first seed on which it is one.
     for (let seed = 101; seed <= 112; seed++) {
-      const both = await runWithAndWithout(startEngine, rule, varied(story, seed));
+      const both = await runWithAndWithoutRule(startEngine, rule, varied(story, seed));
       if (!both.ok || both.value === null) continue;
       const { history, origin } = await forkOf(both.value);
       if (history === null) continue;

@@ -2,40 +2,42 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { QUESTIONS } from '../../src/scenario/library/lessons/questions.ts';
-import { PATH_IDS, stepsOf } from '../../src/scenario/library/paths.ts';
-import { PATHS, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
-import { lessonClosedAt, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
-import { labelsOf } from '../../src/scenario/library/lessons/switches.ts';
+import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
+import { LEARNING_PATHS, learningStepAt, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
+import { lessonClosedAt, createLesson, stopsOf } from '../../src/ui/state/lesson.ts';
+import { buttonLabelsOf } from '../../src/scenario/library/lessons/switches.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
 import { engineOf as coreOf } from '../figures/moment.ts';
 import { hurriedCaptions } from './standing.ts';
 
 const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?|\{\w+\}/g));
 
-describe.each(PATH_IDS)('the lessons of %s', (design) => {
+describe.each(LEARNING_PATH_IDS)('the lessons of %s', (design) => {
   test('have two to six stops before Your turn', () => {
-    const counts = PATHS[design].map((step) => step.stops.filter(({ switches }) => !switches).length);
-    expect(counts).toHaveLength(stepsOf(design).length);
+    const counts = LEARNING_PATHS[design].map(
+      (step) => step.stops.filter(({ switches }) => !switches).length,
+    );
+    expect(counts).toHaveLength(stepsOfLearningPath(design).length);
     expect(counts.filter((count) => count < 2 || count > 6)).toEqual([]);
   });
 
   test('compute at most 15,000 events before a step’s last stop', () => {
-    for (const [index, step] of PATHS[design].entries()) {
-      const run = must(stepRun({ design, step: index + 1 }), 'a step');
+    for (const [index, step] of LEARNING_PATHS[design].entries()) {
+      const run = must(scenarioOfLesson({ design, step: index + 1 }), 'a step');
       // This one plays the run that its card's figure is measured on, up to the election.
       if (run.id === 'capture-joins') continue;
       const engine = coreOf(run);
       const times = engine
         .findCaptions()
         .advance(0, step.stops.every(({ on }) => 'at' in on) ? 0 : run.untilUs, Infinity);
-      engine.advance(must(stopsOf({ ...lessonOf(run, step), times }).at(-1), 'a stop').at);
+      engine.advance(must(stopsOf({ ...createLesson(run, step), times }).at(-1), 'a stop').at);
       expect.soft(engine.events, `step ${index + 1}`).toBeLessThanOrEqual(15_000);
     }
   });
 });
 
-describe.each(PATH_IDS)('the stops of %s', (design) => {
-  const stops = PATHS[design].flatMap((step) => step.stops);
+describe.each(LEARNING_PATH_IDS)('the stops of %s', (design) => {
+  const stops = LEARNING_PATHS[design].flatMap((step) => step.stops);
   const asked = Object.values(QUESTIONS).flatMap(({ path, asks, options }) =>
     path === design ? [asks, ...Object.values<string[]>(options).flat()] : [],
   );
@@ -50,7 +52,7 @@ describe.each(PATH_IDS)('the stops of %s', (design) => {
 
   test('are translated, with the same figures and one marked phrase', () => {
     const told = stops.flatMap(({ caption, button = [], switches = [], answers }) =>
-      [caption, button, switches.flatMap(labelsOf), Object.values(answers?.sentences ?? {})].flat(),
+      [caption, button, switches.flatMap(buttonLabelsOf), Object.values(answers?.sentences ?? {})].flat(),
     );
     for (const english of [...told, ...asked]) {
       const chinese = LESSONS_ZH.get(english) ?? english;
@@ -66,8 +68,10 @@ describe.each(PATH_IDS)('the stops of %s', (design) => {
 
 test('a caption that began before a lesson’s last stop gets its whole reading time after it', async () => {
   const result = { design: 'undo', step: 5 } as const;
-  const run = must(stepRun(result), 'a step');
+  const run = must(scenarioOfLesson(result), 'a step');
   const engine = engineOf(run, false);
   engine.advance(run.untilUs);
-  expect(await hurriedCaptions(engine, lessonClosedAt(lessonOf(run, stepAt(result)), Infinity))).toEqual([]);
+  expect(
+    await hurriedCaptions(engine, lessonClosedAt(createLesson(run, learningStepAt(result)), Infinity)),
+  ).toEqual([]);
 });

@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { createEngine } from '../../src/engine/index.ts';
-import { withLighterLoad, loadedUntil, storyOf } from '../../src/engine/testing.ts';
-import { drawRace } from '../../src/hunt/draw/race.ts';
+import { withLighterLoad, withLoadEndingAt, storyOf } from '../../src/engine/testing.ts';
+import { drawRegionRaceScenario } from '../../src/hunt/draw/race.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { traceKindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
-import { pictureOf } from '../../src/ui/subjects/picture.ts';
-import type { Picture, PictureOf } from '../../src/ui/subjects/picture.ts';
-import { canWrite } from '../../src/ui/subjects/spans.ts';
+import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
+import type { PictureData, PictureDataOfKind } from '../../src/ui/subjects/picture.ts';
+import { mayWriteSpan } from '../../src/ui/subjects/spans.ts';
 import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
 
 /** Each picture is compared with what the engine counts in another way. */
 
 /** Gives the picture of one run at any second, in their order. */
-function picturesOf<Is extends Picture['is']>(is: Is, story: string, change: Partial<ScenarioDoc> = {}) {
+function picturesOf<Is extends PictureData['is']>(is: Is, story: string, change: Partial<ScenarioDoc> = {}) {
   const scenario = { ...must(libraryDoc(story), story), stopOnViolation: false, ...change };
   const built = createEngine(scenario, { history: true, keptKinds: traceKindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
@@ -26,13 +26,13 @@ function picturesOf<Is extends Picture['is']>(is: Is, story: string, change: Par
     const records = await fetchSubjectRecords(subject, engine.at, (filter) =>
       Promise.resolve(engine.trace(filter)),
     );
-    const picture = pictureOf(subject, engine.frame(), records);
+    const picture = pictureDataAt(subject, engine.frame(), records);
     expect(picture.is).toBe(is);
-    return { picture: picture as PictureOf<Is>, engine };
+    return { picture: picture as PictureDataOfKind<Is>, engine };
   };
 }
 
-function pictured<Is extends Picture['is']>(
+function pictured<Is extends PictureData['is']>(
   is: Is,
   story: string,
   seconds: number,
@@ -87,7 +87,7 @@ test('a capture that has lost its spans to a drain is told from one that waits f
 test('a span has two writers only without its rule', async () => {
   const writers = async (off: readonly string[]) =>
     (await pictured('spans', 'owner-switch', 6, { rules: { off } })).picture.columns.map(
-      ({ holdings }) => holdings.filter(canWrite).length,
+      ({ holdings }) => holdings.filter(mayWriteSpan).length,
     );
   expect(await writers([])).toEqual([1, 1, 1]);
   expect(await writers(['R-WAIT-UNDETERMINED'])).toEqual([1, 2, 1]);
@@ -129,11 +129,11 @@ test('the tables of a dead owner keep their columns', async () => {
   const { picture } = await pictured('spans', 'capture-joins', 15);
   const names = ['accounts', 'journal', 'loans', 'cards', 'fees', 'audit'];
   expect(picture.columns.map(({ table }) => table)).toEqual(names.map((name) => `bank.${name}`));
-  expect(picture.columns.filter(({ holdings }) => !holdings.some(canWrite))).toHaveLength(3);
+  expect(picture.columns.filter(({ holdings }) => !holdings.some(mayWriteSpan))).toHaveLength(3);
 });
 
 test('the ribbons that are paid for carry the bill, and keep it when the load has ended', async () => {
-  const story = loadedUntil(storyOf('fr-three-az-learners'), 2e6);
+  const story = withLoadEndingAt(storyOf('fr-three-az-learners'), 2e6);
   const { picture, engine } = await pictured('relay', story.id, 2, story);
   const paid = picture.copies.filter(({ isPaid }) => isPaid);
   expect(picture.copies.map(({ from, to }) => `${from}>${to}`).sort()).toEqual([
@@ -173,7 +173,7 @@ test('a table that the filter leaves out is marked, and its changes do not wait'
 });
 
 test('a race shows its Regions, whichever way of replication the hunt drew for it', () => {
-  const races = Array.from({ length: 20 }, (_, seed) => drawRace(Rng.fromSeed(seed)));
+  const races = Array.from({ length: 20 }, (_, seed) => drawRegionRaceScenario(Rng.fromSeed(seed)));
   const relayed = races.filter(({ config }) => config.replication.mode !== 'leader');
   expect(new Set(relayed.map((race) => subjectFor(race).is))).toEqual(new Set(['cluster']));
 });

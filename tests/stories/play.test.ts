@@ -2,7 +2,7 @@ import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import { waitsOf } from '../../src/model/cause.ts';
+import { currentWaitsOf } from '../../src/model/cause.ts';
 import { describeOutcome } from '../../src/model/describe-outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { english } from '../../src/model/words/index.ts';
@@ -61,7 +61,7 @@ function playWatchingWaits(engine: Engine, until: number): number[] {
 
 function waitsWithoutCause(engine: Engine): boolean {
   const { outcome } = engine.frame();
-  const waits = waitsOf(outcome);
+  const waits = currentWaitsOf(outcome);
   const isUnexplained = (outcome.service.oldestWaitingMs ?? 0) > WAITED_MS && waits.length === 0;
   return isUnexplained || waits.some(({ cause }) => cause.end === 'unknown');
 }

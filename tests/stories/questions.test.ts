@@ -7,12 +7,12 @@ import { withOtherReplicationMode } from '../../src/scenario/document/baselines.
 import { sortCommands } from '../../src/scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { QUESTIONS, type Question, type QuestionId } from '../../src/scenario/library/lessons/questions.ts';
-import { questionAt, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
-import { PATH_IDS, stepsOf } from '../../src/scenario/library/paths.ts';
-import { withRule } from '../../src/scenario/rules/index.ts';
+import { quizQuestionAt, learningStepAt, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
+import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
+import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { firstTrue } from '../../src/ui/base/first-true.ts';
-import { questionStopIndex, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
-import { accountsAt } from '../../src/ui/subjects/accounts.ts';
+import { questionStopIndex, createLesson, stopsOf } from '../../src/ui/state/lesson.ts';
+import { accountsPictureAt } from '../../src/ui/subjects/accounts.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { Trace } from './answers/oracle.ts';
 
@@ -20,10 +20,10 @@ type Change = (run: ScenarioDoc) => ScenarioDoc;
 
 function lessonWith(question: Question) {
   const place = must(
-    stepsOf(question.path).find((each) => questionAt(each) === question),
+    stepsOfLearningPath(question.path).find((each) => quizQuestionAt(each) === question),
     'its step',
   );
-  return { ...lessonOf(must(stepRun(place), 'a run'), stepAt(place)), question };
+  return { ...createLesson(must(scenarioOfLesson(place), 'a run'), learningStepAt(place)), question };
 }
 
 /** A step's trace, with its frames at the question, at the stop that reveals the answer, and at the last stop. */
@@ -98,7 +98,7 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
   disaster: ({ records, asked, last }) =>
     firstTrue(
       {
-        wrong: accountsAt(records, last.at).sum !== accountsAt(records, asked.at).sum,
+        wrong: accountsPictureAt(records, last.at).sum !== accountsPictureAt(records, asked.at).sum,
         older: (last.recovery?.lostTxns ?? 0) > 0,
       },
       'same',
@@ -153,7 +153,7 @@ describe.each(Object.keys(QUESTIONS) as QuestionId[])('the question on %s', (id)
 
 const without =
   (rule: string): Change =>
-  (run) => ({ ...run, rules: withRule(run.rules, rule, false) });
+  (run) => ({ ...run, rules: withRuleSwitched(run.rules, rule, false) });
 const adding =
   (command: ScenarioCommand): Change =>
   (run) => ({ ...run, commands: sortCommands([...run.commands, command]) });
@@ -179,7 +179,7 @@ test('the reply on the election names the write’s real wait', () => {
   expect(QUESTIONS.leader.options.timeout[1]).toContain(`${(waitUs / US_PER_S).toFixed(1)} s`);
 });
 
-test.each(PATH_IDS)('%s has a question and a Your turn', (path) => {
-  expect(stepsOf(path).some(questionAt)).toBe(true);
-  expect(stepsOf(path).some((place) => stepAt(place)?.stops.at(-1)?.answers)).toBe(true);
+test.each(LEARNING_PATH_IDS)('%s has a question and a Your turn', (path) => {
+  expect(stepsOfLearningPath(path).some(quizQuestionAt)).toBe(true);
+  expect(stepsOfLearningPath(path).some((place) => learningStepAt(place)?.stops.at(-1)?.answers)).toBe(true);
 });

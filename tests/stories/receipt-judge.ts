@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { PATHS } from '../../src/scenario/library/path-runs.ts';
+import { LEARNING_PATHS } from '../../src/scenario/library/path-runs.ts';
 import type { RuleSpec } from '../../src/scenario/rules/index.ts';
-import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
-import { receiptTopicOf } from '../../src/ui/causes/receipt.ts';
-import { piecesOf } from '../../src/ui/narration/markup.ts';
+import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
+import { receiptTypeForViolation } from '../../src/ui/causes/receipt.ts';
+import { parseMarkup } from '../../src/ui/narration/markup.ts';
 import { violationClause as english } from '../../src/ui/strings/en/violation-clause.ts';
 import { violationClause as chinese } from '../../src/ui/strings/zh/page/violation-clause.ts';
 
@@ -11,14 +11,14 @@ import { violationClause as chinese } from '../../src/ui/strings/zh/page/violati
 
 /** The rules of the course. */
 const taught = new Set(
-  Object.values(PATHS)
+  Object.values(LEARNING_PATHS)
     .flat()
     .flatMap(({ stops }) => stops.map(({ pairOf, without }) => pairOf ?? without)),
 );
 
 /** The receipt, compared with what the check counted by itself. */
-function expectTrue({ damage: { says }, receipt, halves }: BreakResult): void {
-  if (receipt === null) return expect(receiptTopicOf(says)).toBe('promise');
+function expectTrue({ damage: { says }, receipt, halves }: BrokenRuleResult): void {
+  if (receipt === null) return expect(receiptTypeForViolation(says)).toBe('promise');
   expect(receipt.holds).toBe(false);
   if (receipt.form === 'rows') {
     if (says[0] === 'downstream-equality.differs') expect(receipt.differing).toBe(says[1]);
@@ -48,20 +48,23 @@ function expectTrue({ damage: { says }, receipt, halves }: BreakResult): void {
   else if (says[0] === 'txn-atomicity.carried-in-part') expect(values).toEqual([1000, expect.any(Number)]);
 }
 
-export function expectHarmTold(rule: RuleSpec, found: BreakResult): void {
+export function expectHarmTold(rule: RuleSpec, found: BrokenRuleResult): void {
   const { halves, receipt } = found;
   if (halves !== null && receipt !== null) {
     expect(halves.safe.receipt?.holds).toBe(true);
     expect({ ...halves.safe.receipt, holds: null }).not.toEqual({ ...receipt, holds: null });
   }
   if (taught.has(rule.id))
-    expect([receiptTopicOf(found.damage.says) === 'promise', halves === null]).toEqual([false, false]);
+    expect([receiptTypeForViolation(found.damage.says) === 'promise', halves === null]).toEqual([
+      false,
+      false,
+    ]);
   // Settings that belong to a fault of the real system break more than what the rule guards.
   if (rule.given === undefined) expect(halves?.alsoBroken ?? null).toBeNull();
   expectTrue(found);
   for (const words of [english, chinese])
     expect(
-      piecesOf(words(found.damage.says, found.guarantee, String)).filter(({ marked }) => marked),
+      parseMarkup(words(found.damage.says, found.guarantee, String)).filter(({ marked }) => marked),
     ).toHaveLength(1);
   expect(english(found.damage.says, found.guarantee, String)).not.toContain('no longer holds');
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { createEngine, type Engine } from '../../src/engine/index.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
@@ -11,7 +11,7 @@ import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { rewindTargetOf } from '../../src/ui/base/playable.ts';
 import { captionsValidUntil } from '../../src/ui/narration/script.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import { actionTargetRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../goldens.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 
@@ -72,7 +72,7 @@ function expectKillToBeTold(engine: Engine, scenario: ScenarioDoc): void {
     .filter(({ cluster, health }) => cluster === 'upstream' && health === 'up')
     .sort((a, b) => led(b.id) - led(a.id))[0];
   if (victim === undefined || engine.ended) return;
-  const done = click(
+  const done = performClickedAction(
     engine,
     { do: 'kill', process: victim.process },
     { keeps: 'nothing', continues: 'if-ended' },
@@ -136,11 +136,14 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
 
   const frame = engine.frame();
   const past = engine.print(frame.at - 1);
-  const actions = defaultVerbs(frame, chosenRegion(frame, null, null), null, undefined).flatMap(
+  const actions = defaultVerbs(frame, actionTargetRegion(frame, null, null), null, undefined).flatMap(
     ({ action }) => action ?? [],
   );
   const action = must(actions[nth % actions.length], 'a verb that is possible');
-  expect(click(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({ ok: true, value: null });
+  expect(performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({
+    ok: true,
+    value: null,
+  });
   engine.advance(must(narrateRun(engine, story, Infinity).experiment?.closedAt, 'a close'));
 
   const { plain, opening, experiment } = narrateRun(engine, story);

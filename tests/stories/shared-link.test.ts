@@ -3,11 +3,15 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';
-import { addedCommandIndexes, sortCommands, isAddedTo } from '../../src/scenario/document/commands.ts';
+import {
+  addedCommandIndexes,
+  sortCommands,
+  userAddedPredicate,
+} from '../../src/scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
-import { originalOf } from '../../src/scenario/library/original.ts';
+import { originalScenarioOf } from '../../src/scenario/library/original.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { episodesOf } from '../../src/ui/narration/episode.ts';
 import { traceNarrationStart } from '../../src/ui/narration/script.ts';
@@ -24,13 +28,13 @@ function clicked(story: ScenarioDoc): ScenarioDoc {
 
 /** What the page of the sender has, and what the page of the reader makes of the link. */
 async function bothSides(opened: ScenarioDoc, sent: ScenarioDoc) {
-  const sender = { scenario: sent, original: originalOf(opened) };
+  const sender = { scenario: sent, original: originalScenarioOf(opened) };
   const clicks = addedCommandIndexes(sent.commands, sender.original);
   const link = await encodeLink(sent, { at: null, selection: null, clicks }, null, { release: true });
   const read = link.ok ? await decodeLink(link.value) : link;
   if (!read.ok) throw new Error(`${sent.id}: ${read.error}`);
   const { doc: scenario, view } = read.value;
-  return { sender, reader: { scenario, original: originalOf(scenario, view.clicks) } };
+  return { sender, reader: { scenario, original: originalScenarioOf(scenario, view.clicks) } };
 }
 
 /** With the run itself, this is all that a sentence is made from. */
@@ -77,7 +81,7 @@ test('a link says itself which commands were clicks, whatever the script is toda
       await encodeLink(sent, { at: null, selection: null, clicks }, null, { release: true }),
     );
     const { doc, view } = orThrow(await decodeLink(link));
-    const reader = { scenario: doc, original: originalOf(doc, view.clicks) };
+    const reader = { scenario: doc, original: originalScenarioOf(doc, view.clicks) };
     expect(clicksIn(reader)).toEqual(clicks.map((index) => sent.commands[index]));
     // Today's captions end where the former script begins.
     expect(tellingOf(reader).from).toBe(1_234);
@@ -93,7 +97,7 @@ test.each(OLD_LINKS)('the old link $name opens whole, and only its clicks are th
   const { doc, view, ignored } = orThrow(await decodeLink(old.link));
   expect(ignored).toEqual([]);
   for (const scenario of [doc, withTimers(doc, 'real')]) {
-    const added = scenario.commands.filter(isAddedTo(originalOf(scenario, view.clicks)));
+    const added = scenario.commands.filter(userAddedPredicate(originalScenarioOf(scenario, view.clicks)));
     expect(added.map((command) => command.do)).toEqual(old.clicked);
   }
 });

@@ -9,10 +9,10 @@ import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { withSubjectKept } from '../../src/scenario/library/subject-of.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
-import { verbsIn } from '../../src/ui/actions/take-verb.ts';
+import { buttonAndMenuVerbs } from '../../src/ui/actions/take-verb.ts';
 import { composeStoryView } from '../../src/ui/state/composition.ts';
 import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
-import { pictureOf } from '../../src/ui/subjects/picture.ts';
+import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
 
 const story = (id: string) => must(libraryDoc(id), id);
 
@@ -69,8 +69,8 @@ function withPausedChangefeed(id: string) {
   return (changefeed: string) => {
     const state = { ...INITIAL_UI_STATE, scenario, frame, changefeed };
     const composed = composeStoryView(scenario, frame, state);
-    const picture = pictureOf(composed.subject, frame, [], composed.changefeed);
-    return { ...composed, picture, verbs: verbsIn(state, undefined).shown };
+    const picture = pictureDataAt(composed.subject, frame, [], composed.changefeed);
+    return { ...composed, picture, verbs: buttonAndMenuVerbs(state, undefined).shown };
   };
 }
 

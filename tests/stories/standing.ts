@@ -4,7 +4,7 @@ import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
 import { advancePlayhead } from '../../src/ui/narration/pace.ts';
 import { stopsOf, type Lesson } from '../../src/ui/state/lesson.ts';
 import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
-import { paceOf } from '../../src/ui/state/story-pace.ts';
+import { playbackSpeedRangesOf } from '../../src/ui/state/story-pace.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 
 /** A slow machine's frame, in which a playhead could jump over a caption. */
@@ -39,7 +39,7 @@ function hurried(engine: Engine, lesson: Lesson | null): string[] {
   const frames: number[] = [];
   for (let now = from; now < (captions.at(-1)?.at ?? 0);) {
     frames.push(captions.findLastIndex(({ at }) => at <= now));
-    now = advancePlayhead(paceOf({ ...state, cursor: now }, []), now, FRAME_S * 1e6, doc.rate);
+    now = advancePlayhead(playbackSpeedRangesOf({ ...state, cursor: now }, []), now, FRAME_S * 1e6, doc.rate);
   }
   return captions.slice(0, -1).flatMap(({ words }, index) => {
     if (lesson !== null && (captions[index + 1]?.at ?? 0) <= from) return [];

@@ -3,22 +3,22 @@ import { must } from '../../src/base/assert.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
-import { actionsOf } from '../../src/scenario/library/lessons/switches.ts';
-import { PATHS, stepRun } from '../../src/scenario/library/path-runs.ts';
-import { spansAt } from '../../src/ui/subjects/spans.ts';
+import { actionsOfButtonPress } from '../../src/scenario/library/lessons/switches.ts';
+import { LEARNING_PATHS, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
+import { spansPictureAt } from '../../src/ui/subjects/spans.ts';
 import { engineOf } from '../figures/moment.ts';
 
 function stopOf(design: DesignId, id: string) {
   const { on, switches = [] } = must(
-    PATHS[design].flatMap(({ stops }) => stops).find((stop) => stop.id === id),
+    LEARNING_PATHS[design].flatMap(({ stops }) => stops).find((stop) => stop.id === id),
     id,
   );
   return { at: must('at' in on ? on.at : null, 'a fixed moment'), switches };
 }
 
 function engineAtStop(design: DesignId, id: string): EngineCore {
-  const step = 1 + PATHS[design].findIndex(({ stops }) => stops.some((stop) => stop.id === id));
-  const run = must(stepRun({ design, step }), 'a step');
+  const step = 1 + LEARNING_PATHS[design].findIndex(({ stops }) => stops.some((stop) => stop.id === id));
+  const run = must(scenarioOfLesson({ design, step }), 'a step');
   const engine = engineOf({ ...run, stopWhenDrained: false, untilUs: 60 * US_PER_S });
   engine.advance(stopOf(design, id).at);
   return engine;
@@ -28,7 +28,7 @@ function engineAtStop(design: DesignId, id: string): EngineCore {
 function press(engine: EngineCore, design: DesignId, label: string): void {
   const pressed = stopOf(design, 'your-turn').switches.find((each) => each.label === label);
   if (pressed === undefined || 'replays' in pressed) throw new Error(`no switch ${label}`);
-  for (const action of actionsOf(pressed, engine.frame(), engine.doc.commands))
+  for (const action of actionsOfButtonPress(pressed, engine.frame(), engine.doc.commands))
     expect(engine.act(action).ok).toBe(true);
   engine.advance(engine.at + 4 * US_PER_S);
 }
@@ -51,7 +51,7 @@ describe('the TiCDC path', () => {
     // A lane for each capture: it writes, prepares or has orphaned a table. The owner has a star.
     const lanesAt = (id: string) => {
       engine.advance(stopOf('ticdc', id).at);
-      const { captures, columns } = spansAt(engine.frame());
+      const { captures, columns } = spansPictureAt(engine.frame());
       return captures.map(
         ({ isOwner }, row) =>
           (isOwner ? '*' : '') + columns.map(({ holdings }) => holdings[row]?.[0] ?? '.').join(''),
@@ -62,7 +62,7 @@ describe('the TiCDC path', () => {
     expect(lanesAt('reassigned')).toEqual(['*ww.w..', '......', '..w.ww']);
     expect(lanesAt('elected')).toEqual(['......', '......', '*wwwwww']);
 
-    const lateTables = () => spansAt(engine.frame()).columns.filter(({ isLate }) => isLate).length;
+    const lateTables = () => spansPictureAt(engine.frame()).columns.filter(({ isLate }) => isLate).length;
     press(engine, 'ticdc', 'Kill capture C');
     expect(lateTables()).toBe(6);
     press(engine, 'ticdc', 'Kill capture A');

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import type { TraceEvent } from '../../src/model/trace.ts';
-import { THIS_SCREEN } from '../../src/scenario/library/lessons/this-screen.ts';
+import { SCREEN_TOUR_LESSON } from '../../src/scenario/library/lessons/this-screen.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
 
 test('the sentences of Explain this screen are true of its trace', () => {
-  const engine = engineOf(THIS_SCREEN.run, false);
+  const engine = engineOf(SCREEN_TOUR_LESSON.run, false);
   const playTo = (id: string) => {
     const { on } = must(
-      THIS_SCREEN.stops.find((stop) => stop.id === id),
+      SCREEN_TOUR_LESSON.stops.find((stop) => stop.id === id),
       id,
     );
     const events: TraceEvent[] = [];
@@ -50,7 +50,7 @@ test('the sentences of Explain this screen are true of its trace', () => {
 });
 
 test('Explain this screen is translated', () => {
-  const texts = THIS_SCREEN.stops.flatMap(({ caption, button }) => [caption, button ?? []].flat());
+  const texts = SCREEN_TOUR_LESSON.stops.flatMap(({ caption, button }) => [caption, button ?? []].flat());
   expect(
     texts.filter((text) => LESSONS_ZH.get(text)?.split('**').length !== text.split('**').length),
   ).toEqual([]);

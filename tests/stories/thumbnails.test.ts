@@ -10,9 +10,9 @@ import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { readRecordings, writeRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
 import type { StoryRecording } from '../../src/ui/course/gallery/thumbnails.ts';
 import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
-import { isStoryOver, progressOf, watchDurationUs } from '../../src/ui/narration/reading.ts';
+import { isStoryOver, storyProgressAt, watchDurationUs } from '../../src/ui/narration/reading.ts';
 import { traceKindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
-import { pictureOf } from '../../src/ui/subjects/picture.ts';
+import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
 import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
 
 /** `UPDATE_GOLDEN=1 npx vitest run tests/stories/thumbnails.test.ts` records all stories anew; `STORIES=a,b` with it, only those. */
@@ -110,7 +110,10 @@ async function recorded(id: string): Promise<StoryRecording> {
   const built = createEngine(scenario, { history: true, keptKinds: traceKindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
-  while (!engine.ended && !isStoryOver(scenario, progressOf(scenario, engine.marks(), engine.at), engine.at))
+  while (
+    !engine.ended &&
+    !isStoryOver(scenario, storyProgressAt(scenario, engine.marks(), engine.at), engine.at)
+  )
     engine.advance(engine.at + US_PER_S / 2);
   const seconds = Math.round(watchDurationUs(scenario, engine.marks(), engine.at) / US_PER_S);
   const subject = subjectFor(scenario);
@@ -123,7 +126,7 @@ async function recorded(id: string): Promise<StoryRecording> {
   const at = Math.min(engine.at, Math.round((MOMENTS[id] ?? usual / US_PER_S) * US_PER_S));
   engine.seek(at);
   const records = await fetchSubjectRecords(subject, at, (filter) => Promise.resolve(engine.trace(filter)));
-  return { seconds, at, picture: pictureOf(subject, engine.frame(), records) };
+  return { seconds, at, picture: pictureDataAt(subject, engine.frame(), records) };
 }
 
 const stories = libraryList().map(({ id }) => id);

@@ -5,9 +5,9 @@ import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { withRule } from '../../src/scenario/rules/index.ts';
+import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { withAndWithoutRule } from '../../src/scenario/rules/with-and-without.ts';
-import { runWithAndWithout } from '../../src/ui/breaking/run-both.ts';
+import { runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { withLightLoad } from '../light.ts';
 import { drawsOf } from '../matrix.ts';
@@ -16,7 +16,7 @@ import { bothOf, explanationOf, forkOf, startEngine, violatedWith } from './brok
 /** Why did my run break? Here nobody names the rule, and no story's id gives it away. */
 
 function own(story: ScenarioDoc, off: readonly string[], script: readonly string[] = []): ScenarioDoc {
-  const rules = off.reduce((all, id) => withRule(all, id, false), story.rules);
+  const rules = off.reduce((all, id) => withRuleSwitched(all, id, false), story.rules);
   return { ...changedScenario(story, script), id: 'mine', beats: [], rules };
 }
 
@@ -47,7 +47,10 @@ test('of two rules, the one behind the first violation is shown with its own har
   expect(both.searched.tried, 'no rule that is off by default goes first').toEqual([rule]);
   const all = [...scenario.commands.keys()];
   const [first] = violatedWith(scenario, all);
-  const mended = violatedWith({ ...scenario, rules: withRule(scenario.rules, rule ?? '', true) }, all);
+  const mended = violatedWith(
+    { ...scenario, rules: withRuleSwitched(scenario.rules, rule ?? '', true) },
+    all,
+  );
   expect(mended).not.toContain(first);
   expect(mended).not.toContain(fork.origin.check);
   expect(fork.ending).toBe('spared');
@@ -65,7 +68,7 @@ test('lying disks have no rule, but their commands and their harm', async () => 
   expect(lines[0]).toMatch(/^In this run, /);
   expect(lines.join('\n')).toMatch(/disk of store.[23] acknowledges what it has not written/);
   // Asked about a rule that is not to blame, it does not say that nothing broke.
-  expect(await runWithAndWithout(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
+  expect(await runWithAndWithoutRule(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
     value: { damage: { check: both.damage.check } },
   });
 }, 120_000);
@@ -103,7 +106,7 @@ test('an unsafe recovery is told by the writes that it loses, and lost disks are
     untried: 0,
   };
   const busy = () => Object.assign(startEngine(), { findRule: () => Promise.resolve(verdict) });
-  expect(await runWithAndWithout(busy, null, scenario)).toMatchObject({ value: { damage: both.damage } });
+  expect(await runWithAndWithoutRule(busy, null, scenario)).toMatchObject({ value: { damage: both.damage } });
 });
 
 test('where several stores lack a rule, the step is that of the store in the harm', async () => {

@@ -4,14 +4,14 @@ import { engineOf } from '../../src/engine/testing.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { PATHS, stepRun } from '../../src/scenario/library/path-runs.ts';
-import { sceneOf, type SceneInput, type Scene } from '../../src/ui/course/scene/scene.ts';
+import { LEARNING_PATHS, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
+import { buildBasicsScene, type SceneInput, type BasicsScene } from '../../src/ui/course/scene/scene.ts';
 import { runToEndWithoutRule } from '../../src/ui/course/scene/without-rule.ts';
-import { writesAt } from '../../src/ui/course/scene/writes.ts';
+import { writeProgressAt } from '../../src/ui/course/scene/writes.ts';
 import { writeSlowMotion } from '../../src/ui/narration/slow-writes.ts';
-import { lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
+import { createLesson, stopsOf } from '../../src/ui/state/lesson.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
-import { fetchRecords } from '../../src/ui/subjects/subject.ts';
+import { fetchTraceRecords } from '../../src/ui/subjects/subject.ts';
 import { Trace } from './answers/oracle.ts';
 import { startEngine } from './broken.ts';
 
@@ -24,16 +24,21 @@ function player(run: ScenarioDoc) {
   const kinds = traceKindsFor({ is: 'log', region: 1, line: null });
   const momentAt = async (now: SimTime): Promise<SceneInput> => {
     engine.advance(now);
-    const records = await fetchRecords((filter) => Promise.resolve(engine.trace(filter)), now, kinds, null);
+    const records = await fetchTraceRecords(
+      (filter) => Promise.resolve(engine.trace(filter)),
+      now,
+      kinds,
+      null,
+    );
     return { frame: engine.frame(), records, commands: run.commands, now };
   };
   return { trace, momentAt };
 }
 
 function stopOf(id: string) {
-  const index = PATHS.basics.findIndex(({ stops }) => stops.some((stop) => stop.id === id));
-  const run = must(stepRun({ design: 'basics', step: index + 1 }), 'a run');
-  const lesson = lessonOf(run, PATHS.basics[index]);
+  const index = LEARNING_PATHS.basics.findIndex(({ stops }) => stops.some((stop) => stop.id === id));
+  const run = must(scenarioOfLesson({ design: 'basics', step: index + 1 }), 'a run');
+  const lesson = createLesson(run, LEARNING_PATHS.basics[index]);
   const stop = must(
     stopsOf(lesson).find((each) => each.id === id),
     'a stop',
@@ -42,13 +47,13 @@ function stopOf(id: string) {
 }
 
 /** `3>1` has arrived, `3~1` is on its way, and an `x` marks a receiver that is down. */
-function arrowsOf({ talk }: Scene): string[] {
+function arrowsOf({ talk }: BasicsScene): string[] {
   return (talk?.messages ?? []).map(
     ({ from, to, share, isLost }) => `${from}${share < 1 ? '~' : '>'}${to}${isLost ? 'x' : ''}`,
   );
 }
 
-const copiesOf = ({ puts }: Scene) =>
+const copiesOf = ({ puts }: BasicsScene) =>
   puts.at(-1)?.copies.map((copy) => (copy?.isFresh === true ? 'fresh' : (copy?.state ?? '-')));
 
 test.each([
@@ -61,7 +66,7 @@ test.each([
   [5_000_000, 'ignored disk disk', 2, true],
 ])('at %i µs the scene has the newest write as “%s”', async (at, states, counted, isAnswered) => {
   const { records } = await player(STORY).momentAt(at);
-  const put = must(writesAt(records, STORY.commands, [1, 2, 3], at).at(-1), 'a write');
+  const put = must(writeProgressAt(records, STORY.commands, [1, 2, 3], at).at(-1), 'a write');
   expect(put.copies.map((copy) => copy?.state ?? '-').join(' ')).toBe(states);
   expect(put.copies.filter((copy) => typeof copy?.savedUs === 'number')).toHaveLength(counted);
   expect([put.isCommitted, put.answeredUs !== null]).toEqual([isAnswered, isAnswered]);
@@ -83,7 +88,7 @@ describe('a stop draws what its sentence says', () => {
     ['refused', 'follower follower candidate', 'disk disk missing', 'vote', '3>1 1~3 3>2 2>3', 'votes no no yes'],
   ])('%s', async (id, roles, copies, says, arrows, count) => {
     const { run, stop } = stopOf(id);
-    const scene = sceneOf(await player(run).momentAt(stop.at), true);
+    const scene = buildBasicsScene(await player(run).momentAt(stop.at), true);
     expect(scene.stores.map(({ role }) => role).join(' ')).toBe(roles);
     expect(copiesOf(scene)?.join(' ')).toBe(copies);
     expect(scene.talk?.says).toEqual(says);
@@ -98,23 +103,23 @@ describe('a stop draws what its sentence says', () => {
   ])('%s', async (id, copies, found, arrows) => {
     const { run, stop, showsElection } = stopOf(id);
     const end = await runToEndWithoutRule(startEngine(), run, must(stop.without, 'a rule'), stop.at);
-    const scene = sceneOf(end, showsElection);
+    const scene = buildBasicsScene(end, showsElection);
     expect(scene.puts.at(-1)?.answeredUs).toBeGreaterThan(0);
     expect(copiesOf(scene)?.join(' ')).toBe(copies);
     expect(scene.staleRead).toEqual({ key: 'a', value: found });
     expect(arrowsOf(scene).join(' ')).toBe(arrows);
     // With the rule, the same read finds the write.
-    expect(sceneOf(await player(run).momentAt(run.untilUs), showsElection).staleRead).toBeNull();
+    expect(buildBasicsScene(await player(run).momentAt(run.untilUs), showsElection).staleRead).toBeNull();
   });
 });
 
 test('the shortest timer runs out when it said, and its store asks for votes', async () => {
   const { run, stop } = stopOf('timer');
   const { trace, momentAt } = player(run);
-  const { stores } = sceneOf(await momentAt(stop.at), true);
+  const { stores } = buildBasicsScene(await momentAt(stop.at), true);
   const [, second = 0, third = 0] = stores.map(({ timer }) => timer?.overdue?.leftUs);
   expect(third).toBeLessThan(second);
-  expect(sceneOf(await momentAt(stopOf('request').stop.at), true).stores[2]?.timer?.share).toBe(0);
+  expect(buildBasicsScene(await momentAt(stopOf('request').stop.at), true).stores[2]?.timer?.share).toBe(0);
   const asked = trace.all('raft.role-changed').find(({ at }) => at > stop.at);
   expect(asked).toMatchObject({ store: 3, at: stop.at + third });
 });
@@ -129,7 +134,7 @@ test.each([
   const { from, to } = must(stop.slowMotion, 'slow motion');
   const { momentAt } = player(run);
   const seen: string[] = [];
-  for (let at = from; at < to; at += 100) seen.push(...arrowsOf(sceneOf(await momentAt(at), true)));
+  for (let at = from; at < to; at += 100) seen.push(...arrowsOf(buildBasicsScene(await momentAt(at), true)));
   expect(seen).toEqual(expect.arrayContaining(wanted));
 });
 
@@ -154,7 +159,7 @@ test('whichever stores die and return, every role, vote and refusal is in the tr
   const { trace, momentAt } = player({ ...run, untilUs, commands: [...run.commands, ...commands] });
   const tallies = new Set<string>();
   for (let at = stop.at; at < untilUs; at += 100_000) {
-    const scene = sceneOf(await momentAt(at), true);
+    const scene = buildBasicsScene(await momentAt(at), true);
     const { stores, talk, count } = scene;
     expect(stores.map(({ role }) => role !== 'down')).toEqual(
       [1, 2, 3].map((id) => trace.isUp(`store-${id}`)),

@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { click } from '../../src/engine/free-play.ts';
+import { performClickedAction } from '../../src/engine/free-play.ts';
 import { createEngine, type Engine } from '../../src/engine/index.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { fillPlaceholders } from '../../src/scenario/library/lessons/answer.ts';
 import {
-  actionsOf,
+  actionsOfButtonPress,
   isPressed,
-  labelsOf,
+  buttonLabelsOf,
   replayedCommands,
   commandsUpTo,
-  type Switch,
+  type ExerciseButton,
 } from '../../src/scenario/library/lessons/switches.ts';
-import { stepRun } from '../../src/scenario/library/path-runs.ts';
+import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 import { traceKindsToKeep } from '../../src/ui/subjects/for-story.ts';
 import { drawsOf } from '../matrix.ts';
 import { ORACLES } from './answers/index.ts';
@@ -34,25 +34,28 @@ class Reader {
   private readonly run: ScenarioDoc;
 
   constructor(private readonly turn: YourTurn) {
-    this.run = must(stepRun(turn), 'a step');
+    this.run = must(scenarioOfLesson(turn), 'a step');
     this.engine = this.start(this.run);
   }
 
-  isOn(each: Switch) {
+  isOn(each: ExerciseButton) {
     return isPressed(each, this.engine.doc.commands, this.engine.at);
   }
 
   /** False if the switch is disabled. */
-  press(each: Switch): boolean {
+  press(each: ExerciseButton): boolean {
     const { engine, run, turn } = this;
     if ('replays' in each) {
       this.engine = this.start({ ...run, commands: replayedCommands(each, run.commands, turn.at) });
       return true;
     }
-    const actions = actionsOf(each, engine.frame(), engine.doc.commands);
+    const actions = actionsOfButtonPress(each, engine.frame(), engine.doc.commands);
     if (actions.length === 0 || actions.some((action) => engine.impossible(action) !== null)) return false;
     for (const action of actions)
-      expect(click(engine, action, { keeps: 'nothing', continues: 'always' }).ok, each.label).toBe(true);
+      expect(
+        performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' }).ok,
+        each.label,
+      ).toBe(true);
     return true;
   }
 
@@ -105,7 +108,7 @@ describe.each(YOUR_TURNS)('$name', (turn) => {
         expect(
           reader.press(
             must(
-              switches.find((each) => labelsOf(each).includes(label)),
+              switches.find((each) => buttonLabelsOf(each).includes(label)),
               label,
             ),
           ),

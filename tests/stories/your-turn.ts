@@ -1,10 +1,10 @@
 import { must } from '../../src/base/assert.ts';
-import { PATHS } from '../../src/scenario/library/path-runs.ts';
-import { PATH_IDS, type PathId } from '../../src/scenario/library/paths.ts';
+import { LEARNING_PATHS } from '../../src/scenario/library/path-runs.ts';
+import { LEARNING_PATH_IDS, type LearningPathId } from '../../src/scenario/library/paths.ts';
 
 /** Every Your turn stop of every path. `step` and `stop` count from 1. */
-export const YOUR_TURNS = PATH_IDS.flatMap((design) =>
-  PATHS[design].flatMap(({ stops }, step) =>
+export const YOUR_TURNS = LEARNING_PATH_IDS.flatMap((design) =>
+  LEARNING_PATHS[design].flatMap(({ stops }, step) =>
     stops.flatMap(({ id, on, switches, answers }, stop) => {
       if (switches === undefined) return [];
       const at = must('at' in on ? on.at : null, 'a fixed moment');
@@ -15,7 +15,7 @@ export const YOUR_TURNS = PATH_IDS.flatMap((design) =>
 
 export type YourTurn = (typeof YOUR_TURNS)[number];
 
-export function yourTurnOf(path: PathId): YourTurn {
+export function yourTurnOf(path: LearningPathId): YourTurn {
   return must(
     YOUR_TURNS.find(({ design }) => design === path),
     `a Your turn in ${path}`,

@@ -1,8 +1,8 @@
 import { InFlightMap } from '../../base/in-flight.ts';
-import { EMPTY, pushed } from '../../base/lists.ts';
+import { EMPTY, appendedTo } from '../../base/lists.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SharedCheckState } from './shared-state.ts';
-import { ListChunks } from './chunks.ts';
+import { CopyOnWriteList } from './chunks.ts';
 
 /** A version of a key: the value that the key holds from `ts` on. */
 export interface AckedVersion {
@@ -20,7 +20,7 @@ export type VersionVisitor = (key: number, version: AckedVersion) => void;
 export class AckedVersions {
   static readonly kinds = ['client.invoked', 'client.acked', 'client.failed', 'client.unknown'] as const;
 
-  private acked = new ListChunks<AckedVersion>();
+  private acked = new CopyOnWriteList<AckedVersion>();
   /** By key: the versions that took effect after the newest acknowledged one. Few keys have any at a time. */
   private unacked = new InFlightMap<number, readonly AckedVersion[]>();
   /** By request id: the value of each write whose outcome is not known yet. */
@@ -78,7 +78,7 @@ export class AckedVersions {
   }
 
   private tookEffect(key: number, version: AckedVersion): void {
-    this.news = pushed(this.news, { key, version });
+    this.news = appendedTo(this.news, { key, version });
     if (version.ts > this.floorOf(key).ts) this.unacked.set(key, [...this.newerOf(key), version]);
   }
 

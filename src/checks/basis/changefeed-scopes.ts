@@ -1,4 +1,4 @@
-import { isJobChangefeed } from '../../model/catalogue.ts';
+import { isDdlFeedId } from '../../model/catalogue.ts';
 import type { ChangefeedId, ClusterName } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -10,7 +10,7 @@ import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { ReplicatedTables } from './replicated-tables.ts';
 
 /** What a changefeed must replicate: the changes in this key range after `startTs`. */
-export interface Scope extends KeyRange {
+export interface ChangefeedScope extends KeyRange {
   readonly changefeed: ChangefeedId;
   /** False until the changefeed's first subscription. Until then its range is not known, and the whole key space is assumed. */
   readonly subscribed: boolean;
@@ -33,7 +33,7 @@ export class ChangefeedScopes {
     'recovery.reversed',
   ] as const;
 
-  private scopes = new Map<ChangefeedId, Scope>();
+  private scopes = new Map<ChangefeedId, ChangefeedScope>();
   /** Changefeeds that were removed or have finished. Their later events were already in flight, and promise nothing. */
   private removed = new Set<ChangefeedId>();
   /** Changefeeds whose sink is not TiKV. They need not replicate anything to the downstream cluster. */
@@ -50,7 +50,7 @@ export class ChangefeedScopes {
   /** True if a changefeed was removed or has skipped changes: what it had copied stays downstream, and is no longer kept up to date. */
   leftovers = false;
 
-  get(changefeed: ChangefeedId): Scope | null {
+  get(changefeed: ChangefeedId): ChangefeedScope | null {
     return this.scopes.get(changefeed) ?? null;
   }
 
@@ -59,11 +59,11 @@ export class ChangefeedScopes {
   }
 
   /** Returns the key range and start ts of every changefeed, in the order in which the changefeeds first appeared. */
-  all(): Scope[] {
+  all(): ChangefeedScope[] {
     return [...this.scopes.values()];
   }
 
-  entries(): [ChangefeedId, Scope][] {
+  entries(): [ChangefeedId, ChangefeedScope][] {
     return [...this.scopes];
   }
 
@@ -71,7 +71,7 @@ export class ChangefeedScopes {
   observe(event: TraceEvent): boolean {
     if (event.kind === 'changefeed.writes-to') this.onSink(event);
     if ('changefeed' in event && this.elsewhere.has(event.changefeed)) {
-      if (isRemoval(event)) {
+      if (isChangefeedRemoval(event)) {
         this.elsewhere.delete(event.changefeed);
         this.removed.add(event.changefeed);
       }
@@ -97,7 +97,7 @@ export class ChangefeedScopes {
     if (this.removed.has(event.changefeed)) return false;
     // Ignore subscriptions of tools and of the DDL job table. An undo, for example, reads the downstream cluster and need not replicate
     // anything to it.
-    if (event.capture.startsWith('tool-') || isJobChangefeed(event.changefeed)) return false;
+    if (event.capture.startsWith('tool-') || isDdlFeedId(event.changefeed)) return false;
     const { startKey, endKey } = event;
     const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
     const known = this.scopes.get(event.changefeed);
@@ -170,23 +170,28 @@ export class ChangefeedScopes {
     this.end(changefeed);
   }
 
-  private set(changefeed: ChangefeedId, scope: Omit<Scope, 'changefeed'>): void {
+  private set(changefeed: ChangefeedId, scope: Omit<ChangefeedScope, 'changefeed'>): void {
     this.scopes.set(changefeed, { ...scope, changefeed });
     this.version++;
   }
 }
 
 /** True if the event removes a changefeed. From then on it need not replicate anything, and a new changefeed may take its name. */
-export function isRemoval(event: TraceEvent): boolean {
+export function isChangefeedRemoval(event: TraceEvent): boolean {
   return event.kind === 'changefeed.state-changed' && event.state === 'removed';
 }
 
-export function coversAllKeys(scope: Scope): boolean {
+export function coversAllKeys(scope: ChangefeedScope): boolean {
   return scope.startKey === '' && scope.endKey === '';
 }
 
 /** True if the changefeed must replicate the change of `userKey` that was committed at `ts`. */
-export function scopeCovers(scope: Scope, userKey: string, ts: number, owed: ReplicatedTables): boolean {
+export function scopeCoversChange(
+  scope: ChangefeedScope,
+  userKey: string,
+  ts: number,
+  owed: ReplicatedTables,
+): boolean {
   return (
     owed.row(scope.changefeed, userKey, ts) ??
     (coversAllKeys(scope) || rangeContains(scope, encodeRawKey(userKey)))

@@ -12,30 +12,30 @@ interface Chunk<Data> {
 }
 
 /** A copy-on-write array of numbers. An index that was never set reads as 0. */
-export class NumberChunks {
+export class CopyOnWriteNumbers {
   private static readonly SIZE = 512;
   private chunks: (Chunk<Float64Array> | undefined)[] = [];
   private token: object = {};
 
   get(index: number): number {
-    const chunk = this.chunks[Math.floor(index / NumberChunks.SIZE)];
-    return chunk === undefined ? 0 : (chunk.data[index % NumberChunks.SIZE] as number);
+    const chunk = this.chunks[Math.floor(index / CopyOnWriteNumbers.SIZE)];
+    return chunk === undefined ? 0 : (chunk.data[index % CopyOnWriteNumbers.SIZE] as number);
   }
 
   set(index: number, value: number): void {
-    const at = Math.floor(index / NumberChunks.SIZE);
+    const at = Math.floor(index / CopyOnWriteNumbers.SIZE);
     let chunk = this.chunks[at];
     if (chunk === undefined || chunk.owner !== this.token) {
-      const data = chunk === undefined ? new Float64Array(NumberChunks.SIZE) : chunk.data.slice();
+      const data = chunk === undefined ? new Float64Array(CopyOnWriteNumbers.SIZE) : chunk.data.slice();
       while (this.chunks.length < at) this.chunks.push(undefined);
       chunk = { owner: this.token, data };
       this.chunks[at] = chunk;
     }
-    chunk.data[index % NumberChunks.SIZE] = value;
+    chunk.data[index % CopyOnWriteNumbers.SIZE] = value;
   }
 
-  clone(): NumberChunks {
-    const copy = new NumberChunks();
+  clone(): CopyOnWriteNumbers {
+    const copy = new CopyOnWriteNumbers();
     copy.chunks = this.chunks.slice();
     this.token = {};
     return copy;
@@ -43,29 +43,29 @@ export class NumberChunks {
 }
 
 /** A copy-on-write array of references. An index that was never set reads as undefined. Stored values must be immutable. */
-export class ListChunks<T> {
+export class CopyOnWriteList<T> {
   private static readonly SIZE = 512;
   private chunks: (Chunk<(T | undefined)[]> | undefined)[] = [];
   private token: object = {};
 
   get(index: number): T | undefined {
-    return this.chunks[Math.floor(index / ListChunks.SIZE)]?.data[index % ListChunks.SIZE];
+    return this.chunks[Math.floor(index / CopyOnWriteList.SIZE)]?.data[index % CopyOnWriteList.SIZE];
   }
 
   set(index: number, value: T): void {
-    const at = Math.floor(index / ListChunks.SIZE);
+    const at = Math.floor(index / CopyOnWriteList.SIZE);
     let chunk = this.chunks[at];
     if (chunk === undefined || chunk.owner !== this.token) {
-      const data = chunk === undefined ? new Array<T | undefined>(ListChunks.SIZE) : chunk.data.slice();
+      const data = chunk === undefined ? new Array<T | undefined>(CopyOnWriteList.SIZE) : chunk.data.slice();
       while (this.chunks.length < at) this.chunks.push(undefined);
       chunk = { owner: this.token, data };
       this.chunks[at] = chunk;
     }
-    chunk.data[index % ListChunks.SIZE] = value;
+    chunk.data[index % CopyOnWriteList.SIZE] = value;
   }
 
-  clone(): ListChunks<T> {
-    const copy = new ListChunks<T>();
+  clone(): CopyOnWriteList<T> {
+    const copy = new CopyOnWriteList<T>();
     copy.chunks = this.chunks.slice();
     this.token = {};
     return copy;
@@ -76,7 +76,7 @@ export class ListChunks<T> {
  * Three 32-bit words for each index of a raft log; all 0 where nothing was set. Chunks are small because the
  * newest chunk of every log is copied at every keyframe.
  */
-export class TripleChunks {
+export class CopyOnWriteTriples {
   private static readonly SIZE = 128;
   /** The position of the chunk written last, cached while this array owns that chunk: nearly every access is to the end of a log. */
   private openAt = -1;
@@ -86,21 +86,21 @@ export class TripleChunks {
 
   /** Word `field` (0, 1 or 2) of the entry at `index`. */
   get(index: number, field: 0 | 1 | 2): number {
-    const at = Math.floor(index / TripleChunks.SIZE);
+    const at = Math.floor(index / CopyOnWriteTriples.SIZE);
     const data = at === this.openAt ? this.open : this.chunks[at]?.data;
-    return data?.[(index % TripleChunks.SIZE) * 3 + field] ?? 0;
+    return data?.[(index % CopyOnWriteTriples.SIZE) * 3 + field] ?? 0;
   }
 
   set(index: number, first: number, second: number, third: number): void {
-    const data = this.own(Math.floor(index / TripleChunks.SIZE));
-    const offset = (index % TripleChunks.SIZE) * 3;
+    const data = this.own(Math.floor(index / CopyOnWriteTriples.SIZE));
+    const offset = (index % CopyOnWriteTriples.SIZE) * 3;
     data[offset] = first;
     data[offset + 1] = second;
     data[offset + 2] = third;
   }
 
-  clone(): TripleChunks {
-    const copy = new TripleChunks();
+  clone(): CopyOnWriteTriples {
+    const copy = new CopyOnWriteTriples();
     copy.chunks = this.chunks.slice();
     this.token = {};
     this.openAt = -1;
@@ -111,7 +111,7 @@ export class TripleChunks {
     if (at === this.openAt && this.open !== null) return this.open;
     let chunk = this.chunks[at];
     if (chunk === undefined || chunk.owner !== this.token) {
-      const data = chunk === undefined ? new Int32Array(TripleChunks.SIZE * 3) : chunk.data.slice();
+      const data = chunk === undefined ? new Int32Array(CopyOnWriteTriples.SIZE * 3) : chunk.data.slice();
       while (this.chunks.length < at) this.chunks.push(undefined);
       chunk = { owner: this.token, data };
       this.chunks[at] = chunk;

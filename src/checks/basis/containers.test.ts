@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { ListChunks, NumberChunks, TripleChunks } from './chunks.ts';
+import { CopyOnWriteList, CopyOnWriteNumbers, CopyOnWriteTriples } from './chunks.ts';
 import { RangeMap } from './range-map.ts';
 import { RegionStateTable } from './region-state-table.ts';
 import { TermRuns } from './term-runs.ts';
@@ -9,12 +9,17 @@ describe('chunks', () => {
   it('keep clones apart, whichever side writes', () => {
     const rng = Rng.fromSeed(1);
     const arrays: {
-      chunks: NumberChunks;
-      triples: TripleChunks;
-      list: ListChunks<string>;
+      chunks: CopyOnWriteNumbers;
+      triples: CopyOnWriteTriples;
+      list: CopyOnWriteList<string>;
       twin: Map<number, number>;
     }[] = [
-      { chunks: new NumberChunks(), triples: new TripleChunks(), list: new ListChunks(), twin: new Map() },
+      {
+        chunks: new CopyOnWriteNumbers(),
+        triples: new CopyOnWriteTriples(),
+        list: new CopyOnWriteList(),
+        twin: new Map(),
+      },
     ];
     for (let step = 0; step < 3000; step++) {
       const one = arrays[rng.below(arrays.length)];

@@ -1,5 +1,5 @@
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
-import { EffectiveProposals } from './effective-writes.ts';
+import { AppliedProposalTracker } from './effective-writes.ts';
 import type { RegionStateTable } from './region-state-table.ts';
 
 /** A Raft proposal of a transaction for one key: a lock, prewrite, commit, rollback or heartbeat. */
@@ -11,7 +11,7 @@ export type TxnProposal =
   | EventOf<'txn.heart-beat-proposed'>;
 
 /** Determines which proposed locks, commits, rollbacks and heartbeats took effect. */
-export class EffectiveTxns extends EffectiveProposals<TxnProposal> {
+export class AppliedTxnTracker extends AppliedProposalTracker<TxnProposal> {
   constructor(rows: RegionStateTable) {
     super(rows, 'txns');
   }
@@ -29,8 +29,8 @@ export class EffectiveTxns extends EffectiveProposals<TxnProposal> {
     }
   }
 
-  override clone(rows: RegionStateTable): EffectiveTxns {
-    const copy = new EffectiveTxns(rows);
+  override clone(rows: RegionStateTable): AppliedTxnTracker {
+    const copy = new AppliedTxnTracker(rows);
     this.copyInto(copy);
     return copy;
   }

@@ -1,8 +1,13 @@
-import { EMPTY, pushed, sliced } from '../../base/lists.ts';
-import { ACCOUNTS_ONLY, decodeJob, jobThatEndedTable, withJob } from '../../model/catalogue.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../base/lists.ts';
+import {
+  ACCOUNTS_ONLY_HISTORY,
+  decodeJob,
+  jobThatEndedTable,
+  withCommittedJob,
+} from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { isJobKey, isSyncpointKey, tableOfKey } from '../../model/record-key.ts';
+import { isDdlJobKey, isSyncpointKey, tableOfKey } from '../../model/record-key.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { RegionColumn, RegionStateTable } from './region-state-table.ts';
 
@@ -18,7 +23,7 @@ interface Entry {
 }
 
 /** When, in which trace record and on which store a write first took effect. */
-export interface FirstApply {
+export interface FirstApplyOfWrite {
   readonly at: number;
   readonly n: number;
   readonly store: StoreId;
@@ -42,7 +47,7 @@ interface RegionWrites<P> {
 
 interface Effective<P> {
   readonly write: P;
-  readonly applied: FirstApply;
+  readonly applied: FirstApplyOfWrite;
 }
 
 /** The kinds of event that decide whether a proposal takes effect. */
@@ -65,7 +70,7 @@ interface Batch {
  * A batch of applied entries is judged only after the simulation step that applied it, because the epoch change of the same batch may come
  * before or after it in the trace.
  */
-export abstract class EffectiveProposals<P extends Entry> {
+export abstract class AppliedProposalTracker<P extends Entry> {
   /** The number of the last trace record observed. `found` has the proposals that this record revealed as having taken effect. */
   private newest = -1;
   private found: readonly Effective<P>[] = [];
@@ -75,7 +80,7 @@ export abstract class EffectiveProposals<P extends Entry> {
   constructor(rows: RegionStateTable, name: string) {
     this.regions = rows.byRegion(name, (region) => ({
       applied: region.applied,
-      pending: sliced(region.pending),
+      pending: sliceOrSharedEmpty(region.pending),
       step: region.step,
     }));
   }
@@ -93,13 +98,13 @@ export abstract class EffectiveProposals<P extends Entry> {
     return true;
   }
 
-  abstract clone(rows: RegionStateTable): EffectiveProposals<P>;
+  abstract clone(rows: RegionStateTable): AppliedProposalTracker<P>;
 
   /**
    * Call with each trace record before examining it; `visit` gets the writes that took effect in finished simulation steps. Several checks
    * may pass the same record: each gets the same writes, and the work is done once.
    */
-  observe(record: TraceRecord, visit: (write: P, applied: FirstApply) => void): void {
+  observe(record: TraceRecord, visit: (write: P, applied: FirstApplyOfWrite) => void): void {
     if (this.tookEffect(record)) for (const { write, applied } of this.found) visit(write, applied);
   }
 
@@ -124,7 +129,7 @@ export abstract class EffectiveProposals<P extends Entry> {
         const last = event.from + event.terms.length - 1;
         if (region === undefined || last <= region.applied) return found;
         if (region.pending.length === 0) region.applied = last;
-        else this.held = pushed(this.held, { record, event });
+        else this.held = appendedTo(this.held, { record, event });
         return found;
       }
       case 'region.updated': {
@@ -149,17 +154,17 @@ export abstract class EffectiveProposals<P extends Entry> {
         const region = this.regionOf(proposal.region);
         if (proposal.index <= region.applied) return found;
         const inOrder = proposal.index >= (region.pending.at(-1)?.index ?? 0);
-        region.pending = pushed(region.pending, proposal);
+        region.pending = appendedTo(region.pending, proposal);
         if (!inOrder) region.pending = region.pending.toSorted((a, b) => a.index - b.index);
         return found;
       }
     }
   }
 
-  protected copyInto(copy: EffectiveProposals<P>): void {
+  protected copyInto(copy: AppliedProposalTracker<P>): void {
     copy.newest = this.newest;
     copy.found = this.found;
-    copy.held = sliced(this.held);
+    copy.held = sliceOrSharedEmpty(this.held);
   }
 
   private flush(): readonly Effective<P>[] {
@@ -178,9 +183,9 @@ export abstract class EffectiveProposals<P extends Entry> {
           epochHolds(region.step, write) &&
           this.tells(write)
         )
-          found = pushed(found, { write, applied: { at: record.at, n: record.n, store: event.store } });
+          found = appendedTo(found, { write, applied: { at: record.at, n: record.n, store: event.store } });
       }
-      region.pending = sliced(region.pending, decided);
+      region.pending = sliceOrSharedEmpty(region.pending, decided);
       if (end > region.applied) region.applied = end;
     }
     return found;
@@ -204,12 +209,12 @@ function epochHolds(newest: Step | null, proposal: Entry): boolean {
 }
 
 /** Determines which proposed writes took effect. */
-export class EffectiveWrites extends EffectiveProposals<WriteProposal> {
+export class AppliedWriteTracker extends AppliedProposalTracker<WriteProposal> {
   static readonly kinds = [...FATES, 'raw.proposed', 'txn.commit-proposed'] as const;
 
   constructor(
     rows: RegionStateTable,
-    private known = ACCOUNTS_ONLY,
+    private known = ACCOUNTS_ONLY_HISTORY,
   ) {
     super(rows, 'writes');
   }
@@ -227,9 +232,9 @@ export class EffectiveWrites extends EffectiveProposals<WriteProposal> {
   }
 
   protected override tells({ cluster, key, value, ts }: WriteProposal): boolean {
-    if (this.known === ACCOUNTS_ONLY || !isJobKey(key)) return true;
+    if (this.known === ACCOUNTS_ONLY_HISTORY || !isDdlJobKey(key)) return true;
     if (cluster === 'upstream' && value?.startsWith('{"version"') === true)
-      this.known = withJob(this.known, decodeJob(value), ts);
+      this.known = withCommittedJob(this.known, decodeJob(value), ts);
     return false;
   }
 
@@ -240,8 +245,8 @@ export class EffectiveWrites extends EffectiveProposals<WriteProposal> {
     return isSyncpointKey(event.key) ? null : event;
   }
 
-  override clone(rows: RegionStateTable): EffectiveWrites {
-    const copy = new EffectiveWrites(rows, this.known);
+  override clone(rows: RegionStateTable): AppliedWriteTracker {
+    const copy = new AppliedWriteTracker(rows, this.known);
     this.copyInto(copy);
     return copy;
   }

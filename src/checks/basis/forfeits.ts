@@ -1,4 +1,4 @@
-import { isJobChangefeed } from '../../model/catalogue.ts';
+import { isDdlFeedId } from '../../model/catalogue.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ChangefeedId, StoreId } from '../../model/ids.ts';
 import { decodeRawKey } from '../../model/key.ts';
@@ -21,7 +21,7 @@ import type { ReplicatedTables } from './replicated-tables.ts';
  * that it may not replicate.
  * - `other-format`: a changefeed that views can read is updated to a protocol that they cannot.
  */
-export interface Forfeit {
+export interface ForfeitedGuarantee {
   readonly kind: 'skip' | 'second-writer' | 'foreign-feed' | 'other-format';
   readonly changefeed: ChangefeedId;
   /** The destination of the changefeed's sink, as {@link sinkTargetOf} names it. */
@@ -33,7 +33,7 @@ export interface Forfeit {
  * The checks whose guarantee an operator's action gives up, by the kind of action and the prefix of the sink's target. What those checks
  * find afterwards is reported as expected damage, and does not fail the run.
  */
-const FORFEITS: readonly { kind: Forfeit['kind']; target: string; checks: readonly string[] }[] = [
+const FORFEITS: readonly { kind: ForfeitedGuarantee['kind']; target: string; checks: readonly string[] }[] = [
   { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'second-writer', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'foreign-feed', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
@@ -101,8 +101,8 @@ interface Writer {
 const DOWNSTREAM = sinkTargetOf(DEFAULT_SINK);
 
 /** Tracks the operator actions of a run that forfeit a guarantee. Its lists and maps are replaced, never mutated, so that clones share them. */
-export class Forfeits {
-  all: readonly Forfeit[] = [];
+export class ForfeitedGuarantees {
+  all: readonly ForfeitedGuarantee[] = [];
   /** True if an unsafe recovery has begun and not finished: it is under way, has failed, or ended with PD's leader. */
   isRecovering = false;
   /** The newest command of each action kind, keyed both by the kind alone and by the kind with its first argument. */
@@ -155,7 +155,7 @@ export class Forfeits {
         this.onSink(event);
         return;
       case 'cdc.subscribed':
-        if (!event.capture.startsWith('tool-') && !isJobChangefeed(event.changefeed))
+        if (!event.capture.startsWith('tool-') && !isDdlFeedId(event.changefeed))
           this.onSubscribed(event, owed);
         return;
       case 'changefeed.checkpoint': {
@@ -200,7 +200,7 @@ export class Forfeits {
    * Returns the newest operator action of this kind that gave up a guarantee for the target of `changefeed`, by default the downstream
    * cluster.
    */
-  newest(kind: Forfeit['kind'], changefeed?: ChangefeedId): Forfeit | null {
+  newest(kind: ForfeitedGuarantee['kind'], changefeed?: ChangefeedId): ForfeitedGuarantee | null {
     const target = changefeed === undefined ? DOWNSTREAM : this.writerOf(changefeed).target;
     return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
   }
@@ -215,7 +215,7 @@ export class Forfeits {
   forfeiting(check: string): CausingCommand | null {
     if (this.splitBrain !== null) return this.splitBrain;
     if (this.lostHistory !== null && !OUTLIVE_LOST_HISTORY.includes(check)) return this.lostHistory;
-    const forfeits = (choice: Forfeit) =>
+    const forfeits = (choice: ForfeitedGuarantee) =>
       FORFEITS.some(
         ({ kind, target, checks }) =>
           kind === choice.kind && choice.target.startsWith(target) && checks.includes(check),
@@ -223,8 +223,8 @@ export class Forfeits {
     return this.all.find(forfeits)?.cause ?? this.forgetful;
   }
 
-  clone(): Forfeits {
-    return Object.assign(new Forfeits(), this);
+  clone(): ForfeitedGuarantees {
+    return Object.assign(new ForfeitedGuarantees(), this);
   }
 
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
@@ -299,7 +299,11 @@ export class Forfeits {
     this.writers = new Map([...this.writers].filter(([id]) => id !== changefeed));
   }
 
-  private add(kind: Forfeit['kind'], { changefeed, target }: Writer, cause: CausingCommand | null): void {
+  private add(
+    kind: ForfeitedGuarantee['kind'],
+    { changefeed, target }: Writer,
+    cause: CausingCommand | null,
+  ): void {
     if (cause === null || this.all.some((each) => each.kind === kind && each.cause === cause)) return;
     this.all = [...this.all, { kind, changefeed, target, cause }];
   }

@@ -3,7 +3,7 @@
  * shared by the checks of one run and by all their clones: a number never changes its key, and no outcome may
  * depend on the order of the numbers (after a seek and a new branch it differs from a straight run).
  */
-export class KeyTable {
+export class KeyIdTable {
   private readonly ids = new Map<string, number>();
   private readonly names: string[] = [];
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { encodeJob, initialTables } from '../../model/catalogue.ts';
-import { jobKey, recordKey, tableOfKey } from '../../model/record-key.ts';
+import { ddlJobKey, recordKey, tableOfKey } from '../../model/record-key.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { downstreamEquality } from '../capture/downstream-equality.ts';
@@ -10,13 +10,13 @@ import type { Check } from '../check.ts';
 import { tablesCovered } from '../schemas/tables-covered.ts';
 import { TraceBuilder } from '../testing.ts';
 import { SharedCheckState } from './shared-state.ts';
-import { KeyTable } from './key-table.ts';
-import { KeyTally } from './key-tally.ts';
+import { KeyIdTable } from './key-table.ts';
+import { KeyStatusTally } from './key-tally.ts';
 
 test('looks at all keys when an input has changed, and otherwise only at the touched ones', () => {
-  const keys = new KeyTable();
+  const keys = new KeyIdTable();
   for (const key of 'dcba') keys.idOf(key);
-  const tally = new KeyTally<true>(keys);
+  const tally = new KeyStatusTally<true>(keys);
   const seenWith = (input: number, counted: string) => {
     let seen = '';
     tally.update([input], (key) => {
@@ -167,7 +167,7 @@ class Walk {
     } else if (kind < 59) trace.checkpoint(ts - rng.below(20), this.pick(['cf-1', 'cf-2']));
     else {
       const before = this.pick(TABLES);
-      trace.write(jobKey(ts), ts, encodeJob({ version: ts, op: 'dropTable', before, after: null }));
+      trace.write(ddlJobKey(ts), ts, encodeJob({ version: ts, op: 'dropTable', before, after: null }));
       state.twin = { ...twin, dropped: [...twin.dropped, before.id] };
     }
   }

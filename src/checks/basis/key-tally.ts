@@ -1,14 +1,14 @@
 import { haveSameItems } from '../../base/memo.ts';
 import { firstKeysSorted } from '../../model/verdict.ts';
-import { ListChunks } from './chunks.ts';
-import type { KeyTable } from './key-table.ts';
+import { CopyOnWriteList } from './chunks.ts';
+import type { KeyIdTable } from './key-table.ts';
 
 /**
  * Groups keys by a status, and re-examines only the keys that were touched since the last update. So the cost of a sample depends on what
  * has changed, not on all that was ever written. It is a cache: a clone of its owner starts with a new one.
  */
-export class KeyTally<Status> {
-  private readonly statuses = new ListChunks<Status | null>();
+export class KeyStatusTally<Status> {
+  private readonly statuses = new CopyOnWriteList<Status | null>();
   private readonly groups = new Map<
     Status,
     { readonly keys: Set<number>; named: readonly string[] | null }
@@ -17,7 +17,7 @@ export class KeyTally<Status> {
   /** The cache key (`inputs`) passed to the last `update`; null before the first update. */
   private inputs: readonly unknown[] | null = null;
 
-  constructor(private readonly table: KeyTable) {}
+  constructor(private readonly table: KeyIdTable) {}
 
   /** Marks a key whose status may have changed, for the next `update`. */
   touch(key: number): void {

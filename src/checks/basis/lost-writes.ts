@@ -6,7 +6,7 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { SharedCheckState } from './shared-state.ts';
-import { NumberChunks, TripleChunks } from './chunks.ts';
+import { CopyOnWriteNumbers, CopyOnWriteTriples } from './chunks.ts';
 import type { TxnProposal } from './effective-txns.ts';
 import type { WriteProposal } from './effective-writes.ts';
 import type { RegionColumn } from './region-state-table.ts';
@@ -24,13 +24,13 @@ const nameOf = (key: number, ts: number) => `${key} ${ts}`;
 /** Finds the acknowledged writes that unsafe recoveries lost: those that are in no surviving log. */
 export class LostWrites {
   /** The key, Region and log index of each upstream write and prewrite that took effect. `terms` and `stamps` have its term and timestamp. */
-  private entries = new TripleChunks();
-  private terms = new NumberChunks();
-  private stamps = new NumberChunks();
+  private entries = new CopyOnWriteTriples();
+  private terms = new CopyOnWriteNumbers();
+  private stamps = new CopyOnWriteNumbers();
   private entryCount = 0;
   /** The key of each acknowledged write. `ackedStamps` has its timestamp. */
-  private ackedKeys = new NumberChunks();
-  private ackedStamps = new NumberChunks();
+  private ackedKeys = new CopyOnWriteNumbers();
+  private ackedStamps = new CopyOnWriteNumbers();
   private ackedCount = 0;
   /** For each Region, the newest entry that any store has applied. */
   private readonly newest: RegionColumn<{ index: number; term: number }>;

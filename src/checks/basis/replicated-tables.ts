@@ -1,4 +1,4 @@
-import { lastDefinition, tableAt } from '../../model/catalogue.ts';
+import { lastTableDefinition, tableAt } from '../../model/catalogue.ts';
 import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { TablesRow } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -169,7 +169,7 @@ export class ReplicatedTables {
   /** Returns the table name that a changefeed's filter sees for a row of this table committed at `ts`. */
   nameAt(id: number, ts: number): string {
     const { catalogue } = this.upstream;
-    return (tableAt(catalogue, id, ts - 1) ?? lastDefinition(catalogue, id))?.name ?? '';
+    return (tableAt(catalogue, id, ts - 1) ?? lastTableDefinition(catalogue, id))?.name ?? '';
   }
 
   clone(upstream: { readonly catalogue: Catalogue }): ReplicatedTables {

@@ -1,4 +1,4 @@
-import { ACCOUNTS_ONLY, initialTables } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_HISTORY, initialTables } from '../../model/catalogue.ts';
 import type { TableSpec } from '../../model/catalogue.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -6,10 +6,10 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { AckedVersions } from './acked-versions.ts';
-import { Forfeits } from './forfeits.ts';
-import { EffectiveTxns } from './effective-txns.ts';
-import { EffectiveWrites } from './effective-writes.ts';
-import { KeyTable } from './key-table.ts';
+import { ForfeitedGuarantees } from './forfeits.ts';
+import { AppliedTxnTracker } from './effective-txns.ts';
+import { AppliedWriteTracker } from './effective-writes.ts';
+import { KeyIdTable } from './key-table.ts';
 import { LostWrites } from './lost-writes.ts';
 import { ReplicatedTables } from './replicated-tables.ts';
 import { PeerLogs } from './peer-log.ts';
@@ -34,7 +34,7 @@ export interface PlannedChangefeed extends DisasterRecoverySpec {
   readonly splitKeys?: readonly string[];
 }
 
-export function changefeedCovers(
+export function changefeedCoversChange(
   { id, startKey, endKey }: PlannedChangefeed,
   key: string,
   ts: number,
@@ -52,13 +52,13 @@ export class SharedCheckState {
   /** How long a capture may take to resolve an expired lock that holds back a resolved ts. */
   readonly watchdogUs: number;
   /** Numbers the user keys. The table only grows and a key keeps its number, so clones share it. */
-  readonly keys: KeyTable;
+  readonly keys: KeyIdTable;
   readonly rows: RegionStateTable;
-  readonly writes: EffectiveWrites;
-  readonly txns: EffectiveTxns;
+  readonly writes: AppliedWriteTracker;
+  readonly txns: AppliedTxnTracker;
   readonly logs: PeerLogs;
   readonly acked: AckedVersions;
-  readonly choices: Forfeits;
+  readonly choices: ForfeitedGuarantees;
   readonly lost: LostWrites;
   readonly owed: ReplicatedTables;
   /** True if the run has tables and a downstream cluster, so that the two clusters may be compared as of a past timestamp. */
@@ -77,21 +77,21 @@ export class SharedCheckState {
     /** Raft's shortest election timeout; 0 if it is not known. */
     readonly electionUs = 0,
     /** The tables that the run begins with. */
-    catalogue = ACCOUNTS_ONLY,
+    catalogue = ACCOUNTS_ONLY_HISTORY,
     from?: SharedCheckState,
   ) {
     this.watchdogUs = watchdogUs;
     this.hasPoints = hasPoints;
     if (from === undefined) {
-      this.keys = new KeyTable();
+      this.keys = new KeyIdTable();
       this.rows = new RegionStateTable();
-      this.writes = new EffectiveWrites(this.rows, catalogue);
-      this.txns = new EffectiveTxns(this.rows);
+      this.writes = new AppliedWriteTracker(this.rows, catalogue);
+      this.txns = new AppliedTxnTracker(this.rows);
       this.logs = new PeerLogs(this.rows);
       this.acked = new AckedVersions();
-      this.choices = new Forfeits(changefeeds.flatMap(({ sink }) => sink ?? []));
+      this.choices = new ForfeitedGuarantees(changefeeds.flatMap(({ sink }) => sink ?? []));
       this.lost = new LostWrites(this);
-      this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY ? [] : changefeeds);
+      this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY_HISTORY ? [] : changefeeds);
       return;
     }
     this.stalenessUs = from.stalenessUs;
@@ -119,7 +119,8 @@ export class SharedCheckState {
   ): SharedCheckState {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
-    const catalogue = tables === undefined ? ACCOUNTS_ONLY : { initial: initialTables(tables), jobs: [] };
+    const catalogue =
+      tables === undefined ? ACCOUNTS_ONLY_HISTORY : { initial: initialTables(tables), jobs: [] };
     const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
       (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
     );

@@ -4,8 +4,8 @@ import type { Ts } from '../../model/ts.ts';
 import { resolvedTsProgress } from './resolved-ts-progress.ts';
 import { resolvedTsQuorum } from './resolved-ts-quorum.ts';
 import { sinkOrder } from './sink-order.ts';
-import { sinkMemory } from './sink-memory.ts';
-import { snapshotCut } from './snapshot-cut.ts';
+import { sinkMemoryQuotaCheck } from './sink-memory.ts';
+import { scanStreamBoundaryCheck } from './snapshot-cut.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 /** Builds a trace of Region 1 on store 1, with one write before and two after the snapshot of request 11. */
@@ -20,7 +20,7 @@ const cut = () =>
 describe('snapshot and stream meet', () => {
   it('accepts the stream that begins behind the snapshot and skips nothing', () => {
     const verdict = runCheck(
-      snapshotCut,
+      scanStreamBoundaryCheck,
       cut()
         .sent(1, 1, 11, 'a', 10, 'scan')
         .sent(1, 1, 11, 'b', 20)
@@ -33,19 +33,21 @@ describe('snapshot and stream meet', () => {
   });
 
   it('reports what lies in the snapshot and comes from the stream again', () => {
-    expect(runCheck(snapshotCut, cut().sent(1, 1, 11, 'a', 10)).words[0]).toContain(
+    expect(runCheck(scanStreamBoundaryCheck, cut().sent(1, 1, 11, 'a', 10)).words[0]).toContain(
       'though it lies in its snapshot',
     );
   });
 
   it('reports a change that is sent twice', () => {
     const twice = cut().sent(1, 1, 11, 'b', 20).sent(1, 1, 11, 'b', 20);
-    expect(runCheck(snapshotCut, twice).words).toHaveLength(1);
+    expect(runCheck(scanStreamBoundaryCheck, twice).words).toHaveLength(1);
   });
 
   it('reports a change that is left out, when its successor is sent and when a resolved ts passes it', () => {
-    expect(runCheck(snapshotCut, cut().sent(1, 1, 11, 'c', 30)).words[0]).toContain('before key b');
-    expect(runCheck(snapshotCut, cut().resolved(1, 20, [1, 11])).words[0]).toContain(
+    expect(runCheck(scanStreamBoundaryCheck, cut().sent(1, 1, 11, 'c', 30)).words[0]).toContain(
+      'before key b',
+    );
+    expect(runCheck(scanStreamBoundaryCheck, cut().resolved(1, 20, [1, 11])).words[0]).toContain(
       'without having sent key b',
     );
   });
@@ -56,17 +58,17 @@ describe('snapshot and stream meet', () => {
       .write('a', 10)
       .write('b', 20)
       .snapshotTaken(1, 1, 11, 6);
-    expect(runCheck(snapshotCut, late.resolved(1, 20, [1, 11])).words).toHaveLength(1);
+    expect(runCheck(scanStreamBoundaryCheck, late.resolved(1, 20, [1, 11])).words).toHaveLength(1);
   });
 
   it('asks nothing of a subscription that has ended, or of keys outside', () => {
     const ended = cut().add({ kind: 'cdc.unsubscribed', store: 1, region: 1, requestId: 11 });
-    expect(runCheck(snapshotCut, ended.resolved(1, 40, [1, 11])).words).toEqual([]);
+    expect(runCheck(scanStreamBoundaryCheck, ended.resolved(1, 40, [1, 11])).words).toEqual([]);
     const outside = new TraceBuilder()
       .subscribed(1, 1, 11, ['m', 'z'])
       .snapshotTaken(1, 1, 11, 5)
       .write('a', 10);
-    expect(runCheck(snapshotCut, outside.resolved(1, 40, [1, 11])).words).toEqual([]);
+    expect(runCheck(scanStreamBoundaryCheck, outside.resolved(1, 40, [1, 11])).words).toEqual([]);
   });
 });
 
@@ -288,8 +290,8 @@ describe('memory of the event feeds', () => {
     });
 
   it('accepts the quota and one message, and reports more', () => {
-    expect(runCheck(sinkMemory, used(101_000)).words).toEqual([]);
-    expect(runCheck(sinkMemory, used(120_000)).words).toEqual([
+    expect(runCheck(sinkMemoryQuotaCheck, used(101_000)).words).toEqual([]);
+    expect(runCheck(sinkMemoryQuotaCheck, used(120_000)).words).toEqual([
       'Store 2 keeps 120000 bytes for captures that do not take them, with a quota of 100000',
     ]);
   });

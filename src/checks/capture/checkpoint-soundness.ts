@@ -4,14 +4,14 @@ import { clusterOf } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { DownstreamFinding } from '../../model/words/violations/capture.ts';
-import { ChangefeedScopes, isRemoval, scopeCovers } from '../basis/changefeed-scopes.ts';
-import type { Scope } from '../basis/changefeed-scopes.ts';
+import { ChangefeedScopes, isChangefeedRemoval, scopeCoversChange } from '../basis/changefeed-scopes.ts';
+import type { ChangefeedScope } from '../basis/changefeed-scopes.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { NumberChunks } from '../basis/chunks.ts';
-import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
@@ -32,21 +32,21 @@ const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
 type Due = SortedBTree<number, readonly number[]>;
 
 class CheckpointSoundness extends CheckBase {
-  private readonly keys: KeyTable;
-  private readonly writes: EffectiveWrites;
+  private readonly keys: KeyIdTable;
+  private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
   private scopes = new ChangefeedScopes();
   private due = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
-  private upstream = new NumberChunks();
+  private upstream = new CopyOnWriteNumbers();
   /**
    * Per key: the timestamp of the newest version in the downstream cluster. `carried` has the upstream timestamp that this version is a
    * copy of.
    */
-  private downstream = new NumberChunks();
-  private carried = new NumberChunks();
+  private downstream = new CopyOnWriteNumbers();
+  private carried = new CopyOnWriteNumbers();
   /** Per key: the newest version an incremental scan has sent; older ones may never be sent. */
-  private scanned = new NumberChunks();
+  private scanned = new CopyOnWriteNumbers();
 
   private readonly bdrMode: boolean;
 
@@ -74,13 +74,13 @@ class CheckpointSoundness extends CheckBase {
       this.scopes.observe(event);
     } else if (event.kind === 'changefeed.state-changed') {
       this.scopes.observe(event);
-      if (isRemoval(event)) this.due.delete(event.changefeed);
+      if (isChangefeedRemoval(event)) this.due.delete(event.changefeed);
     } else if (event.kind === 'recovery.reversed') {
       this.scopes.observe(event);
       this.due.clear();
       [this.upstream, this.downstream] = [this.downstream, this.upstream];
-      this.carried = new NumberChunks();
-      this.scanned = new NumberChunks();
+      this.carried = new CopyOnWriteNumbers();
+      this.scanned = new CopyOnWriteNumbers();
     }
   }
 
@@ -154,12 +154,12 @@ class CheckpointSoundness extends CheckBase {
     report(this.violation(record, 0, 0, says));
   }
 
-  private owes(scope: Scope, ts: number, key: number): boolean {
+  private owes(scope: ChangefeedScope, ts: number, key: number): boolean {
     const name = this.keys.keyOf(key);
     return (
       ts > scope.startTs &&
       ts >= this.scanned.get(key) &&
-      scopeCovers(scope, name, ts, this.owed) &&
+      scopeCoversChange(scope, name, ts, this.owed) &&
       !this.writes.isLate(name, ts)
     );
   }

@@ -10,8 +10,8 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { formatFirstKeys } from '../../model/verdict.ts';
 import type { KeyDifference } from '../../model/words/violations/capture.ts';
-import { ChangefeedScopes, scopeCovers, coversAllKeys } from '../basis/changefeed-scopes.ts';
-import type { Scope } from '../basis/changefeed-scopes.ts';
+import { ChangefeedScopes, scopeCoversChange, coversAllKeys } from '../basis/changefeed-scopes.ts';
+import type { ChangefeedScope } from '../basis/changefeed-scopes.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type {
   TargetBacklog,
@@ -22,11 +22,11 @@ import type {
   ReportViolation,
 } from '../check.ts';
 import { CheckBase, keyComparisonOf } from '../check.ts';
-import type { Forfeits } from '../basis/forfeits.ts';
-import { NumberChunks } from '../basis/chunks.ts';
-import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
-import { KeyTally } from '../basis/key-tally.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
+import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
+import { KeyStatusTally } from '../basis/key-tally.ts';
 import { TtlVersions } from '../basis/ttl-versions.ts';
 import type { TtlVersion } from '../basis/ttl-versions.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
@@ -68,11 +68,11 @@ class Counts {
 
 /** The version of each key that a reader of one cluster gets. */
 class Visible {
-  ts = new NumberChunks();
+  ts = new CopyOnWriteNumbers();
   /** Per key: 0 if it is absent or deleted, else its value's hash + 1. */
-  code = new NumberChunks();
+  code = new CopyOnWriteNumbers();
   /** Per key: the UNIX second at which its value expires, or 0 if it never does. */
-  expireS = new NumberChunks();
+  expireS = new CopyOnWriteNumbers();
 
   /** Records a version of the key. Returns false, and changes nothing, if the key already has a newer version. */
   write(key: number, ts: number, value: string | null, expireS = 0): boolean {
@@ -108,10 +108,10 @@ function isOver({ expireS }: TtlVersion, at: number): boolean {
 
 /** Checks that the downstream cluster ends up with upstream's keys and values. Values are compared by hash, so a key costs only a few bytes. */
 export class DownstreamEquality extends CheckBase {
-  private readonly keys: KeyTable;
-  private readonly writes: EffectiveWrites;
+  private readonly keys: KeyIdTable;
+  private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
-  private readonly choices: Forfeits;
+  private readonly choices: ForfeitedGuarantees;
   private mortal = new TtlVersions();
   /** Keys that the sink deleted before their time to live was over, possibly because of a wrong clock. */
   private early = new Map<number, Early>();
@@ -119,9 +119,9 @@ export class DownstreamEquality extends CheckBase {
   private upstream = new Visible();
   private downstream = new Visible();
   /** Per key: the upstream timestamp of the version that the downstream cluster has a copy of. */
-  private carried = new NumberChunks();
+  private carried = new CopyOnWriteNumbers();
   /** For each key that differs between the clusters: the timestamp of the oldest upstream version that is known to be missing. */
-  private missedTs = new NumberChunks();
+  private missedTs = new CopyOnWriteNumbers();
   /**
    * How many keys are equal, missing, stale or extra downstream, over the whole key space. Usable unfiltered only if a changefeed
    * replicates all keys.
@@ -144,10 +144,10 @@ export class DownstreamEquality extends CheckBase {
    * Whether each compared key is equal, missing, stale or extra downstream. Used instead of `counts` when some keys are not replicated or
    * can expire.
    */
-  private readonly surveyed: KeyTally<Status>;
+  private readonly surveyed: KeyStatusTally<Status>;
   /** The keys that differ between the clusters because an operator made a changefeed skip changes. */
-  private readonly leftBehind: KeyTally<true>;
-  private readonly lacks = new Map<ChangefeedId, KeyTally<Lack>>();
+  private readonly leftBehind: KeyStatusTally<true>;
+  private readonly lacks = new Map<ChangefeedId, KeyStatusTally<Lack>>();
   /** The keys that differ between the clusters, ordered by the second in which one of their values expires. */
   private expiring = new TimedHeap<number>(0);
   private checkpoints = new Map<ChangefeedId, Ts>();
@@ -163,8 +163,8 @@ export class DownstreamEquality extends CheckBase {
     this.writes = writes;
     this.owed = owed;
     this.choices = choices;
-    this.surveyed = new KeyTally(keys);
-    this.leftBehind = new KeyTally(keys);
+    this.surveyed = new KeyStatusTally(keys);
+    this.leftBehind = new KeyStatusTally(keys);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -191,7 +191,7 @@ export class DownstreamEquality extends CheckBase {
     const scopes = this.scopes.all();
     return scopes.map((scope) => {
       const { changefeed } = scope;
-      const tally = this.lacks.get(changefeed) ?? new KeyTally(this.keys);
+      const tally = this.lacks.get(changefeed) ?? new KeyStatusTally(this.keys);
       this.lacks.set(changefeed, tally);
       tally.update(this.inputs(), (key) =>
         this.differsAt(key, nowS) && this.holds(scope, key) && this.inScope(key, scopes)
@@ -336,7 +336,7 @@ export class DownstreamEquality extends CheckBase {
     this.checkpoints.set(changefeed, checkpoint);
   }
 
-  private lackOf({ changefeed, startTs }: Scope, key: number): Lack {
+  private lackOf({ changefeed, startTs }: ChangefeedScope, key: number): Lack {
     const checkpoint = this.checkpoints.get(changefeed) ?? 0;
     if (this.upstream.ts.get(key) <= checkpoint) return this.early.has(key) ? 'on-its-way' : 'wrong';
     const missedTs = this.missedTs.get(key);
@@ -486,8 +486,8 @@ export class DownstreamEquality extends CheckBase {
     return scopes.some((scope) => (ts > scope.startTs || copied) && this.holds(scope, key));
   }
 
-  private holds(scope: Scope, key: number): boolean {
-    return scopeCovers(scope, this.keys.keyOf(key), this.upstream.ts.get(key), this.owed);
+  private holds(scope: ChangefeedScope, key: number): boolean {
+    return scopeCoversChange(scope, this.keys.keyOf(key), this.upstream.ts.get(key), this.owed);
   }
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { gcSafePoint } from './gc-safe-point.ts';
+import { gcSafePointCheck } from './gc-safe-point.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const MS = 262_144;
@@ -27,17 +27,17 @@ class Collected extends TraceBuilder {
 
 it('accepts subscriptions from the safe point on, and any before there is one', () => {
   const history = new Collected().from(0).upTo(10).from(10).from(20).upTo(30, 'recovery').from(12);
-  expect(runCheck(gcSafePoint, history)).toMatchObject({ words: [], evaluations: 3 });
+  expect(runCheck(gcSafePointCheck, history)).toMatchObject({ words: [], evaluations: 3 });
 });
 
 it('reports one that begins where versions may be gone', () => {
-  expect(runCheck(gcSafePoint, new Collected().upTo(10).from(9)).words).toEqual([
+  expect(runCheck(gcSafePointCheck, new Collected().upTo(10).from(9)).words).toEqual([
     'Region 1: cf-1 subscribes on store 1 from 9 ms · 0, but versions up to 10 ms · 0 may have been collected',
   ]);
 });
 
 it('accepts one from further back than its changefeed needs, as of a span that is being prepared', () => {
-  expect(runCheck(gcSafePoint, new Collected().stored(11).upTo(10).from(5)).words).toEqual([]);
+  expect(runCheck(gcSafePointCheck, new Collected().stored(11).upTo(10).from(5)).words).toEqual([]);
 });
 
 it.each([
@@ -45,7 +45,7 @@ it.each([
   ['was set back', new Collected().stored(11).stored(5)],
   ['is not the one that has advanced', new Collected().stored(11, 'cf-2')],
 ])('reports that one where the checkpoint %s', (_, history) => {
-  expect(runCheck(gcSafePoint, history.upTo(10).from(5)).words).toHaveLength(1);
+  expect(runCheck(gcSafePointCheck, history.upTo(10).from(5)).words).toHaveLength(1);
 });
 
 /** The event in which store 1 garbage-collects the version of `t1_r0` at `ms`, with a safe point of 7 ms. */
@@ -67,8 +67,8 @@ it('reports the collection of the value that a row has at the safe point, and of
       .commitKey('t1_r0', 4 * MS, 5 * MS)
       .commitKey('t1_r0', 8 * MS, 9 * MS)
       .add(collectionOf(ms));
-  expect(runCheck(gcSafePoint, collecting(3))).toMatchObject({ words: [], evaluations: 1 });
-  expect(runCheck(gcSafePoint, collecting(5)).words).toEqual([
+  expect(runCheck(gcSafePointCheck, collecting(3))).toMatchObject({ words: [], evaluations: 1 });
+  expect(runCheck(gcSafePointCheck, collecting(5)).words).toEqual([
     'Store 1 has collected t1_r0 of 5 ms · 0, which a read at the safe point 7 ms · 0 still needs',
   ]);
 });
@@ -79,5 +79,5 @@ it('reports that also for a row that was last written before the first safe poin
     .commitKey('t1_r0', 2 * MS, 3 * MS)
     .upTo(7)
     .add(collectionOf(3));
-  expect(runCheck(gcSafePoint, history).words).toHaveLength(1);
+  expect(runCheck(gcSafePointCheck, history).words).toHaveLength(1);
 });

@@ -1,4 +1,4 @@
-import { isJobChangefeed } from '../../model/catalogue.ts';
+import { isDdlFeedId } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -7,7 +7,7 @@ import { maxTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
-import type { EffectiveTxns } from '../basis/effective-txns.ts';
+import type { AppliedTxnTracker } from '../basis/effective-txns.ts';
 
 const INFO = {
   id: 'gc-safe-point',
@@ -46,7 +46,7 @@ class GcSafePoint extends CheckBase {
   /** By cluster and key, the newest commits, ascending. Most runs collect nothing, so until there is a safe point only the last is kept. */
   private commits = new Map<string, readonly Ts[]>();
 
-  constructor(private readonly steps: EffectiveTxns) {
+  constructor(private readonly steps: AppliedTxnTracker) {
     super(INFO, steps);
   }
 
@@ -112,7 +112,7 @@ class GcSafePoint extends CheckBase {
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: ReportViolation): void {
     const safePoint = this.safePoints[clusterOf(record.by)];
     // A DDL job's row has only one version, which GC never collects.
-    if (safePoint === TS_ZERO || isJobChangefeed(event.changefeed)) return;
+    if (safePoint === TS_ZERO || isDdlFeedId(event.changefeed)) return;
     this.evaluations++;
     const { store, region, changefeed, checkpointTs } = event;
     if (maxTs(checkpointTs, this.delivered.get(changefeed) ?? TS_ZERO) >= safePoint) return;
@@ -122,4 +122,4 @@ class GcSafePoint extends CheckBase {
   }
 }
 
-export const gcSafePoint: CheckSpec = { ...INFO, create: ({ txns }) => new GcSafePoint(txns) };
+export const gcSafePointCheck: CheckSpec = { ...INFO, create: ({ txns }) => new GcSafePoint(txns) };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SharedCheckState } from '../basis/shared-state.ts';
-import { noLoop } from './no-loop.ts';
+import { noReplicationLoop } from './no-loop.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const changefeed = { id: 'cf-1', startKey: '', endKey: '', bdrMode: true };
@@ -15,10 +15,13 @@ const bringing = (key: string) =>
     .commitKey(key, 25, 30, 'v', { sourceTs: 20 });
 
 it('reports a copy that is carried back', () => {
-  const { violations } = runCheck(noLoop, bringing('a'), inBothDirections);
+  const { violations } = runCheck(noReplicationLoop, bringing('a'), inBothDirections);
   expect(violations.map(({ says }) => says)).toEqual([['no-loop.came-back', 'a', 20, 30]]);
 });
 
 it('accepts an async commit of another key that shares its ts with a copy', () => {
-  expect(runCheck(noLoop, bringing('b'), inBothDirections)).toMatchObject({ words: [], evaluations: 2 });
+  expect(runCheck(noReplicationLoop, bringing('b'), inBothDirections)).toMatchObject({
+    words: [],
+    evaluations: 2,
+  });
 });

@@ -1,7 +1,7 @@
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
-import type { EffectiveWrites } from '../basis/effective-writes.ts';
+import type { AppliedWriteTracker } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'no-loop',
@@ -22,7 +22,7 @@ class NoLoop extends CheckBase {
    */
   private copies = new Set<string>();
 
-  constructor(private readonly writes: EffectiveWrites) {
+  constructor(private readonly writes: AppliedWriteTracker) {
     super(INFO, writes);
   }
 
@@ -44,7 +44,7 @@ class NoLoop extends CheckBase {
   }
 }
 
-export const noLoop: CheckSpec = {
+export const noReplicationLoop: CheckSpec = {
   ...INFO,
   create: ({ bdrMode, writes }) => (bdrMode ? new NoLoop(writes) : new NoopCheck(INFO)),
 };

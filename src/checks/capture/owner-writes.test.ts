@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
-import { ownerWrites } from './owner-writes.ts';
+import { ownerWritesCheck } from './owner-writes.ts';
 
 /** Builds traces of TiCDC owner elections and of the owners' writes to one changefeed's status. */
 class Owners extends TraceBuilder {
@@ -40,7 +40,7 @@ describe('one owner writes the checkpoint', () => {
       .owner('capture-a')
       .saved('capture-a', 786_432)
       .saved('capture-a', 1, true);
-    expect(runCheck(ownerWrites, history)).toMatchObject({ words: [], evaluations: 5 });
+    expect(runCheck(ownerWritesCheck, history)).toMatchObject({ words: [], evaluations: 5 });
   });
 
   it('reports what a former owner writes after the first write of the next', () => {
@@ -50,7 +50,7 @@ describe('one owner writes the checkpoint', () => {
       .owner('capture-b')
       .saved('capture-b', 524_288)
       .saved('capture-a', 786_432);
-    expect(runCheck(ownerWrites, history).words).toEqual([
+    expect(runCheck(ownerWritesCheck, history).words).toEqual([
       'capture-a wrote checkpoint 3 ms · 0 of cf-1 to etcd, although capture-b became owner after it and writes there',
     ]);
   });
@@ -60,7 +60,7 @@ describe('one owner writes the checkpoint', () => {
       .owner('capture-a')
       .saved('capture-a', 524_288, true)
       .saved('capture-a', 262_144);
-    expect(runCheck(ownerWrites, history).words).toEqual([
+    expect(runCheck(ownerWritesCheck, history).words).toEqual([
       'The checkpoint of cf-1 in etcd went back from 2 ms · 0 to 1 ms · 0, which capture-a wrote',
     ]);
   });

@@ -80,4 +80,4 @@ class OwnerWrites extends CheckBase {
   }
 }
 
-export const ownerWrites: CheckSpec = { ...INFO, create: () => new OwnerWrites() };
+export const ownerWritesCheck: CheckSpec = { ...INFO, create: () => new OwnerWrites() };

@@ -1,5 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
-import { nameOfJob } from '../../model/catalogue.ts';
+import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import { FLASHBACK_SYNCPOINTS_MAX } from '../../model/recovery.ts';
@@ -7,13 +7,13 @@ import type { SyncpointPair } from '../../model/recovery.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CausingCommand } from '../../model/verdict.ts';
-import type { Forfeits } from '../basis/forfeits.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
 import type { SharedCheckState, PlannedChangefeed } from '../basis/shared-state.ts';
-import { changefeedCovers } from '../basis/shared-state.ts';
+import { changefeedCoversChange } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
-import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
@@ -77,8 +77,8 @@ interface Claim extends SyncpointPair {
 }
 
 class PointInTime extends CheckBase {
-  private readonly keys: KeyTable;
-  private readonly writes: EffectiveWrites;
+  private readonly keys: KeyIdTable;
+  private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
   private upstream = new Past();
   private downstream = new Past();
@@ -99,7 +99,7 @@ class PointInTime extends CheckBase {
    */
   private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: CausingCommand }[] =
     [];
-  private readonly choices: Forfeits;
+  private readonly choices: ForfeitedGuarantees;
 
   constructor(
     { keys, writes, choices, owed }: SharedCheckState,
@@ -168,7 +168,7 @@ class PointInTime extends CheckBase {
   }
 
   /** Records a write, and re-checks each syncpoint or recovery whose snapshot it changes by being at or below that snapshot's timestamp. */
-  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
+  private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (!isRecordKey(write.key)) return;
     const side = write.cluster === 'upstream' ? 'primaryTs' : 'secondaryTs';
     (write.cluster === 'upstream' ? this.upstream : this.downstream).write(
@@ -205,7 +205,9 @@ class PointInTime extends CheckBase {
       if (!later && (way !== 'redo' || job.ts < (this.logged.get(changefeed.id) ?? TS_ZERO))) continue;
       this.evaluations++;
       if (this.executed.includes(name) === later)
-        report(this.violation(record, 0, 0, ['point-in-time.schema', claimedTs, ...nameOfJob(job), job.ts]));
+        report(
+          this.violation(record, 0, 0, ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts]),
+        );
     }
   }
 
@@ -242,14 +244,14 @@ class PointInTime extends CheckBase {
   private compare(
     { changefeed, primaryTs, secondaryTs }: Claim,
     keys: readonly string[],
-    where: Omit<FirstApply, 'store'>,
+    where: Omit<FirstApplyOfWrite, 'store'>,
     report: ReportViolation,
   ): void {
     const found = this.changefeeds.find(({ id }) => id === changefeed);
     // Compare only the keys that the changefeed replicates, and leave out tables that were dropped or truncated before `primaryTs`.
     const owed = keys.filter(
       (key) =>
-        (found === undefined || changefeedCovers(found, key, primaryTs, this.owed)) &&
+        (found === undefined || changefeedCoversChange(found, key, primaryTs, this.owed)) &&
         !this.writes.isLate(key, primaryTs),
     );
     this.evaluations += owed.length;
@@ -267,7 +269,7 @@ class PointInTime extends CheckBase {
   }
 }
 
-export const pointInTime: CheckSpec = {
+export const pointInTimeConsistency: CheckSpec = {
   ...INFO,
   create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.changefeeds) : new NoopCheck(INFO)),
 };

@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { EffectiveTxns } from '../basis/effective-txns.ts';
+import type { AppliedTxnTracker } from '../basis/effective-txns.ts';
 
 export interface PrewriteLock {
   readonly key: string;
@@ -24,7 +24,7 @@ export class PrewriteLocks {
 
   constructor(private readonly cluster: ClusterName) {}
 
-  observe(record: TraceRecord, txns: EffectiveTxns): void {
+  observe(record: TraceRecord, txns: AppliedTxnTracker): void {
     txns.observe(record, (step, applied) => {
       if (step.cluster !== this.cluster || step.kind === 'txn.lock-proposed') return;
       const { key, startTs } = step;

@@ -7,7 +7,7 @@ import { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckSpec } from '../check.ts';
 import { checkpointSoundness } from './checkpoint-soundness.ts';
 import { downstreamEquality } from './downstream-equality.ts';
-import { pointInTime } from './point-in-time.ts';
+import { pointInTimeConsistency } from './point-in-time.ts';
 import { redoCoverage } from './redo-coverage.ts';
 import { TraceBuilder } from '../testing.ts';
 import { watermarkOrder } from './watermark-order.ts';
@@ -66,7 +66,9 @@ describe('point-in-time', () => {
     ['a recovery that is right', 0, torn().mirrored('t1_r1', 50, 0, '1').add(ended)],
     ['half a transaction left over', 1, torn().add(ended)],
     ['a lock that commits after the recovery', 1, copied().add(ended).mirrored('t1_r1', 40, 30, '2')],
-  ])('%s', (_, wrong, history) => expect(said(pointInTime, history.drained())).toHaveLength(wrong));
+  ])('%s', (_, wrong, history) =>
+    expect(said(pointInTimeConsistency, history.drained())).toHaveLength(wrong),
+  );
 });
 
 describe('redo-coverage', () => {
@@ -122,7 +124,7 @@ describe('a table that is dropped at 10, and a row that is committed to it at 11
     ['redo that has executed it', [], recovered(executed(), 'redo', 12)],
     ['redo that has not', ['point-in-time.schema'], recovered(dropped(), 'redo', 12)],
     ['undo that has left it', ['point-in-time.schema'], recovered(executed(), 'undo', 9)],
-  ])('%s', (_, says, history) => expect(said(pointInTime, history.drained())).toEqual(says));
+  ])('%s', (_, says, history) => expect(said(pointInTimeConsistency, history.drained())).toEqual(says));
 });
 
 describe('watermark-order', () => {

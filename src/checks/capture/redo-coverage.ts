@@ -1,13 +1,13 @@
-import { isJobKey, isRecordKey, jobKey } from '../../model/record-key.ts';
+import { isDdlJobKey, isRecordKey, ddlJobKey } from '../../model/record-key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { changefeedCovers } from '../basis/shared-state.ts';
+import { changefeedCoversChange } from '../basis/shared-state.ts';
 import type { PlannedChangefeed, SharedCheckState } from '../basis/shared-state.ts';
-import { isRemoval } from '../basis/changefeed-scopes.ts';
+import { isChangefeedRemoval } from '../basis/changefeed-scopes.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
-import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
@@ -58,7 +58,7 @@ class Log {
 }
 
 class RedoCoverage extends CheckBase {
-  private readonly writes: EffectiveWrites;
+  private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
 
   constructor(
@@ -77,11 +77,11 @@ class RedoCoverage extends CheckBase {
     for (const log of this.logs) {
       if (event.kind === 'storage.deleted') this.onDeleted(log, event.path, record, report);
       if (!('changefeed' in event) || event.changefeed !== log.changefeed.id) continue;
-      if (isRemoval(event)) this.logs = this.logs.filter((each) => each !== log);
+      if (isChangefeedRemoval(event)) this.logs = this.logs.filter((each) => each !== log);
       else if (event.kind === 'storage.put' && event.keys.length > 0) {
         log.files.set(event.path, event.tss.reduce(maxTs));
         event.keys.forEach((key, i) => log.unlogged.delete(`${event.tss[i]} ${key}`));
-        log.jobs = [...log.jobs, ...event.keys.filter(isJobKey)];
+        log.jobs = [...log.jobs, ...event.keys.filter(isDdlJobKey)];
       } else if (event.kind === 'ddl.sent') {
         this.evaluations++;
         const { verb, table, ts } = event;
@@ -118,12 +118,12 @@ class RedoCoverage extends CheckBase {
     return copy;
   }
 
-  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
+  private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     const { cluster, key, ts, sourceTs } = write;
     for (const log of this.logs) {
       if (
         !isRecordKey(key) ||
-        !changefeedCovers(log.changefeed, key, cluster === 'upstream' ? ts : sourceTs, this.owed)
+        !changefeedCoversChange(log.changefeed, key, cluster === 'upstream' ? ts : sourceTs, this.owed)
       )
         continue;
       if (cluster === 'upstream') log.unlogged.set(`${ts} ${key}`, { key, ts });
@@ -135,7 +135,7 @@ class RedoCoverage extends CheckBase {
     { changefeed, resolved }: Log,
     key: string,
     ts: Ts,
-    where: Omit<FirstApply, 'store'>,
+    where: Omit<FirstApplyOfWrite, 'store'>,
     report: ReportViolation,
     /** The downstream write; absent if the target is a SQL database. */
     write?: WriteProposal,
@@ -153,14 +153,14 @@ class RedoCoverage extends CheckBase {
     for (const [name] of passed) log.unlogged.delete(name);
     const jobs = this.writes.catalogue.jobs
       .filter((job) => job.ts > log.jobsTs && job.ts <= resolved && this.owed.job(log.changefeed.id, job))
-      .map(({ version, ts }) => ({ key: jobKey(version), ts }))
+      .map(({ version, ts }) => ({ key: ddlJobKey(version), ts }))
       .filter(({ key }) => !log.jobs.includes(key));
     log.jobsTs = log.resolved;
     const lacking = [...passed.map(([, row]) => row), ...jobs].find(
       ({ key, ts }) =>
         ts > log.checkpoint &&
         !this.writes.isLate(key, ts) &&
-        (isJobKey(key) || changefeedCovers(log.changefeed, key, ts, this.owed)),
+        (isDdlJobKey(key) || changefeedCoversChange(log.changefeed, key, ts, this.owed)),
     );
     if (lacking !== undefined)
       report(

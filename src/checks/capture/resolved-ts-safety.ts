@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
-import { intersection } from '../../model/region.ts';
+import { intersectKeyRanges } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -10,7 +10,7 @@ import type { SubscriptionState } from '../../model/words/violations/capture.ts'
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
 import { RangeMap } from '../basis/range-map.ts';
 
 const INFO = {
@@ -65,7 +65,7 @@ interface Subscription {
  * publishing such a bound itself, even if another store applied it earlier.
  */
 class ResolvedTsSafety extends CheckBase {
-  private readonly writes: EffectiveWrites;
+  private readonly writes: AppliedWriteTracker;
   private claims = new RangeMap<Claim>();
   private claimsOf = new Map<StoreId, RangeMap<Claim>>();
   /** By store, then Region: the Region's key range as that store knows it. */
@@ -141,7 +141,7 @@ class ResolvedTsSafety extends CheckBase {
 
   /* ---- Checks of writes against published resolved timestamps ---- */
 
-  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
+  private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
     if (applied.store !== write.store) {
       const list = nested(this.behind, write.region);
@@ -206,7 +206,7 @@ class ResolvedTsSafety extends CheckBase {
     const local = this.locals.get(event.store)?.get(event.region);
     nested(this.subscriptions, event.store).set(nameOf(event.region, event.requestId), {
       state: 'scanning',
-      range: local === undefined ? event : intersection(local, event),
+      range: local === undefined ? event : intersectKeyRanges(local, event),
       resolved: 0 as Ts,
     });
   }

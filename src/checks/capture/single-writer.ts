@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'single-writer',
@@ -33,7 +33,7 @@ interface Writer {
 const KEPT_MAX = 20_000;
 
 class SingleWriter extends CheckBase {
-  private readonly writes: EffectiveWrites;
+  private readonly writes: AppliedWriteTracker;
   private sent = new Map<number, Sent>();
   /** How many times each span was assigned to a capture. `turns` has the number of each capture's latest assignment. */
   private holders = new Map<string, number>();

@@ -44,4 +44,4 @@ class SinkMemory extends CheckBase {
   }
 }
 
-export const sinkMemory: CheckSpec = { ...INFO, create: () => new SinkMemory() };
+export const sinkMemoryQuotaCheck: CheckSpec = { ...INFO, create: () => new SinkMemory() };

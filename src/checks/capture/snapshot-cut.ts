@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { isJobKey, isSyncpointKey } from '../../model/record-key.ts';
+import { isDdlJobKey, isSyncpointKey } from '../../model/record-key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -9,7 +9,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
 import type { RegionColumn } from '../basis/region-state-table.ts';
 
 const INFO = {
@@ -63,7 +63,7 @@ interface Recent {
 const NOTHING: Recent = { writes: [], forgotten: 0 };
 
 class SnapshotCut extends CheckBase {
-  private readonly writes: EffectiveWrites;
+  private readonly writes: AppliedWriteTracker;
   private readonly recent: RegionColumn<Recent>;
   /** The open subscriptions by `store/region/request`. `ofRegion` lists those keys for each Region. */
   private subscriptions = new Map<string, Subscription>();
@@ -106,7 +106,7 @@ class SnapshotCut extends CheckBase {
         this.onCut(event);
         return;
       case 'cdc.sent':
-        if (event.from === 'delta' && !isSyncpointKey(event.key) && !isJobKey(event.key))
+        if (event.from === 'delta' && !isSyncpointKey(event.key) && !isDdlJobKey(event.key))
           this.onDelta(event, record, report);
         return;
       case 'cdc.resolved':
@@ -219,4 +219,4 @@ function nameOf(event: {
   return `${event.store}/${event.region}/${event.requestId}`;
 }
 
-export const snapshotCut: CheckSpec = { ...INFO, create: (basis) => new SnapshotCut(basis) };
+export const scanStreamBoundaryCheck: CheckSpec = { ...INFO, create: (basis) => new SnapshotCut(basis) };

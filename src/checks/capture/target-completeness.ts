@@ -10,11 +10,11 @@ import type { Ts } from '../../model/ts.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
-import type { Forfeits } from '../basis/forfeits.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
 import { sinkTargetOf } from '../basis/forfeits.ts';
-import { NumberChunks } from '../basis/chunks.ts';
-import type { KeyTable } from '../basis/key-table.ts';
-import { KeyTally } from '../basis/key-tally.ts';
+import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
+import { KeyStatusTally } from '../basis/key-tally.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 import type {
   TargetBacklog,
@@ -26,7 +26,7 @@ import type {
   TargetComparison,
 } from '../check.ts';
 import { CheckBase, keyComparisonOf } from '../check.ts';
-import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'target-completeness',
@@ -61,7 +61,7 @@ interface Skipped {
 /** The changes that one changefeed must deliver to its target, and those that have arrived. */
 class Debt {
   /** By key, the timestamp of the version that a reader of the target finds: the newest, or in a database the one that was written last. */
-  shown = new NumberChunks();
+  shown = new CopyOnWriteNumbers();
   /** The upstream changes that the checkpoint has not passed yet, in the order of their commit ts, as they took effect. */
   owed: { readonly key: string; readonly ts: Ts }[] = [];
   /** By key, the timestamps of the changes that have reached the target. */
@@ -81,14 +81,14 @@ class Debt {
   firstStartTs: Ts | null = null;
   /** The changes that the changefeed did not deliver because an operator made it skip them. */
   skipped: Skipped | null = null;
-  readonly tally: KeyTally<Status>;
+  readonly tally: KeyStatusTally<Status>;
 
   constructor(
     readonly sink: string,
     readonly tablesOnly: boolean,
-    private readonly keys: KeyTable,
+    private readonly keys: KeyIdTable,
   ) {
-    this.tally = new KeyTally(keys);
+    this.tally = new KeyStatusTally(keys);
   }
 
   clone(): Debt {
@@ -115,14 +115,14 @@ class TargetCompleteness extends CheckBase {
    */
   private left = new Map<string, Debt>();
   private changefeeds = new Map<number, ChangefeedId>();
-  private readonly writes: EffectiveWrites;
+  private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
-  private readonly keys: KeyTable;
-  private readonly choices: Forfeits;
+  private readonly keys: KeyIdTable;
+  private readonly choices: ForfeitedGuarantees;
   /** By key, the timestamp of its newest upstream version; negated if that version is a delete. */
-  private newest = new NumberChunks();
+  private newest = new CopyOnWriteNumbers();
   /** The rows that exist upstream, by table. */
-  private readonly rows: KeyTally<number>;
+  private readonly rows: KeyStatusTally<number>;
 
   constructor({ keys, writes, choices, owed }: SharedCheckState) {
     super(INFO, writes);
@@ -130,7 +130,7 @@ class TargetCompleteness extends CheckBase {
     this.writes = writes;
     this.owed = owed;
     this.choices = choices;
-    this.rows = new KeyTally(keys);
+    this.rows = new KeyStatusTally(keys);
   }
 
   targets(): readonly TargetComparison[] {

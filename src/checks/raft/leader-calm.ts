@@ -174,4 +174,4 @@ class LeaderCalm extends CheckBase {
   }
 }
 
-export const leaderCalm: CheckSpec = { ...INFO, create: (basis) => new LeaderCalm(basis) };
+export const leaderStabilityCheck: CheckSpec = { ...INFO, create: (basis) => new LeaderCalm(basis) };

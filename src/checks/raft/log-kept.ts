@@ -31,4 +31,4 @@ class LogKept extends CheckBase {
   }
 }
 
-export const logKept: CheckSpec = { ...INFO, create: () => new LogKept() };
+export const committedLogKeptCheck: CheckSpec = { ...INFO, create: () => new LogKept() };

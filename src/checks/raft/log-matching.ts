@@ -4,7 +4,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation, Violation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { TripleChunks } from '../basis/chunks.ts';
+import { CopyOnWriteTriples } from '../basis/chunks.ts';
 import { PeerLogs } from '../basis/peer-log.ts';
 import type { RegionColumn } from '../basis/region-state-table.ts';
 
@@ -37,7 +37,7 @@ interface Gap {
  */
 class LogMatching extends CheckBase {
   /** For each log index, the entry of the newest term seen there: its term, its digest and the term before it. */
-  private readonly newest: RegionColumn<TripleChunks>;
+  private readonly newest: RegionColumn<CopyOnWriteTriples>;
   /** For each log index, the entries of older terms seen there. Such conflicts are rare. */
   private readonly others: RegionColumn<Map<number, readonly Entry[]>>;
   /** The lowest index any peer ever appended, before which there are only snapshots. */
@@ -123,7 +123,7 @@ class LogMatching extends CheckBase {
 
   /** Records an entry. Returns the different entry that another log has at the same index and term, or null if there is none. */
   private compare(region: RegionId, index: number, entry: Entry): Entry | null {
-    const newest = this.newest.get(region) ?? this.newest.set(region, new TripleChunks());
+    const newest = this.newest.get(region) ?? this.newest.set(region, new CopyOnWriteTriples());
     const term = newest.get(index, 0);
     if (term === 0) {
       newest.set(index, entry.term, entry.digest, entry.before);

@@ -4,7 +4,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { TripleChunks } from '../basis/chunks.ts';
+import { CopyOnWriteTriples } from '../basis/chunks.ts';
 import type { PeerColumn, RegionColumn } from '../basis/region-state-table.ts';
 
 const INFO = {
@@ -19,7 +19,7 @@ const INFO = {
 
 class StateMachineSafety extends CheckBase {
   /** For each log index: the applied entry's term and digest, and the store that applied it first. */
-  private readonly entries: RegionColumn<TripleChunks>;
+  private readonly entries: RegionColumn<CopyOnWriteTriples>;
   /** The index at which the Region's first peers began. */
   private readonly first: RegionColumn<number>;
   /** Last applied index of each peer. */
@@ -138,8 +138,8 @@ class StateMachineSafety extends CheckBase {
     }
   }
 
-  private entriesOf(region: RegionId): TripleChunks {
-    return this.entries.get(region) ?? this.entries.set(region, new TripleChunks());
+  private entriesOf(region: RegionId): CopyOnWriteTriples {
+    return this.entries.get(region) ?? this.entries.set(region, new CopyOnWriteTriples());
   }
 }
 

@@ -4,8 +4,8 @@ import type { SharedCheckState } from '../basis/shared-state.ts';
 import { shortValue, shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 
 const INFO = {
   id: 'cas-chain',
@@ -32,8 +32,8 @@ interface Link {
 }
 
 class CasChain extends CheckBase {
-  private readonly keys: KeyTable;
-  private readonly writes: EffectiveWrites;
+  private readonly keys: KeyIdTable;
+  private readonly writes: AppliedWriteTracker;
   private begun = new Map<number, Swap>();
   /** The newest swap of each key. A map is enough, because few keys are swapped. */
   private links = new Map<number, Link>();
@@ -69,7 +69,7 @@ class CasChain extends CheckBase {
     if (!this.links.has(key)) this.links.set(key, { ts: 0, value: null, mixed: false });
   }
 
-  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
+  private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     const key = this.keys.idOf(write.key);
     const link = this.links.get(key);
     const swap = this.begun.get(write.request);
@@ -96,4 +96,4 @@ class CasChain extends CheckBase {
   }
 }
 
-export const casChain: CheckSpec = { ...INFO, create: (basis) => new CasChain(basis) };
+export const casChainCheck: CheckSpec = { ...INFO, create: (basis) => new CasChain(basis) };

@@ -144,4 +144,4 @@ class KeyGuard extends CheckBase {
   }
 }
 
-export const keyGuard: CheckSpec = { ...INFO, create: () => new KeyGuard() };
+export const memoryLockCheck: CheckSpec = { ...INFO, create: () => new KeyGuard() };

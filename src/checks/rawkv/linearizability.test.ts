@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { linearizability } from './linearizability.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 
 const trace = () => new TraceBuilder();
 
@@ -51,7 +51,7 @@ describe('linearizability', () => {
   });
 
   it('an attempt whose answer was lost may be carried out besides the one that was answered', () => {
-    const history = (error: Failure) =>
+    const history = (error: ClientFailure) =>
       trace()
         .invoke(1, 'put', 'a', '1')
         .retried(1, error)

@@ -8,8 +8,8 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { shortValue, shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { ListChunks } from '../basis/chunks.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import { CopyOnWriteList } from '../basis/chunks.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 import { TtlVersions } from '../basis/ttl-versions.ts';
 import type { RegisterOperation, RegisterAnswer, RegisterState } from './register.ts';
 import {
@@ -54,8 +54,8 @@ interface Begun {
 }
 
 class Linearizability extends CheckBase {
-  private readonly keys: KeyTable;
-  private registers = new ListChunks<RegisterState>();
+  private readonly keys: KeyIdTable;
+  private registers = new CopyOnWriteList<RegisterState>();
   private begun = new InFlightMap<number, Begun>();
   /** Counts the operations that are never answered (lost attempts and expiries). Their ids are negative, below every request id. */
   private ghosts = 0;
@@ -64,7 +64,7 @@ class Linearizability extends CheckBase {
   private givenUp: ReadonlySet<string> = new Set();
   private unjudged = 0;
 
-  constructor(keys: KeyTable) {
+  constructor(keys: KeyIdTable) {
     super(INFO);
     this.keys = keys;
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import { casChain } from './cas-chain.ts';
-import { keyGuard } from './key-guard.ts';
+import { casChainCheck } from './cas-chain.ts';
+import { memoryLockCheck } from './key-guard.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { versionUniqueness } from './version-uniqueness.ts';
 
@@ -38,26 +38,26 @@ describe('the chain of compare-and-swaps', () => {
 
   it('accepts swaps that each expect what the one before wrote', () => {
     const history = swap(swap(trace(), 1, null, 'x', 10), 2, 'x', 'y', 11);
-    expect(runCheck(casChain, history)).toMatchObject({ words: [], evaluations: 2 });
+    expect(runCheck(casChainCheck, history)).toMatchObject({ words: [], evaluations: 2 });
   });
 
   it('reports a swap whose timestamp is below the one it follows (H9)', () => {
     const history = swap(swap(trace(), 1, null, 'y', 11), 2, 'y', 'x', 10);
-    expect(runCheck(casChain, history).words).toEqual([
+    expect(runCheck(casChainCheck, history).words).toEqual([
       'Key a: the swap to “x” took effect after the one to “y”, but at 0 ms · 10, which is before 0 ms · 11: no client will read it',
     ]);
   });
 
   it('reports a swap that expected something else', () => {
     const history = swap(swap(trace(), 1, null, 'x', 10), 2, null, 'y', 11);
-    expect(runCheck(casChain, history).words).toEqual([
+    expect(runCheck(casChainCheck, history).words).toEqual([
       'Key a: the swap to “y” at 0 ms · 11 expected nothing, although the swap before it had written “x”',
     ]);
   });
 
   it('promises nothing where plain puts write too', () => {
     const history = swap(swap(trace(), 1, null, 'x', 10).write('a', 11, 'p'), 2, 'x', 'y', 12);
-    expect(runCheck(casChain, history)).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(casChainCheck, history)).toMatchObject({ words: [], evaluations: 1 });
   });
 });
 
@@ -69,32 +69,32 @@ describe('the key guard', () => {
     const history = proposed(trace().locked(1, 1, 7, 10).stamped(1, 1, 7, 11))
       .applied(1, 1, 6, '5:6')
       .unlocked(1, 1, 7, 11);
-    expect(runCheck(keyGuard, history)).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(memoryLockCheck, history)).toMatchObject({ words: [], evaluations: 1 });
   });
 
   it('reports a stamp without a lock, and one that equals it', () => {
-    expect(runCheck(keyGuard, trace().stamped(1, 1, 7, 11).locked(1, 1, 7, 10)).words).toEqual([
+    expect(runCheck(memoryLockCheck, trace().stamped(1, 1, 7, 11).locked(1, 1, 7, 10)).words).toEqual([
       'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its store holds no memory lock for it',
     ]);
-    expect(runCheck(keyGuard, trace().locked(1, 1, 7, 11).stamped(1, 1, 7, 11)).words).toEqual([
+    expect(runCheck(memoryLockCheck, trace().locked(1, 1, 7, 11).stamped(1, 1, 7, 11)).words).toEqual([
       'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its memory lock has the same timestamp: a resolved ts may reach it',
     ]);
-    expect(runCheck(keyGuard, trace().locked(1, 2, 7, 10).stamped(1, 1, 7, 11)).words).toHaveLength(1);
+    expect(runCheck(memoryLockCheck, trace().locked(1, 2, 7, 10).stamped(1, 1, 7, 11)).words).toHaveLength(1);
   });
 
   it('accepts a lock-free write only if it is proposed in the step that stamps it', () => {
     const stamped = (history: TraceBuilder) =>
       history.add({ kind: 'raw.stamped', store: 1, region: 1, request: 7, ts: 11 as Ts, lockFree: true });
     const atOnce = trace().atOnce((history) => proposed(stamped(history)));
-    expect(runCheck(keyGuard, atOnce)).toMatchObject({ words: [], evaluations: 1 });
-    expect(runCheck(keyGuard, proposed(stamped(trace()))).words).toEqual([
+    expect(runCheck(memoryLockCheck, atOnce)).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(memoryLockCheck, proposed(stamped(trace()))).words).toEqual([
       'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its store holds no memory lock for it',
     ]);
   });
 
   it('reports a lock that is dropped before the write was applied', () => {
     const early = proposed(trace().locked(1, 1, 7, 10).stamped(1, 1, 7, 11)).unlocked(1, 1, 7, 11);
-    expect(runCheck(keyGuard, early).words).toEqual([
+    expect(runCheck(memoryLockCheck, early).words).toEqual([
       'Region 1: store 1 dropped the memory lock of request 7 before its write at 0 ms · 11 was applied or refused',
     ]);
     const refused = trace()
@@ -102,6 +102,6 @@ describe('the key guard', () => {
       .stamped(1, 1, 7, 11)
       .add({ kind: 'raw.refused', store: 1, region: 1, request: 7, error: 'EpochNotMatch' })
       .unlocked(1, 1, 7, 11);
-    expect(runCheck(keyGuard, refused).words).toEqual([]);
+    expect(runCheck(memoryLockCheck, refused).words).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-import { encodeRawKey, RAW_END } from '../../model/key.ts';
+import { encodeRawKey, RAW_KEYS_END } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -54,7 +54,7 @@ class ScanSeesWrites extends CheckBase {
         this.mortal.onProposed(event);
         return;
       case 'client.scan-began': {
-        const to = event.to === '' ? RAW_END : encodeRawKey(event.to);
+        const to = event.to === '' ? RAW_KEYS_END : encodeRawKey(event.to);
         const range = { startKey: encodeRawKey(event.from), endKey: to };
         const before = this.basis.acked.clone();
         this.scans.set(event.request, { asked: event, range, before, since: new Map() });

@@ -2,9 +2,9 @@ import { hash32 } from '../../base/hash.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { ListChunks } from '../basis/chunks.ts';
-import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import { CopyOnWriteList } from '../basis/chunks.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 
 const INFO = {
   id: 'version-uniqueness',
@@ -27,10 +27,10 @@ type Versions = readonly number[];
 const FIELDS = 5;
 
 class VersionUniqueness extends CheckBase {
-  private readonly keys: KeyTable;
-  private readonly writes: EffectiveWrites;
+  private readonly keys: KeyIdTable;
+  private readonly writes: AppliedWriteTracker;
   /** Per key of the upstream cluster: its newest versions. */
-  private versions = new ListChunks<Versions>();
+  private versions = new CopyOnWriteList<Versions>();
 
   constructor({ keys, writes }: SharedCheckState) {
     super(INFO, writes);
@@ -51,7 +51,7 @@ class VersionUniqueness extends CheckBase {
     return copy;
   }
 
-  private judge(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
+  private judge(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     this.evaluations++;
     const key = this.keys.idOf(write.key);
     const known = this.versions.get(key) ?? [];

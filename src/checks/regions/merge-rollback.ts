@@ -80,4 +80,4 @@ class MergeRollback extends CheckBase {
   }
 }
 
-export const mergeRollback: CheckSpec = { ...INFO, create: () => new MergeRollback() };
+export const mergeRollbackCheck: CheckSpec = { ...INFO, create: () => new MergeRollback() };

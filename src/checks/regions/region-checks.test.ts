@@ -5,10 +5,10 @@ import type { Ts } from '../../model/ts.ts';
 import { commitOrder } from '../raft/commit-order.ts';
 import { epochArithmetic } from './epoch-arithmetic.ts';
 import { SharedCheckState } from '../basis/shared-state.ts';
-import { leaderCalm } from '../raft/leader-calm.ts';
+import { leaderStabilityCheck } from '../raft/leader-calm.ts';
 import { mergeCompleteness } from './merge-completeness.ts';
-import { mergeRollback } from './merge-rollback.ts';
-import { splitKeys } from './split-keys.ts';
+import { mergeRollbackCheck } from './merge-rollback.ts';
+import { splitKeysCheck } from './split-keys.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 class Trace extends TraceBuilder {
@@ -174,8 +174,10 @@ describe('split keys', () => {
     });
 
   it('accepts a user key and reports one with a timestamp behind it', () => {
-    expect(runCheck(splitKeys, split(encodeRawKey('k')))).toMatchObject({ words: [], evaluations: 1 });
-    expect(runCheck(splitKeys, split(encodeRawKey('k') + encodeTsSuffix(7 as Ts))).words).toHaveLength(1);
+    expect(runCheck(splitKeysCheck, split(encodeRawKey('k')))).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(splitKeysCheck, split(encodeRawKey('k') + encodeTsSuffix(7 as Ts))).words).toHaveLength(
+      1,
+    );
   });
 });
 
@@ -219,14 +221,14 @@ describe('merge or rollback', () => {
       .rolledBack(2, 2)
       .prepared(2, 1, 20)
       .merged(1, 1, 2, 20);
-    expect(runCheck(mergeRollback, history)).toMatchObject({ words: [], evaluations: 3 });
+    expect(runCheck(mergeRollbackCheck, history)).toMatchObject({ words: [], evaluations: 3 });
   });
 
   it('reports both of one merge, in either order', () => {
     const both = trace().prepared(2, 1, 7).prepared(2, 2, 7);
-    expect(runCheck(mergeRollback, both.merged(1, 2, 2, 7).rolledBack(2, 1)).words).toHaveLength(1);
+    expect(runCheck(mergeRollbackCheck, both.merged(1, 2, 2, 7).rolledBack(2, 1)).words).toHaveLength(1);
     const other = trace().prepared(2, 1, 7).rolledBack(2, 1).merged(1, 2, 2, 7);
-    expect(runCheck(mergeRollback, other).words[0]).toContain(
+    expect(runCheck(mergeRollbackCheck, other).words[0]).toContain(
       'committed on store 2 and rolled back on store 1',
     );
   });
@@ -237,19 +239,19 @@ describe('calm leadership', () => {
     const history = trace();
     for (let term = 6; term < 12; term++)
       history.role(1, 1, term, 'candidate').voted(1, 1, term, 11).voted(1, 2, term, 12);
-    expect(runCheck(leaderCalm, history).words).toEqual([]);
+    expect(runCheck(leaderStabilityCheck, history).words).toEqual([]);
   });
 
   it('reports a peer that runs its term up alone', () => {
     const history = trace();
     for (let term = 6; term < 12; term++) history.role(1, 1, term, 'candidate').voted(1, 1, term, 11);
-    expect(runCheck(leaderCalm, history).words).toHaveLength(1);
+    expect(runCheck(leaderStabilityCheck, history).words).toHaveLength(1);
   });
 
   it('counts a term once, however often a crash makes the peer begin it again', () => {
     const history = trace();
     for (let i = 0; i < 6; i++) history.role(1, 1, 6, 'candidate').voted(1, 1, 6, 11);
-    expect(runCheck(leaderCalm, history).words).toEqual([]);
+    expect(runCheck(leaderStabilityCheck, history).words).toEqual([]);
   });
 
   it('reports an old leader that goes on, but not one that is paused or whose peer was removed', () => {
@@ -262,29 +264,30 @@ describe('calm leadership', () => {
       for (let i = 0; i < 600; i++) history.committed(9, 3, 100 + i, 6);
       return history;
     };
-    expect(runCheck(leaderCalm, later(replaced())).words[0]).toContain(
+    expect(runCheck(leaderStabilityCheck, later(replaced())).words[0]).toContain(
       'store 1 still believes that it leads',
     );
-    expect(runCheck(leaderCalm, later(replaced().follows(1, 1, 7, 2))).words).toEqual([]);
+    expect(runCheck(leaderStabilityCheck, later(replaced().follows(1, 1, 7, 2))).words).toEqual([]);
     expect(
-      runCheck(leaderCalm, later(replaced().add({ kind: 'process.paused', process: 'store-1' }))).words,
+      runCheck(leaderStabilityCheck, later(replaced().add({ kind: 'process.paused', process: 'store-1' })))
+        .words,
     ).toEqual([]);
     const removed = { kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] } as const;
-    expect(runCheck(leaderCalm, later(replaced().add(removed))).words).toEqual([]);
+    expect(runCheck(leaderStabilityCheck, later(replaced().add(removed))).words).toEqual([]);
     // However quickly a leader was replaced, as by a transfer, it gets its election timeouts to step down.
-    const check = leaderCalm.create(new SharedCheckState(0, false, [], 1_000_000));
+    const check = leaderStabilityCheck.create(new SharedCheckState(0, false, [], 1_000_000));
     const found: unknown[] = [];
     for (const record of later(replaced()).records) check.observe(record, (each) => found.push(each));
     expect(found).toEqual([]);
     const elsewhere = { ...removed, store: 3 };
-    expect(runCheck(leaderCalm, later(replaced().add(elsewhere))).words).toHaveLength(1);
+    expect(runCheck(leaderStabilityCheck, later(replaced().add(elsewhere))).words).toHaveLength(1);
   });
 
   it('does not wait for a leader to step down that was removed before the next was elected', () => {
     const afterRemovalFrom = (store: number): readonly string[] => {
       const history = trace().leader(1, 1, 6).gone(1, store).leader(1, 2, 7);
       for (let i = 0; i < 600; i++) history.committed(9, 3, i, 6);
-      return runCheck(leaderCalm, history).words;
+      return runCheck(leaderStabilityCheck, history).words;
     };
     expect(afterRemovalFrom(1)).toEqual([]);
     expect(afterRemovalFrom(3)).toEqual([expect.stringContaining('store 1 still believes that it leads')]);

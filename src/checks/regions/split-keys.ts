@@ -50,4 +50,4 @@ function isWhole(boundary: string): boolean {
   }
 }
 
-export const splitKeys: CheckSpec = { ...INFO, create: () => new SplitKeys() };
+export const splitKeysCheck: CheckSpec = { ...INFO, create: () => new SplitKeys() };

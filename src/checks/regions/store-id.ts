@@ -117,4 +117,4 @@ class StoreIdCheck extends CheckBase {
   }
 }
 
-export const storeId: CheckSpec = { ...INFO, create: (basis) => new StoreIdCheck(basis) };
+export const staleStoreIdCheck: CheckSpec = { ...INFO, create: (basis) => new StoreIdCheck(basis) };

@@ -1,4 +1,4 @@
-import { nameOfJob } from '../../model/catalogue.ts';
+import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
@@ -11,7 +11,7 @@ import {
   raiseHighWaterMark,
   SchemaCheck,
 } from './schema-check.ts';
-import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
+import type { WatchedChangefeed, ReportViolationMessage } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-complete',
@@ -39,7 +39,7 @@ class DdlComplete extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportStatement,
+    say: ReportViolationMessage,
   ): void {
     if (event.kind === 'ddl.applied') raiseHighWaterMark(changefeed, `judged ${event.version}`, 1);
     if (event.kind === 'ddl.finished' && !event.waited)
@@ -52,7 +52,7 @@ class DdlComplete extends SchemaCheck {
       if (changefeed.marks.has(`judged ${job.version}`) || changefeed.marks.has(`building ${job.version}`))
         continue;
       raiseHighWaterMark(changefeed, `judged ${job.version}`, 1);
-      say(['ddl-complete.lost', changefeed.id, event.checkpoint, ...nameOfJob(job), job.ts]);
+      say(['ddl-complete.lost', changefeed.id, event.checkpoint, ...ddlVerbAndTable(job), job.ts]);
     }
   }
 
@@ -62,7 +62,12 @@ class DdlComplete extends SchemaCheck {
         .filter(({ version }) => marks.has(`building ${version}`) && !marks.has(`judged ${version}`))
         .map((job): Caveat => ({
           ...{ id: `${this.id}/${id}/${job.version}`, kind: 'not-judged', check: this.id, cause: null },
-          ...{ size: 1, unit: 'changes', keys: [], says: ['damage.index-missing', id, nameOfJob(job)[1]] },
+          ...{
+            size: 1,
+            unit: 'changes',
+            keys: [],
+            says: ['damage.index-missing', id, ddlVerbAndTable(job)[1]],
+          },
         })),
     );
     return [...this.missed.caveats(this.id), ...building];

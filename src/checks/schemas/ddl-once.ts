@@ -1,4 +1,4 @@
-import { nameOfJob } from '../../model/catalogue.ts';
+import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -11,7 +11,7 @@ import {
   SchemaCheck,
   tableIdsOfJob,
 } from './schema-check.ts';
-import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
+import type { WatchedChangefeed, ReportViolationMessage } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-once',
@@ -28,7 +28,7 @@ class DdlOnce extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportStatement,
+    say: ReportViolationMessage,
   ): void {
     // Redo apply repeats a DDL job at its checkpoint, and then writes all later rows again, so start afresh.
     if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
@@ -52,7 +52,7 @@ class DdlOnce extends SchemaCheck {
       ...tableIdsOfJob(job).map((table) => changefeed.marks.get(`table ${table}`) ?? 0),
     ) as Ts;
     if (again && event.error === null && newest > job.ts)
-      say(['ddl-once.again', changefeed.id, ...nameOfJob(job), job.ts, event.process, newest]);
+      say(['ddl-once.again', changefeed.id, ...ddlVerbAndTable(job), job.ts, event.process, newest]);
   }
 
   clone(basis: SharedCheckState): DdlOnce {

@@ -1,4 +1,4 @@
-import { nameOfJob } from '../../model/catalogue.ts';
+import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -11,7 +11,7 @@ import {
   SchemaCheck,
   tableIdsOfJob,
 } from './schema-check.ts';
-import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
+import type { WatchedChangefeed, ReportViolationMessage } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-order',
@@ -28,7 +28,7 @@ class DdlOrder extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportStatement,
+    say: ReportViolationMessage,
   ): void {
     // A job also counts as arrived when the changefeed stops waiting for it: rows keep flowing while TiDB builds an index.
     if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished')
@@ -54,7 +54,7 @@ class DdlOrder extends SchemaCheck {
         changefeed.id,
         key,
         ts,
-        ...nameOfJob(job),
+        ...ddlVerbAndTable(job),
         job.ts,
       ]);
       return;

@@ -1,12 +1,12 @@
-import { nameOfJob } from '../../model/catalogue.ts';
+import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { formatFirstKeys } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
-import type { NumberChunks } from '../basis/chunks.ts';
+import type { CopyOnWriteNumbers } from '../basis/chunks.ts';
 import type { WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTally } from '../basis/key-tally.ts';
+import type { KeyStatusTally } from '../basis/key-tally.ts';
 import { raiseHighWaterMark } from './schema-check.ts';
 import type { WatchedChangefeed } from './schema-check.ts';
 
@@ -16,7 +16,7 @@ import type { WatchedChangefeed } from './schema-check.ts';
  * Counts an upstream write that the changefeed does not replicate because a schema change took its table out. Call with each upstream
  * write.
  */
-export function countLostTableWrite(
+export function countWriteToExcludedTable(
   changefeed: WatchedChangefeed,
   { key, ts }: WriteProposal,
   basis: SharedCheckState,
@@ -32,7 +32,7 @@ export function countLostTableWrite(
  * Returns a warning for each schema change that took a table out of the changefeed. Leaving the key range is never intended, so it is
  * always reported; a rename out of the filter is reported once it has cost a change.
  */
-export function lostTableCaveats(
+export function tableLeftChangefeedCaveats(
   changefeed: WatchedChangefeed,
   check: string,
   basis: SharedCheckState,
@@ -42,7 +42,7 @@ export function lostTableCaveats(
     const size = marks.get(`lost ${job.version}`) ?? 0;
     const isRename = job.op === 'renameTable';
     if (!loses(changefeed, job, basis) || (isRename && size === 0)) return [];
-    const [, table] = nameOfJob(job);
+    const [, table] = ddlVerbAndTable(job);
     return [
       {
         ...{ id: `${check}/${id}/${job.version}`, kind: 'damage', check, cause: null },
@@ -77,7 +77,12 @@ export function nameConflictCaveats(
     return [
       {
         ...{ id: `${check}/${id}/${job.version}/taken`, kind: 'damage', check, cause: null },
-        ...{ size: 1, unit: 'changes', keys: [], says: ['damage.name-taken', id, nameOfJob(job)[1], name] },
+        ...{
+          size: 1,
+          unit: 'changes',
+          keys: [],
+          says: ['damage.name-taken', id, ddlVerbAndTable(job)[1], name],
+        },
       },
     ];
   });
@@ -87,10 +92,10 @@ export function nameConflictCaveats(
  * Returns a warning about the rows that were last changed before a new filter added their table. `newest` has each key's last commit ts,
  * negated for a delete.
  */
-export function lateTableCaveats(
+export function tableAddedLateCaveats(
   { id, startTs }: WatchedChangefeed,
-  newest: NumberChunks,
-  tally: KeyTally<true>,
+  newest: CopyOnWriteNumbers,
+  tally: KeyStatusTally<true>,
   check: string,
   basis: SharedCheckState,
 ): readonly Caveat[] {

@@ -1,4 +1,4 @@
-import { nameOfJob, tablesAt } from '../../model/catalogue.ts';
+import { ddlVerbAndTable, tablesAt } from '../../model/catalogue.ts';
 import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { DEFAULT_SINK } from '../../model/sink-uri.ts';
@@ -70,7 +70,7 @@ export class MissedDdlJobs {
       if (newest === undefined) return [];
       const jobs = this.catalogue.jobs.filter(({ version }) => missed.has(version));
       const named = formatFirstKeys(
-        jobs.map((job) => nameOfJob(job).join(' ')),
+        jobs.map((job) => ddlVerbAndTable(job).join(' ')),
         jobs.length,
       );
       return [

@@ -18,7 +18,7 @@ export const CHANGEFEED_EVENT_KINDS = [
 
 export const SCHEMA_CHECK_PRECONDITION = 'changefeeds of a scenario with tables';
 
-export type ReportStatement = (says: ViolationStatement) => void;
+export type ReportViolationMessage = (says: ViolationStatement) => void;
 
 /** What a schema check knows of a changefeed since its start, or since an operator last set its checkpoint. */
 export interface WatchedChangefeed {
@@ -54,7 +54,7 @@ export abstract class SchemaCheck extends CheckBase {
   protected abstract judge(
     event: TraceRecord['event'],
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportStatement,
+    say: ReportViolationMessage,
   ): void;
 
   observe(record: TraceRecord, report: ReportViolation): void {

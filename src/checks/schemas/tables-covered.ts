@@ -7,16 +7,21 @@ import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
-import { NumberChunks } from '../basis/chunks.ts';
-import { KeyTally } from '../basis/key-tally.ts';
-import { countLostTableWrite, lostTableCaveats, lateTableCaveats, nameConflictCaveats } from './left-out.ts';
+import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import { KeyStatusTally } from '../basis/key-tally.ts';
+import {
+  countWriteToExcludedTable,
+  tableLeftChangefeedCaveats,
+  tableAddedLateCaveats,
+  nameConflictCaveats,
+} from './left-out.ts';
 import {
   CHANGEFEED_EVENT_KINDS,
   SCHEMA_CHECK_PRECONDITION,
   raiseHighWaterMark,
   SchemaCheck,
 } from './schema-check.ts';
-import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
+import type { WatchedChangefeed, ReportViolationMessage } from './schema-check.ts';
 
 const INFO = {
   id: 'tables-covered',
@@ -46,8 +51,8 @@ interface Tenure {
 
 class TablesCovered extends SchemaCheck {
   /** By key, the commit ts of its newest upstream version; negated if that version is a delete. */
-  private newest = new NumberChunks();
-  private readonly takenInLate = new Map<ChangefeedId, KeyTally<true>>();
+  private newest = new CopyOnWriteNumbers();
+  private readonly takenInLate = new Map<ChangefeedId, KeyStatusTally<true>>();
 
   override observe(record: TraceRecord, report: ReportViolation): void {
     this.basis.writes.observe(record, (write) => {
@@ -56,7 +61,8 @@ class TablesCovered extends SchemaCheck {
       if (write.ts >= Math.abs(this.newest.get(key)))
         this.newest.set(key, write.value === null ? 0 - write.ts : write.ts);
       for (const tally of this.takenInLate.values()) tally.touch(key);
-      for (const changefeed of this.changefeeds.values()) countLostTableWrite(changefeed, write, this.basis);
+      for (const changefeed of this.changefeeds.values())
+        countWriteToExcludedTable(changefeed, write, this.basis);
     });
     super.observe(record, report);
   }
@@ -64,7 +70,7 @@ class TablesCovered extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportStatement,
+    say: ReportViolationMessage,
   ): void {
     if (event.kind === 'sink.flushed' || event.kind === 'puller.resolved')
       raiseHighWaterMark(changefeed, `${event.kind} ${/^\[t(\d+)_r/.exec(event.span)?.[1]}`, event.ts);
@@ -80,12 +86,12 @@ class TablesCovered extends SchemaCheck {
 
   caveats(): readonly Caveat[] {
     return [...this.changefeeds.values()].flatMap((changefeed) => {
-      const tally = this.takenInLate.get(changefeed.id) ?? new KeyTally(this.basis.keys);
+      const tally = this.takenInLate.get(changefeed.id) ?? new KeyStatusTally(this.basis.keys);
       this.takenInLate.set(changefeed.id, tally);
       return [
-        ...lostTableCaveats(changefeed, this.id, this.basis),
+        ...tableLeftChangefeedCaveats(changefeed, this.id, this.basis),
         ...nameConflictCaveats(changefeed, this.id, this.basis),
-        ...lateTableCaveats(changefeed, this.newest, tally, this.id, this.basis),
+        ...tableAddedLateCaveats(changefeed, this.newest, tally, this.id, this.basis),
       ];
     });
   }
@@ -95,7 +101,7 @@ class TablesCovered extends SchemaCheck {
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     kind: 'sink.flushed' | 'puller.resolved',
     claimed: Ts,
-    say: ReportStatement,
+    say: ReportViolationMessage,
   ): void {
     for (const { table, fromTs, untilTs } of this.tenures()) {
       const { id, name } = table;
@@ -133,7 +139,12 @@ class TablesCovered extends SchemaCheck {
    * Reports a change that reached the target although no filter of the changefeed accepts its table. `name` is the table's name, or empty
    * for a raw key.
    */
-  private judgeChosen(changefeed: WatchedChangefeed, name: string, ts: Ts, say: ReportStatement): void {
+  private judgeChosen(
+    changefeed: WatchedChangefeed,
+    name: string,
+    ts: Ts,
+    say: ReportViolationMessage,
+  ): void {
     if (name === '' || changefeed.marks.has(`unchosen ${name}`) || !this.owed.neverChose(changefeed.id, name))
       return;
     raiseHighWaterMark(changefeed, `unchosen ${name}`, 1);

@@ -1,6 +1,6 @@
 import type { Epoch } from '../../model/streaming/spec.ts';
 import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
-import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import { CHECKPOINT_DESIGN_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = [
@@ -36,12 +36,12 @@ class Alignment {
   }
 }
 
-export const streamAlignment = defineStreamCheck(KINDS, Alignment, {
+export const barrierAlignmentCheck = defineStreamCheck(KINDS, Alignment, {
   id: 'stream-alignment',
   title: 'Joins align barriers',
   words:
     'A join forwards a barrier only after both inputs have delivered it. Until then, it processes no row that follows the barrier.',
-  source: CHECKPOINT_DESIGN_REF,
+  source: CHECKPOINT_DESIGN_CITATION,
   noticeable: false,
   only: 'a materialized view with a join',
 });

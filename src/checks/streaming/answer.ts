@@ -1,11 +1,11 @@
-import { DEFAULT_DATABASE, frontendOf } from '../../model/streaming/spec.ts';
+import { DEFAULT_DATABASE, frontendProcessOf } from '../../model/streaming/spec.ts';
 import type { Epoch, FeedPosition } from '../../model/streaming/spec.ts';
 import { parseSelect } from '../../model/streaming/sql.ts';
 import type { EventOf } from '../../model/trace.ts';
 import { VIEW_EVENT_KINDS, ViewCatalogue, viewKeyOf } from './catalogue.ts';
 import type { TracedView } from './catalogue.ts';
 import { UpstreamRowHistory, digestOfRows, evaluateQuery } from './oracle.ts';
-import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import { CHECKPOINT_DESIGN_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = [...VIEW_EVENT_KINDS, 'stream.committing', 'stream.read', 'process.crashed'] as const;
@@ -44,8 +44,8 @@ class Answers {
     demand: CheckAssertion,
   ): void {
     const [first = 0, second = first] = epochs;
-    const before = this.seen.get(frontendOf(stream)) ?? 0;
-    this.seen.set(frontendOf(stream), Math.max(before, ...epochs));
+    const before = this.seen.get(frontendProcessOf(stream)) ?? 0;
+    this.seen.set(frontendProcessOf(stream), Math.max(before, ...epochs));
     if (policy !== 'latest' && epochs.length > 1)
       demand(first === second, ['stream-answer.two-epochs', stream, text, first, second]);
     if (policy === 'monotone')
@@ -70,12 +70,12 @@ class Answers {
   }
 }
 
-export const streamAnswer = defineStreamCheck(KINDS, Answers, {
+export const viewQueryResultCheck = defineStreamCheck(KINDS, Answers, {
   id: 'stream-answer',
   title: 'A query reads a consistent snapshot',
   words:
     'A query’s result matches the contents of its views at the epoch that it reports. All its views are read at the same epoch, unless the session asks for the latest epoch of each. A monotone session never reads an older epoch than before.',
-  source: CHECKPOINT_DESIGN_REF,
+  source: CHECKPOINT_DESIGN_CITATION,
   noticeable: true,
   only: 'a query of a streaming cluster',
 });

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { databaseOf } from '../../model/streaming/spec.ts';
+import { databaseOfView } from '../../model/streaming/spec.ts';
 import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
 import { parseSelect } from '../../model/streaming/sql.ts';
 import type { Select } from '../../model/streaming/sql.ts';
@@ -43,7 +43,7 @@ export class ViewCatalogue {
     const known = this.views.get(key);
     if (event.kind === 'stream.defined') {
       const { sql, process, creating, snapshots } = event;
-      const select = parseSelect(sql, databaseOf(name));
+      const select = parseSelect(sql, databaseOfView(name));
       if (!select.ok) return;
       const inputs = select.value.from.flatMap(({ view }) => this.get(stream, view) ?? []);
       this.views.set(key, {
@@ -76,7 +76,7 @@ export class ViewCatalogue {
   upstreams({ stream, name, inputs, snapshots }: TracedView): (TracedView & { readonly snapshot: Epoch })[] {
     return inputs.flatMap((input, i) => {
       const found = this.get(stream, input.name);
-      return found === undefined || databaseOf(input.name) !== databaseOf(name)
+      return found === undefined || databaseOfView(input.name) !== databaseOfView(name)
         ? []
         : [{ ...found, snapshot: snapshots[i] ?? 0 }];
     });

@@ -1,9 +1,9 @@
-import { databaseOf } from '../../model/streaming/spec.ts';
+import { databaseOfView } from '../../model/streaming/spec.ts';
 import type { FeedPosition } from '../../model/streaming/spec.ts';
 import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
 import type { ViewTree } from './catalogue.ts';
 import { UpstreamRowHistory, digestOfRows } from './oracle.ts';
-import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import { CHECKPOINT_DESIGN_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 class Content {
@@ -41,15 +41,15 @@ function tablesOf(
   if (typeof position !== 'object' || position === null) return [];
   if (inputs.length === 0) return [[name, position[0]]];
   return inputs.flatMap((input, i) =>
-    databaseOf(input.name) === databaseOf(name) ? tablesOf(input, position[i]) : [],
+    databaseOfView(input.name) === databaseOfView(name) ? tablesOf(input, position[i]) : [],
   );
 }
 
-export const streamContent = defineStreamCheck(VIEW_EVENT_KINDS, Content, {
+export const viewContentCheck = defineStreamCheck(VIEW_EVENT_KINDS, Content, {
   id: 'stream-content',
   title: 'A view matches its defining query',
   words:
     'The rows that a view commits equal the result of its defining query over the TiKV tables, as of the changefeed position that is committed with them. A restart neither loses nor repeats a change.',
-  source: CHECKPOINT_DESIGN_REF,
+  source: CHECKPOINT_DESIGN_CITATION,
   noticeable: true,
 });

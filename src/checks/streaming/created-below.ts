@@ -1,5 +1,5 @@
 import { VIEW_EVENT_KINDS, ViewCatalogue, viewKeyOf } from './catalogue.ts';
-import { PARTIAL_CHECKPOINT_REF, defineStreamCheck } from './stream-check.ts';
+import { PARTIAL_CHECKPOINT_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = [...VIEW_EVENT_KINDS, 'stream.injected', 'stream.joined', 'stream.opening'] as const;
@@ -24,12 +24,12 @@ class CreatedBelow {
   }
 }
 
-export const streamCreatedBelow = defineStreamCheck(KINDS, CreatedBelow, {
+export const newViewReadsCommittedCheck = defineStreamCheck(KINDS, CreatedBelow, {
   id: 'stream-created-below',
   title: 'A new view reads only committed epochs',
   words:
     'Until a new view joins the streaming graph, it processes only epochs that its upstream views have committed.',
-  source: PARTIAL_CHECKPOINT_REF,
+  source: PARTIAL_CHECKPOINT_CITATION,
   noticeable: false,
   only: 'a materialized view that is created during the run',
 });

@@ -1,6 +1,6 @@
 import type { Epoch } from '../../model/streaming/spec.ts';
 import { viewKeyOf } from './catalogue.ts';
-import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import { CHECKPOINT_DESIGN_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = ['stream.defined', 'stream.opening', 'stream.injected', 'stream.committed'] as const;
@@ -40,6 +40,6 @@ export const streamEpochOrder = defineStreamCheck(KINDS, EpochOrder, {
   title: 'Epochs commit in order',
   words:
     'A view commits the checkpoints of its current actor in the order in which their barriers were injected. Each has a higher epoch than the previous one, and builds on it.',
-  source: CHECKPOINT_DESIGN_REF,
+  source: CHECKPOINT_DESIGN_CITATION,
   noticeable: false,
 });

@@ -1,22 +1,22 @@
 import type { CheckSpec } from '../check.ts';
-import { streamAlignment } from './alignment.ts';
-import { streamAnswer } from './answer.ts';
-import { streamContent } from './content.ts';
-import { streamCreatedBelow } from './created-below.ts';
+import { barrierAlignmentCheck } from './alignment.ts';
+import { viewQueryResultCheck } from './answer.ts';
+import { viewContentCheck } from './content.ts';
+import { newViewReadsCommittedCheck } from './created-below.ts';
 import { streamEpochOrder } from './epoch-order.ts';
-import { streamIsolation } from './isolation.ts';
-import { streamLogKept } from './log-kept.ts';
-import { streamOneEpoch } from './one-epoch.ts';
-import { streamUpstreamFirst } from './upstream-first.ts';
+import { failureIsolationCheck } from './isolation.ts';
+import { viewLogKeptCheck } from './log-kept.ts';
+import { restoreFromOneEpochCheck } from './one-epoch.ts';
+import { upstreamViewCommitsFirst } from './upstream-first.ts';
 
 export const STREAM_CHECKS: readonly CheckSpec[] = [
-  streamContent,
+  viewContentCheck,
   streamEpochOrder,
-  streamUpstreamFirst,
-  streamAlignment,
-  streamOneEpoch,
-  streamLogKept,
-  streamIsolation,
-  streamCreatedBelow,
-  streamAnswer,
+  upstreamViewCommitsFirst,
+  barrierAlignmentCheck,
+  restoreFromOneEpochCheck,
+  viewLogKeptCheck,
+  failureIsolationCheck,
+  newViewReadsCommittedCheck,
+  viewQueryResultCheck,
 ];

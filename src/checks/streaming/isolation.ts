@@ -1,4 +1,4 @@
-import { databaseOf, metaOf } from '../../model/streaming/spec.ts';
+import { databaseOfView, metaProcessOf } from '../../model/streaming/spec.ts';
 import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
 import type { EventOf } from '../../model/trace.ts';
 import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
@@ -110,7 +110,7 @@ class Cluster {
     demand: CheckAssertion,
   ): void {
     if (cause === 'commit') this.committing = false;
-    if (!this.params.isolation || this.params.scope === 'global' || culprit === metaOf(stream)) return;
+    if (!this.params.isolation || this.params.scope === 'global' || culprit === metaProcessOf(stream)) return;
     const all = this.views.all(stream);
     // Iterating a set also visits the elements added meanwhile, so this loop finds the transitive closure.
     const reached = new Set(all.filter(({ name, process }) => name === culprit || process === culprit));
@@ -125,7 +125,7 @@ class Cluster {
 
   private drags(view: TracedView, other: TracedView): boolean {
     const { scope } = this.params;
-    if (scope === 'view' || databaseOf(view.name) !== databaseOf(other.name)) return false;
+    if (scope === 'view' || databaseOfView(view.name) !== databaseOfView(other.name)) return false;
     return scope === 'database' || other.inputs.some(({ name }) => name === view.name);
   }
 }
@@ -136,7 +136,7 @@ class Isolation {
 
   observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion, at: number): void {
     if ('stream' in event) {
-      const meta = metaOf(event.stream);
+      const meta = metaProcessOf(event.stream);
       if (event.kind === 'stream.configured' && !this.clusters.has(meta))
         this.clusters.set(meta, new Cluster(event));
       this.clusters.get(meta)?.observe(event, demand, at);
@@ -149,7 +149,7 @@ class Isolation {
   }
 }
 
-export const streamIsolation = defineStreamCheck(KINDS, Isolation, {
+export const failureIsolationCheck = defineStreamCheck(KINDS, Isolation, {
   id: 'stream-isolation',
   title: 'A failure stays in its scope',
   words:

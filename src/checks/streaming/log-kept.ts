@@ -1,5 +1,5 @@
 import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
-import { PARTIAL_CHECKPOINT_REF, defineStreamCheck } from './stream-check.ts';
+import { PARTIAL_CHECKPOINT_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = [...VIEW_EVENT_KINDS, 'stream.truncated'] as const;
@@ -21,11 +21,11 @@ class LogKept {
   }
 }
 
-export const streamLogKept = defineStreamCheck(KINDS, LogKept, {
+export const viewLogKeptCheck = defineStreamCheck(KINDS, LogKept, {
   id: 'stream-log-kept',
   title: 'A view’s log is kept while it is needed',
   words:
     'A view’s log keeps each epoch until every view in the same database that reads it has committed that epoch.',
-  source: PARTIAL_CHECKPOINT_REF,
+  source: PARTIAL_CHECKPOINT_CITATION,
   noticeable: false,
 });

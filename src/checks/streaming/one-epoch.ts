@@ -1,6 +1,6 @@
 import type { EventOf } from '../../model/trace.ts';
 import { viewKeyOf } from './catalogue.ts';
-import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import { CHECKPOINT_DESIGN_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = ['stream.opening', 'stream.opened'] as const;
@@ -25,11 +25,11 @@ class OneEpoch {
   }
 }
 
-export const streamOneEpoch = defineStreamCheck(KINDS, OneEpoch, {
+export const restoreFromOneEpochCheck = defineStreamCheck(KINDS, OneEpoch, {
   id: 'stream-one-epoch',
   title: 'A view restores all its state from one epoch',
   words:
     'An actor restores all its state tables, and its position in the changefeed, from the committed epoch of its view.',
-  source: CHECKPOINT_DESIGN_REF,
+  source: CHECKPOINT_DESIGN_CITATION,
   noticeable: false,
 });

@@ -1,10 +1,10 @@
 import { hash32 } from '../../base/hash.ts';
-import { ACCOUNTS_ONLY, tableAt } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_HISTORY, tableAt } from '../../model/catalogue.ts';
 import { upstreamTableNamed } from '../../model/streaming/plan.ts';
 import type { FeedPosition, Row } from '../../model/streaming/spec.ts';
 import type { Comparison, Select } from '../../model/streaming/sql.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
-import { ACCOUNTS, INITIAL_COLUMNS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE, INITIAL_COLUMNS } from '../../model/table-row.ts';
 import type { Cell, Table } from '../../model/table-row.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { WriteProposal } from '../basis/effective-writes.ts';
@@ -24,7 +24,7 @@ interface Version {
 
 /** Every version of every upstream row. All are kept because a streaming table that is created late reads the changefeed from its beginning. */
 export class UpstreamRowHistory {
-  catalogue = ACCOUNTS_ONLY;
+  catalogue = ACCOUNTS_ONLY_HISTORY;
   private readonly newest = new Map<string, Version>();
 
   /** Records an upstream commit. Locks ensure that the commits of a key arrive in timestamp order. */
@@ -51,7 +51,7 @@ export class UpstreamRowHistory {
    * removes a row from it.
    */
   private tableAt(name: string, ts: number): Relation {
-    const amount = name === ACCOUNTS.name ? 'balance' : 'amount';
+    const amount = name === ACCOUNTS_TABLE.name ? 'balance' : 'amount';
     const found = new Map<number, Version & { readonly table: Table }>();
     for (const [key, newest] of this.newest) {
       const { table: id = 0, handle = 0 } = parseRecordKey(key) ?? {};

@@ -1,20 +1,20 @@
-import { copyOf } from '../../base/copy.ts';
+import { deepCopyState } from '../../base/copy.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { EffectiveWrites } from '../basis/effective-writes.ts';
+import { AppliedWriteTracker } from '../basis/effective-writes.ts';
 import type { UpstreamRowHistory } from './oracle.ts';
 
-export const CHECKPOINT_DESIGN_REF = 'risingwave: docs/dev/src/design/checkpoint.md';
-export const PARTIAL_CHECKPOINT_REF = 'risingwave#14041';
+export const CHECKPOINT_DESIGN_CITATION = 'risingwave: docs/dev/src/design/checkpoint.md';
+export const PARTIAL_CHECKPOINT_CITATION = 'risingwave#14041';
 
 /** Counts one evaluation of a check, and reports the violation `says` if `holds` is false. */
 export type CheckAssertion = (holds: boolean, says: ViolationStatement) => void;
 export type EventOfKinds<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>;
 
-/** The state and logic of a streaming check. It must be data that `copyOf` can copy. */
+/** The state and logic of a streaming check. It must be data that `deepCopyState` can copy. */
 interface Fold<K extends TraceKind> {
   /** The history of upstream rows, if the check needs it. It is given every write that takes effect. */
   readonly upstream?: UpstreamRowHistory;
@@ -25,10 +25,10 @@ class StreamCheck<K extends TraceKind> extends CheckBase {
   constructor(
     private readonly info: CheckInfo,
     private readonly fold: Fold<K>,
-    private readonly writes: EffectiveWrites | null,
+    private readonly writes: AppliedWriteTracker | null,
   ) {
     super(
-      { ...info, kinds: writes === null ? info.kinds : [...info.kinds, ...EffectiveWrites.kinds] },
+      { ...info, kinds: writes === null ? info.kinds : [...info.kinds, ...AppliedWriteTracker.kinds] },
       writes,
     );
   }
@@ -48,7 +48,11 @@ class StreamCheck<K extends TraceKind> extends CheckBase {
   }
 
   clone(basis: SharedCheckState): StreamCheck<K> {
-    const copy = new StreamCheck(this.info, copyOf(this.fold), this.writes === null ? null : basis.writes);
+    const copy = new StreamCheck(
+      this.info,
+      deepCopyState(this.fold),
+      this.writes === null ? null : basis.writes,
+    );
     copy.evaluations = this.evaluations;
     return copy;
   }

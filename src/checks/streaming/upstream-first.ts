@@ -1,5 +1,5 @@
 import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
-import { PARTIAL_CHECKPOINT_REF, defineStreamCheck } from './stream-check.ts';
+import { PARTIAL_CHECKPOINT_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 class UpstreamFirst {
@@ -22,10 +22,10 @@ class UpstreamFirst {
   }
 }
 
-export const streamUpstreamFirst = defineStreamCheck(VIEW_EVENT_KINDS, UpstreamFirst, {
+export const upstreamViewCommitsFirst = defineStreamCheck(VIEW_EVENT_KINDS, UpstreamFirst, {
   id: 'stream-upstream-first',
   title: 'Upstream views commit first',
   words: 'A view never commits a higher epoch than any view in the same database that it reads from.',
-  source: PARTIAL_CHECKPOINT_REF,
+  source: PARTIAL_CHECKPOINT_CITATION,
   noticeable: false,
 });

@@ -4,9 +4,9 @@ import type { Ts } from '../../model/ts.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { scopeCovers } from '../basis/changefeed-scopes.ts';
+import { scopeCoversChange } from '../basis/changefeed-scopes.ts';
 import type { ChangefeedScopes } from '../basis/changefeed-scopes.ts';
-import type { Forfeits } from '../basis/forfeits.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 /** What the check of target contents knows of a changefeed, for as long as it writes to one target. */
@@ -55,15 +55,15 @@ export function mustReplicate(
     scope !== null &&
     ts > scope.startTs &&
     (!tablesOnly || isRowKey(key)) &&
-    scopeCovers(scope, key, ts, owed)
+    scopeCoversChange(scope, key, ts, owed)
   );
 }
 
 /** Returns a changefeed's warnings: what its target lacks by the user's choice, and what is not judged if the run ends now. */
-export function caveatsOf(
+export function changefeedTargetCaveats(
   changefeed: WatchedChangefeed,
   check: string,
-  choices: Forfeits,
+  choices: ForfeitedGuarantees,
 ): readonly Caveat[] {
   const all: Caveat[] = [];
   const { id, ahead, dropped, neverCopied, shared } = changefeed;
@@ -89,18 +89,18 @@ export function caveatsOf(
       ...{ ...damage, id: `${check}/shared/${id}`, size: shared.count, unit: 'findings', keys: [] },
       says: ['damage.findings', check, shared.count, shared.first],
     });
-  if (ahead > 0) all.push({ ...unfinishedCaveat(changefeed, check), unfinishedBy: id });
+  if (ahead > 0) all.push({ ...undeliveredChangesCaveat(changefeed, check), unfinishedBy: id });
   return all;
 }
 
-function newestRawWrite(choices: Forfeits): CausingCommand | null {
+function newestRawWrite(choices: ForfeitedGuarantees): CausingCommand | null {
   const writes = (['put', 'delete', 'cas', 'batchPut', 'batchDelete'] as const).flatMap(
     (action) => choices.command(action) ?? [],
   );
   return writes.toSorted((a, b) => a.command - b.command).at(-1) ?? null;
 }
 
-export function unfinishedCaveat({ id, place, ahead }: WatchedChangefeed, check: string): Caveat {
+export function undeliveredChangesCaveat({ id, place, ahead }: WatchedChangefeed, check: string): Caveat {
   return {
     ...{ id: `${check}/unfinished/${id}/${place}`, kind: 'not-judged', check, cause: null },
     ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },

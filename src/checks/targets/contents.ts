@@ -9,18 +9,18 @@ import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { WrongKeyCause, TargetRowMistake } from '../../model/words/violations/targets.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
-import { ChangefeedScopes, scopeCovers } from '../basis/changefeed-scopes.ts';
-import type { Scope } from '../basis/changefeed-scopes.ts';
+import { ChangefeedScopes, scopeCoversChange } from '../basis/changefeed-scopes.ts';
+import type { ChangefeedScope } from '../basis/changefeed-scopes.ts';
 import type { TargetBacklog, CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { tableLookupFor } from './row-schema.ts';
-import { mustReplicate, caveatsOf, unfinishedCaveat } from './changefeed.ts';
+import { mustReplicate, changefeedTargetCaveats, undeliveredChangesCaveat } from './changefeed.ts';
 import type { WatchedChangefeed } from './changefeed.ts';
 import { digestOfValue, VersionHistory } from './history.ts';
 import { TargetState } from './target-state.ts';
-import type { LastWrite } from './target-state.ts';
-import { readFile, readMessage } from './read-changes.ts';
-import type { Change } from './read-changes.ts';
+import type { LastTargetWrite } from './target-state.ts';
+import { decodeSinkFile, decodeQueueMessage } from './read-changes.ts';
+import type { DecodedChange } from './read-changes.ts';
 import { readStatement } from './read-sql.ts';
 
 const INFO = {
@@ -61,10 +61,10 @@ interface Durable {
 /** A key that the target does not hold as upstream wrote it, and the last write to it in the target. */
 interface Wrong {
   readonly key: string;
-  readonly last: LastWrite | undefined;
+  readonly last: LastTargetWrite | undefined;
 }
 
-type LastRow = LastWrite & { readonly value: string | null };
+type LastRow = LastTargetWrite & { readonly value: string | null };
 
 type Say = (says: ViolationStatement, cause?: CausingCommand | null) => void;
 
@@ -111,7 +111,7 @@ class TargetContents extends CheckBase {
         if (changefeed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
         if (event.state === 'finished') this.judge(changefeed, true, say);
         else if (changefeed.ahead > 0)
-          this.abandoned.set(changefeed.place, unfinishedCaveat(changefeed, this.id));
+          this.abandoned.set(changefeed.place, undeliveredChangesCaveat(changefeed, this.id));
         this.changefeeds.delete(changefeed.id);
         return;
       case 'run.drained':
@@ -150,7 +150,7 @@ class TargetContents extends CheckBase {
 
   caveats(): readonly Caveat[] {
     const ofChangefeeds = [...this.changefeeds.values()].flatMap((changefeed) =>
-      caveatsOf(changefeed, this.id, this.basis.choices),
+      changefeedTargetCaveats(changefeed, this.id, this.basis.choices),
     );
     return [...this.abandoned.values(), ...ofChangefeeds];
   }
@@ -203,7 +203,7 @@ class TargetContents extends CheckBase {
         return [];
       }
     };
-    const versionsOf = (holdings: TargetState, read: () => readonly Change[]) =>
+    const versionsOf = (holdings: TargetState, read: () => readonly DecodedChange[]) =>
       readable(read).map((change) =>
         this.take(change, this.changefeeds.get(changefeed), holdings, (mistake) =>
           say(['target-contents.untrue', changefeed, change.type, change.key, process, mistake]),
@@ -212,7 +212,7 @@ class TargetContents extends CheckBase {
     if (event.kind === 'queue.appended') {
       const holdings = this.holdingsAt(`${process} ${event.topic}`);
       for (const [i, value] of event.messageValues.entries())
-        versionsOf(holdings, () => readMessage(event.messageKeys[i] ?? '', value, named));
+        versionsOf(holdings, () => decodeQueueMessage(event.messageKeys[i] ?? '', value, named));
     } else if (event.kind === 'sql.committed') {
       const place = `${process} `;
       const { rows } = this.holdingsAt(place);
@@ -241,7 +241,7 @@ class TargetContents extends CheckBase {
       }
       holdings.files.set(
         path,
-        versionsOf(holdings, () => readFile(path, body, named)),
+        versionsOf(holdings, () => decodeSinkFile(path, body, named)),
       );
     }
   }
@@ -264,7 +264,7 @@ class TargetContents extends CheckBase {
 
   /** Counts a change as present in the target, and returns the number of its upstream version; 0 if there is none. */
   private take(
-    change: Change,
+    change: DecodedChange,
     by: WatchedChangefeed | undefined,
     { copies, lastRead }: TargetState,
     wrong: (mistake: TargetRowMistake) => void,
@@ -310,7 +310,7 @@ class TargetContents extends CheckBase {
   }
 
   /** Returns the command that is to blame for a wrong value left by the write `last`, or null if none is. */
-  private causeOf({ id }: WatchedChangefeed, last: LastWrite | undefined): CausingCommand | null {
+  private causeOf({ id }: WatchedChangefeed, last: LastTargetWrite | undefined): CausingCommand | null {
     const { choices } = this.basis;
     if (last === undefined) return null;
     if (last.culprit[1]?.startsWith('tool-') === true) return choices.command('recover');
@@ -318,7 +318,11 @@ class TargetContents extends CheckBase {
   }
 
   /** Compares the pending upstream versions with the target where that is possible now, removes them from `due`, and returns the mismatches. */
-  private settleDue(changefeed: WatchedChangefeed, scope: Scope, finished: boolean): readonly Wrong[] {
+  private settleDue(
+    changefeed: WatchedChangefeed,
+    scope: ChangefeedScope,
+    finished: boolean,
+  ): readonly Wrong[] {
     const { history } = this;
     const { checkpoint, due } = changefeed;
     while (changefeed.seen < history.count) due.add(++changefeed.seen);
@@ -343,7 +347,7 @@ class TargetContents extends CheckBase {
       if (row !== undefined && !finished && this.isPutOff(row, changefeed, version)) continue;
       due.delete(version);
       if (!mustReplicate(changefeed, key, ts, this.basis.owed)) {
-        if (ts > scope.startTs && scopeCovers(scope, key, ts, this.basis.owed)) changefeed.dropped++;
+        if (ts > scope.startTs && scopeCoversChange(scope, key, ts, this.basis.owed)) changefeed.dropped++;
         continue;
       }
       // A database keeps only a key's newest version, and a scan of raw keys sends only the newest, so older ones are not required.
@@ -363,7 +367,7 @@ class TargetContents extends CheckBase {
    * True if the database's row differs from this version. A missing row that is older than the changefeed is not wrong: it is recorded as
    * never copied.
    */
-  private isRowWrong(changefeed: WatchedChangefeed, version: number, { startTs }: Scope): boolean {
+  private isRowWrong(changefeed: WatchedChangefeed, version: number, { startTs }: ChangefeedScope): boolean {
     const { history } = this;
     const keyId = history.get(version, 'key');
     const key = this.basis.keys.keyOf(keyId);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import type { WriteProposal } from '../basis/effective-writes.ts';
-import { KeyTable } from '../basis/key-table.ts';
+import { KeyIdTable } from '../basis/key-table.ts';
 import { VersionHistory } from './history.ts';
 
 const key = 't1_r0';
 
 function historyOf(values: readonly (string | null)[]): VersionHistory {
-  const history = new VersionHistory(new KeyTable());
+  const history = new VersionHistory(new KeyIdTable());
   const where = { store: 1, cluster: 'upstream', region: 1, term: 1, version: 1, request: 1, key } as const;
   for (const [i, value] of values.entries()) {
     const [startTs, ts] = [(2 * i + 1) as Ts, (2 * i + 2) as Ts];

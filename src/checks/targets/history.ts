@@ -1,14 +1,14 @@
 import { hash32 } from '../../base/hash.ts';
-import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_HISTORY } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { abbreviatePadding } from '../../model/value.ts';
-import { ListChunks, NumberChunks } from '../basis/chunks.ts';
+import { CopyOnWriteList, CopyOnWriteNumbers } from '../basis/chunks.ts';
 import type { WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 import { rowWithSchemaAt } from './row-schema.ts';
-import type { Change, ChangeType } from './read-changes.ts';
+import type { DecodedChange, ChangeType } from './read-changes.ts';
 
 /** The offsets of the numbers kept for each version. `before` and `after` are the previous and next version of the same key, 0 for none. */
 const FIELDS = { key: 0, ts: 1, digest: 2, before: 3, after: 4 } as const;
@@ -22,20 +22,20 @@ export function digestOfValue(value: string | null, expireS = 0): number {
 /** Every version that took effect upstream, numbered from 1 in that order. Values are kept as digests. */
 export class VersionHistory {
   count = 0;
-  private fields = new NumberChunks();
-  private newestOfKey = new NumberChunks();
+  private fields = new CopyOnWriteNumbers();
+  private newestOfKey = new CopyOnWriteNumbers();
   /** The newest value of each row, kept to describe how a database differs. */
-  private rows = new ListChunks<string | null>();
+  private rows = new CopyOnWriteList<string | null>();
 
   /**
    * By version, the row's value; kept only in runs with schema changes. How a consumer gets the row depends on DDL jobs that may take
    * effect after it.
    */
-  private values = new ListChunks<string | null>();
+  private values = new CopyOnWriteList<string | null>();
 
   constructor(
-    private readonly keys: KeyTable,
-    private readonly schemas: { readonly catalogue: Catalogue } = { catalogue: ACCOUNTS_ONLY },
+    private readonly keys: KeyIdTable,
+    private readonly schemas: { readonly catalogue: Catalogue } = { catalogue: ACCOUNTS_ONLY_HISTORY },
   ) {}
 
   /** Returns the digest of a version's value as a consumer gets it in a change committed at `ts`. */
@@ -58,7 +58,7 @@ export class VersionHistory {
   row(key: number): string | null {
     const value = this.rows.get(key) ?? null;
     const { catalogue } = this.schemas;
-    return catalogue === ACCOUNTS_ONLY
+    return catalogue === ACCOUNTS_ONLY_HISTORY
       ? value
       : rowWithSchemaAt(catalogue, this.keys.keyOf(key), value, this.get(this.newest(key), 'ts'));
   }
@@ -87,7 +87,7 @@ export class VersionHistory {
     this.newestOfKey.set(key, version);
     if (write.kind === 'raw.proposed') return true;
     this.rows.set(key, value);
-    if (this.schemas.catalogue !== ACCOUNTS_ONLY) this.values.set(version, value);
+    if (this.schemas.catalogue !== ACCOUNTS_ONLY_HISTORY) this.values.set(version, value);
     return true;
   }
 
@@ -95,7 +95,7 @@ export class VersionHistory {
    * Returns the version with the value and commit ts of a change, or 0 if there is none. It is nearly always the one that follows `last`.
    * `isOwed` says whether the consumer should get the version at a commit ts at all.
    */
-  find(change: Change, last: number, isOwed: (ts: Ts) => boolean = () => true): number {
+  find(change: DecodedChange, last: number, isOwed: (ts: Ts) => boolean = () => true): number {
     const { key, value, ts, expireS, old } = change;
     // In a format without commit ts, the deletes of a key differ only in the row that they remove.
     const removes = ts === undefined && value === null && old !== undefined;

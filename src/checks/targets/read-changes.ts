@@ -1,10 +1,10 @@
 import { must } from '../../base/assert.ts';
 import { recordKey } from '../../model/record-key.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { Ts } from '../../model/ts.ts';
 import { abbreviatePadding } from '../../model/value.ts';
-import { tsOfWire, wireMs } from '../../model/wire-time.ts';
+import { parseRealTso, toUnixMs } from '../../model/wire-time.ts';
 
 /**
  * Reads messages and files as a consumer would, from the published formats. Nothing here comes from `src/formats`, which writes them.
@@ -14,7 +14,7 @@ import { tsOfWire, wireMs } from '../../model/wire-time.ts';
 export type ChangeType = 'INSERT' | 'UPDATE' | 'DELETE' | 'PUT';
 
 /** A change as decoded from a message or file. A row's value is written as in the trace: `balance=97 note=…`. */
-export interface Change {
+export interface DecodedChange {
   readonly type: ChangeType;
   readonly key: string;
   /** The new value; null for a delete. */
@@ -27,19 +27,19 @@ export interface Change {
 }
 
 /** A row's cells by the names of their columns. */
-export type Cells = Readonly<Record<string, string | number | null | undefined>>;
+export type RowCells = Readonly<Record<string, string | number | null | undefined>>;
 
 /** Returns the table that had a name such as `bank.accounts` when the changes were made. Throws for any other name. */
 export type TableLookup = (name: string) => Table;
 
 export const lookUpAccountsTable: TableLookup = (name) =>
-  must(name === ACCOUNTS.name ? ACCOUNTS : null, 'table');
+  must(name === ACCOUNTS_TABLE.name ? ACCOUNTS_TABLE : null, 'table');
 
 /**
  * Converts a row's cells to the key and value that the trace uses. A cell that the table has no column for comes last, and makes the row
  * differ from upstream's.
  */
-export function toTraceRow(table: Table, cells: Cells): { readonly key: string; readonly value: string } {
+export function toTraceRow(table: Table, cells: RowCells): { readonly key: string; readonly value: string } {
   const names = new Set([...table.columns.map(({ name }) => name), ...Object.keys(cells)]);
   names.delete('id');
   const columns = [...names].flatMap((column) => {
@@ -50,25 +50,33 @@ export function toTraceRow(table: Table, cells: Cells): { readonly key: string; 
 }
 
 /** Decodes the changes in a queue message: as Open Protocol if the message has a key, and otherwise as Canal-JSON. */
-export function readMessage(key: string, value: string, named = lookUpAccountsTable): readonly Change[] {
+export function decodeQueueMessage(
+  key: string,
+  value: string,
+  named = lookUpAccountsTable,
+): readonly DecodedChange[] {
   if (key === '') return readCanalJson(value, named);
   const values = framed(value);
   // The first eight bytes are the version of the protocol.
   return framed(key.slice(8)).flatMap((each, i) => readOpenEvent(each, values[i] ?? '', named));
 }
 
-export function readFile(path: string, body: string, named = lookUpAccountsTable): readonly Change[] {
+export function decodeSinkFile(
+  path: string,
+  body: string,
+  named = lookUpAccountsTable,
+): readonly DecodedChange[] {
   const lines = body.split('\r\n').filter((line) => line !== '');
   return lines.flatMap((line) => (path.endsWith('.csv') ? readCsv : readCanalJson)(line, named));
 }
 
-function readCanalJson(text: string, named: TableLookup): readonly Change[] {
+function readCanalJson(text: string, named: TableLookup): readonly DecodedChange[] {
   const { database, table, type, data, old, _tidb } = parsed(text) as {
     database: string;
     table: string;
     type: ChangeType | 'TIDB_WATERMARK';
-    data: readonly Cells[];
-    old: readonly Cells[] | null;
+    data: readonly RowCells[];
+    old: readonly RowCells[] | null;
     _tidb?: { commitTs: string };
   };
   if (type === 'TIDB_WATERMARK') return [];
@@ -79,7 +87,7 @@ function readCanalJson(text: string, named: TableLookup): readonly Change[] {
 }
 
 /** Decodes a CSV line: `I`, `U` or `D`, table, schema, an optional commit ts, and the columns. An update has no old row. */
-function readCsv(line: string, named: TableLookup): readonly Change[] {
+function readCsv(line: string, named: TableLookup): readonly DecodedChange[] {
   const [letter, table, schema, ...rest] = [...line.matchAll(/"([^"]*(?:""[^"]*)*)"|[^,]+/g)].map(
     ([plain, quoted]) => quoted?.replaceAll('""', '"') ?? (plain === '\\N' ? null : plain),
   );
@@ -94,7 +102,7 @@ function readCsv(line: string, named: TableLookup): readonly Change[] {
   return [rowChange(type, definition, cells, type === 'DELETE' ? cells : undefined, ts ?? undefined)];
 }
 
-function readOpenEvent(key: string, value: string, named: TableLookup): readonly Change[] {
+function readOpenEvent(key: string, value: string, named: TableLookup): readonly DecodedChange[] {
   const { t, ts, scm, tbl, k } = parsed(key) as { t: number } & Record<'ts' | 'scm' | 'tbl' | 'k', string>;
   // Event type 3 is a resolved ts, which has no changes.
   if (t === 3) return [];
@@ -105,13 +113,13 @@ function readOpenEvent(key: string, value: string, named: TableLookup): readonly
       {
         ...{ type: op === 1 ? 'PUT' : 'DELETE', key: fromBase64(k).slice(4), ts: tsOf(ts) },
         value: op === 1 ? abbreviatePadding(fromBase64(v)) : null,
-        expireS: ex === undefined ? 0 : ex - wireMs(0) / 1_000,
+        expireS: ex === undefined ? 0 : ex - toUnixMs(0) / 1_000,
       },
     ];
   }
-  type Columns = Record<string, { v: Cells[string] }>;
+  type Columns = Record<string, { v: RowCells[string] }>;
   const { u, p, d } = parsed(value) as Partial<Record<'u' | 'p' | 'd', Columns>>;
-  const cellsOf = (columns: Columns = {}): Cells =>
+  const cellsOf = (columns: Columns = {}): RowCells =>
     Object.fromEntries(Object.entries(columns).map(([name, { v }]) => [name, v]));
   const written = p === undefined ? 'INSERT' : 'UPDATE';
   const type = u === undefined ? 'DELETE' : written;
@@ -123,10 +131,10 @@ function readOpenEvent(key: string, value: string, named: TableLookup): readonly
 function rowChange(
   type: ChangeType,
   table: Table,
-  cells: Cells,
-  before: Cells | null | undefined,
+  cells: RowCells,
+  before: RowCells | null | undefined,
   ts: string | undefined,
-): Change {
+): DecodedChange {
   const { key, value } = toTraceRow(table, cells);
   return {
     ...{ type, key, value: type === 'DELETE' ? null : value },
@@ -136,7 +144,7 @@ function rowChange(
 }
 
 function tsOf(digits: string): Ts {
-  return must(tsOfWire(digits), 'commit ts');
+  return must(parseRealTso(digits), 'commit ts');
 }
 
 /** Parses JSON, reading a commit ts as a string, because it has more digits than a number can hold. */

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { lookUpAccountsTable, toTraceRow } from './read-changes.ts';
-import type { Cells } from './read-changes.ts';
+import type { RowCells } from './read-changes.ts';
 
 /** What an SQL statement does to one row. */
 export interface RowWrite {
@@ -27,7 +27,7 @@ export function readStatement(text: string, named = lookUpAccountsTable): readon
     return word.startsWith('$') ? strings[Number(word.slice(1))] : word;
   };
   const [, verb, schema, table, rest = ''] = must(STATEMENT.exec(shape), 'statement');
-  const write = (cells: Cells): RowWrite => {
+  const write = (cells: RowCells): RowWrite => {
     const { key, value } = toTraceRow(named(`${schema}.${table}`), cells);
     return { key, value: verb === 'DELETE' ? null : value, ifPresent: verb === 'UPDATE' };
   };

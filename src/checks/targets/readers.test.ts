@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { readFile, readMessage } from './read-changes.ts';
+import { decodeSinkFile, decodeQueueMessage } from './read-changes.ts';
 import { readStatement } from './read-sql.ts';
 
 /** No workload deletes rows or writes unusual notes, so simulated runs do not reach the cases tested here. */
 
 test('reads deletes, nulls and quotes from CSV', () => {
   const body = '"D","accounts","bank",3,-7,"a ""b"", c"\r\n"U","accounts","bank",4,0,\\N\r\n';
-  expect(readFile('CDC000001.csv', body)).toEqual([
+  expect(decodeSinkFile('CDC000001.csv', body)).toEqual([
     { type: 'DELETE', key: 't1_r3', value: null, old: 'balance=-7 note=a "b", c' },
     { type: 'UPDATE', key: 't1_r4', value: 'balance=0' },
   ]);
@@ -16,7 +16,7 @@ test('reads a delete from Canal-JSON, with every digit of its commit ts', () => 
   const message =
     '{"database":"bank","table":"accounts","type":"DELETE","ts":1767225600148,"old":null,' +
     '"data":[{"id":"3","balance":"7","note":null}],"_tidb":{"commitTs":463267587686400001}}';
-  expect(readMessage('', message)).toEqual([
+  expect(decodeQueueMessage('', message)).toEqual([
     { type: 'DELETE', key: 't1_r3', value: null, old: 'balance=7', ts: 1 },
   ]);
 });
@@ -34,7 +34,7 @@ test('takes nothing in a string for SQL', () => {
 });
 
 test('throws on what no consumer could read', () => {
-  expect(() => readMessage('', '{"type":"INSERT"')).toThrow('JSON');
-  expect(() => readFile('CDC000001.csv', '"X","accounts","bank",1,2,"a"\r\n')).toThrow('type');
+  expect(() => decodeQueueMessage('', '{"type":"INSERT"')).toThrow('JSON');
+  expect(() => decodeSinkFile('CDC000001.csv', '"X","accounts","bank",1,2,"a"\r\n')).toThrow('type');
   expect(() => readStatement('TRUNCATE `bank`.`accounts`')).toThrow('statement');
 });

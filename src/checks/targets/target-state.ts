@@ -1,9 +1,9 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { WrongKeyCause } from '../../model/words/violations/targets.ts';
-import { ListChunks, NumberChunks } from '../basis/chunks.ts';
+import { CopyOnWriteList, CopyOnWriteNumbers } from '../basis/chunks.ts';
 
 /** The last write to a row or file that is now missing or wrong in a changefeed's target: which changefeed wrote it, and why it is suspect. */
-export interface LastWrite {
+export interface LastTargetWrite {
   readonly changefeed: ChangefeedId;
   readonly culprit: WrongKeyCause;
 }
@@ -11,15 +11,15 @@ export interface LastWrite {
 /** What one topic, one prefix of a bucket or one database holds, whichever changefeed wrote it. Versions are numbered as in `history.ts`. */
 export class TargetState {
   /** By version, how many messages or file lines contain that version. */
-  copies = new NumberChunks();
+  copies = new CopyOnWriteNumbers();
   /** By key, the version that was last decoded from the target. */
-  lastRead = new NumberChunks();
+  lastRead = new CopyOnWriteNumbers();
   /** By path, the versions that each file contains. */
   files = new Map<string, readonly number[]>();
   /** By version, the write that overwrote a file which contained that version. */
-  overwritten = new ListChunks<LastWrite>();
+  overwritten = new CopyOnWriteList<LastTargetWrite>();
   /** By key, the row in a database; its value is null after a delete. */
-  rows = new ListChunks<LastWrite & { readonly value: string | null }>();
+  rows = new CopyOnWriteList<LastTargetWrite & { readonly value: string | null }>();
 
   clone(): TargetState {
     const copy = new TargetState();

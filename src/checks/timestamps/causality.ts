@@ -4,9 +4,9 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { NumberChunks } from '../basis/chunks.ts';
-import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 
 const INFO = {
   id: 'causality',
@@ -26,10 +26,10 @@ interface Begun {
 }
 
 class Causality extends CheckBase {
-  private readonly keys: KeyTable;
-  private readonly writes: EffectiveWrites;
+  private readonly keys: KeyIdTable;
+  private readonly writes: AppliedWriteTracker;
   /** Per key: largest acknowledged timestamp. */
-  private acked = new NumberChunks();
+  private acked = new CopyOnWriteNumbers();
   /** The writes in flight, by request. Those with an unknown outcome stay, because they may still take effect. */
   private begun = new InFlightMap<number, Begun>();
 
@@ -69,7 +69,7 @@ class Causality extends CheckBase {
   }
 
   /** Checks a write when it takes effect, which catches too small a timestamp even if the client never gets an answer. */
-  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
+  private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
     const begun = this.begun.get(write.request);
     // A batch has one request id and several keys. Only the first key, which the client traces under that id, is checked here.

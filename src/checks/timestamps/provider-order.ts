@@ -88,4 +88,4 @@ class ProviderOrder extends CheckBase {
   }
 }
 
-export const providerOrder: CheckSpec = { ...INFO, create: () => new ProviderOrder() };
+export const storeTimestampOrderCheck: CheckSpec = { ...INFO, create: () => new ProviderOrder() };

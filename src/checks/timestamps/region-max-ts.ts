@@ -1,14 +1,14 @@
 import { encodeRawKey } from '../../model/key.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { intersection, type KeyRange, rangeContains } from '../../model/region.ts';
+import { intersectKeyRanges, type KeyRange, rangeContains } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { NumberChunks } from '../basis/chunks.ts';
-import type { EffectiveWrites } from '../basis/effective-writes.ts';
-import type { KeyTable } from '../basis/key-table.ts';
+import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import type { AppliedWriteTracker } from '../basis/effective-writes.ts';
+import type { KeyIdTable } from '../basis/key-table.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 
 const INFO = {
@@ -23,10 +23,10 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 class RegionMaxTs extends CheckBase {
-  private readonly keys: KeyTable;
-  private readonly writes: EffectiveWrites;
+  private readonly keys: KeyIdTable;
+  private readonly writes: AppliedWriteTracker;
   /** By key: the largest timestamp of a write that took effect. */
-  private newest = new NumberChunks();
+  private newest = new CopyOnWriteNumbers();
   private known = 0;
   /** By Region and store: the Region's key range as that store knows it. */
   private ranges = new Map<string, KeyRange>();
@@ -103,7 +103,7 @@ class RegionMaxTs extends CheckBase {
   private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: ReportViolation): void {
     const own = this.ranges.get(at(event.region, event.store));
     const current = this.current.get(event.region) ?? null;
-    const range = own === undefined || current === null ? null : intersection(own, current);
+    const range = own === undefined || current === null ? null : intersectKeyRanges(own, current);
     if (range === null) return;
     let newest = 0;
     let key = '';
@@ -126,4 +126,4 @@ function at(region: RegionId, store: StoreId): string {
   return `${region}@${store}`;
 }
 
-export const regionMaxTs: CheckSpec = { ...INFO, create: (basis) => new RegionMaxTs(basis) };
+export const leaderClockAheadCheck: CheckSpec = { ...INFO, create: (basis) => new RegionMaxTs(basis) };

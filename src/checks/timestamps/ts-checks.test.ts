@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LOGICAL_PER_TICK } from '../../model/ts.ts';
-import { providerOrder } from './provider-order.ts';
-import { regionMaxTs } from './region-max-ts.ts';
+import { storeTimestampOrderCheck } from './provider-order.ts';
+import { leaderClockAheadCheck } from './region-max-ts.ts';
 import { stampedUnderLeadership } from './stamped-under-leadership.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { tsoMonotonic } from './tso-monotonic.ts';
@@ -86,23 +86,23 @@ describe('a store’s timestamps rise', () => {
       .locked(2, 1, 8, 12)
       .flushed(1, 50)
       .locked(1, 1, 9, 50);
-    expect(runCheck(providerOrder, history)).toMatchObject({ words: [], evaluations: 2 });
+    expect(runCheck(storeTimestampOrderCheck, history)).toMatchObject({ words: [], evaluations: 2 });
   });
 
   it('reports one that is not above the one before', () => {
     const history = new TraceBuilder().locked(1, 1, 7, 10).locked(2, 1, 8, 10);
-    expect(runCheck(providerOrder, history).words).toEqual([
+    expect(runCheck(storeTimestampOrderCheck, history).words).toEqual([
       'Store 1 handed out 0 ms · 10, although it had handed out 0 ms · 10 before',
     ]);
   });
 
   it('reports one from before a flush, and one that a failed flush should have thrown away', () => {
     const flushed = new TraceBuilder().locked(1, 1, 7, 10).flushed(1, 50).locked(1, 1, 8, 11);
-    expect(runCheck(providerOrder, flushed).words[0]).toContain(
+    expect(runCheck(storeTimestampOrderCheck, flushed).words[0]).toContain(
       'its flush had fetched timestamps from 0 ms · 50 on',
     );
     const failed = new TraceBuilder().granted('store-1', 110, 100).flushFailed(1).locked(1, 1, 8, 11);
-    expect(runCheck(providerOrder, failed).words[0]).toContain('a flush had failed');
+    expect(runCheck(storeTimestampOrderCheck, failed).words[0]).toContain('a flush had failed');
   });
 
   it('does not hold a new process to what the former one handed out, nor one store to another', () => {
@@ -111,7 +111,7 @@ describe('a store’s timestamps rise', () => {
       .locked(1, 2, 8, 5)
       .add({ kind: 'process.started', process: 'store-1', incarnation: 2 })
       .locked(1, 1, 9, 8);
-    expect(runCheck(providerOrder, history).words).toEqual([]);
+    expect(runCheck(storeTimestampOrderCheck, history).words).toEqual([]);
   });
 });
 
@@ -178,17 +178,22 @@ describe('a leader’s clock is above its Region', () => {
       .write('p', 300, 'v', { region: 2, store: 2 });
 
   it('accepts a clock above every write of the Region’s keys', () => {
-    expect(runCheck(regionMaxTs, written().led(1, 1, 6, 101))).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(leaderClockAheadCheck, written().led(1, 1, 6, 101))).toMatchObject({
+      words: [],
+      evaluations: 1,
+    });
   });
 
   it('reports a clock at or below one of them', () => {
-    expect(runCheck(regionMaxTs, written().led(1, 1, 6, 100)).words).toEqual([
+    expect(runCheck(leaderClockAheadCheck, written().led(1, 1, 6, 100)).words).toEqual([
       'Region 1: store 1 came to lead it with its clock at 0 ms · 100, although key a had been written at 0 ms · 100',
     ]);
   });
 
   it('goes by keys, so that a merge brings the writes of its source along', () => {
     const merged = written().region(1, 1, 'commit-merge', ['', ''], 3).led(1, 1, 6, 200);
-    expect(runCheck(regionMaxTs, merged).words[0]).toContain('although key p had been written at 0 ms · 300');
+    expect(runCheck(leaderClockAheadCheck, merged).words[0]).toContain(
+      'although key p had been written at 0 ms · 300',
+    );
   });
 });

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
@@ -47,7 +47,7 @@ class BankSum extends CheckBase {
   }
 
   private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: ReportViolation): void {
-    if ((parseRecordKey(event.keys[0] ?? '')?.table ?? ACCOUNTS.id) !== ACCOUNTS.id) return;
+    if ((parseRecordKey(event.keys[0] ?? '')?.table ?? ACCOUNTS_TABLE.id) !== ACCOUNTS_TABLE.id) return;
     // Only a read of all accounts shows the total; a transfer reads just two.
     if (event.keys.length < this.most) return;
     this.most = event.keys.length;

@@ -3,8 +3,8 @@ import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import { shortValuePair } from '../basis/short-value.ts';
-import type { EffectiveTxns } from '../basis/effective-txns.ts';
-import type { FirstApply } from '../basis/effective-writes.ts';
+import type { AppliedTxnTracker } from '../basis/effective-txns.ts';
+import type { FirstApplyOfWrite } from '../basis/effective-writes.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
@@ -50,7 +50,7 @@ class OldValue extends CheckBase {
    */
   private collectedTo = 0;
 
-  constructor(private readonly steps: EffectiveTxns) {
+  constructor(private readonly steps: AppliedTxnTracker) {
     super(INFO, steps);
   }
 
@@ -87,7 +87,7 @@ class OldValue extends CheckBase {
 
   private onCommit(
     { key, startTs, ts, value }: EventOf<'txn.commit-proposed'>,
-    applied: FirstApply,
+    applied: FirstApplyOfWrite,
     report: ReportViolation,
   ): void {
     const known = this.keys.get(key) ?? NEW_KEY;
@@ -103,7 +103,7 @@ class OldValue extends CheckBase {
   private judge(
     sent: Sent,
     isOwn: (version: Version) => boolean,
-    where: Omit<FirstApply, 'store'>,
+    where: Omit<FirstApplyOfWrite, 'store'>,
     report: ReportViolation,
   ): boolean {
     const { store, region, key, oldValue } = sent;
@@ -128,4 +128,4 @@ class OldValue extends CheckBase {
   }
 }
 
-export const oldValue: CheckSpec = { ...INFO, create: ({ txns }) => new OldValue(txns) };
+export const cdcOldValueCheck: CheckSpec = { ...INFO, create: ({ txns }) => new OldValue(txns) };

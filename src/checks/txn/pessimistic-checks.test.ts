@@ -3,7 +3,7 @@ import type { Ts } from '../../model/ts.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { deadlockEnds } from './deadlock-ends.ts';
 import { lockExclusive } from './lock-exclusive.ts';
-import { oldValue } from './old-value.ts';
+import { cdcOldValueCheck } from './old-value.ts';
 import { snapshotIsolation } from './snapshot-isolation.ts';
 
 const KEY = 't1_r0';
@@ -111,7 +111,7 @@ test.each([
     .add({ kind: 'cdc.sent-txn', ...sent, startTs: ts(15), what: 'prewrite' })
     .commitKey(KEY, 15, 30)
     .add({ kind: 'cdc.sent', ...sent, ts: ts(30), op: 'put' });
-  expect(runCheck(oldValue, trace).words).toHaveLength(2 * violations);
+  expect(runCheck(cdcOldValueCheck, trace).words).toHaveLength(2 * violations);
 });
 
 test.each([

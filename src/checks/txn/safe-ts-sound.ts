@@ -7,8 +7,8 @@ import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveTxns } from '../basis/effective-txns.ts';
-import type { FirstApply } from '../basis/effective-writes.ts';
+import type { AppliedTxnTracker } from '../basis/effective-txns.ts';
+import type { FirstApplyOfWrite } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'safe-ts-sound',
@@ -54,7 +54,7 @@ class SafeTsSound extends CheckBase {
   /** The recent commits of each encoded key, in the order in which they took effect. */
   private commits = new Map<string, readonly Commit[]>();
 
-  constructor(private readonly steps: EffectiveTxns) {
+  constructor(private readonly steps: AppliedTxnTracker) {
     super(INFO, steps);
   }
 
@@ -120,7 +120,7 @@ class SafeTsSound extends CheckBase {
 
   private onCommit(
     { key, ts, region, version, index }: Commit,
-    applied: FirstApply,
+    applied: FirstApplyOfWrite,
     report: ReportViolation,
   ): void {
     const commit = { key, ts, region, version, index };
@@ -133,7 +133,7 @@ class SafeTsSound extends CheckBase {
   private judge(
     claim: Claim,
     commit: Commit,
-    moment: Omit<FirstApply, 'store'>,
+    moment: Omit<FirstApplyOfWrite, 'store'>,
     report: ReportViolation,
   ): void {
     this.evaluations++;

@@ -1,5 +1,5 @@
 import { clusterOf } from '../../model/ids.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import { isSyncpointKey } from '../../model/record-key.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -10,7 +10,7 @@ import type { SharedCheckState } from '../basis/shared-state.ts';
 import { shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveTxns } from '../basis/effective-txns.ts';
+import type { AppliedTxnTracker } from '../basis/effective-txns.ts';
 
 const INFO = {
   id: 'snapshot-isolation',
@@ -70,7 +70,7 @@ class SnapshotIsolation extends CheckBase {
   private skipped = 0;
 
   constructor(
-    private readonly steps: EffectiveTxns,
+    private readonly steps: AppliedTxnTracker,
     private readonly stalenessUs: number | null,
   ) {
     super(INFO, steps);
@@ -155,7 +155,7 @@ class SnapshotIsolation extends CheckBase {
           const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
           report(this.violation(record, 0, 0, says));
         }
-      } else if (isReader(event.client)) this.skipped++;
+      } else if (isReadClient(event.client)) this.skipped++;
       const read = readTs > known.readTs ? { ...known, readTs, reader: event.client } : known;
       if (event.kind === 'txn.read-for-update') {
         const lockers = [

@@ -1,7 +1,7 @@
 import type { ClusterName, ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
@@ -9,8 +9,8 @@ import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveTxns, TxnProposal } from '../basis/effective-txns.ts';
-import type { FirstApply } from '../basis/effective-writes.ts';
+import type { AppliedTxnTracker, TxnProposal } from '../basis/effective-txns.ts';
+import type { FirstApplyOfWrite } from '../basis/effective-writes.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
@@ -58,7 +58,7 @@ class TxnAtomicity extends CheckBase {
 
   /** `cuts` has the encoded keys at which a changefeed's span begins or ends inside a table. */
   constructor(
-    private readonly steps: EffectiveTxns,
+    private readonly steps: AppliedTxnTracker,
     private readonly owed: ReplicatedTables,
     private cuts: readonly string[],
   ) {
@@ -91,7 +91,7 @@ class TxnAtomicity extends CheckBase {
     if (bounds.some((bound) => !this.cuts.includes(bound))) this.cuts = [...this.cuts, ...bounds];
   }
 
-  private onStep(step: TxnProposal, applied: FirstApply, report: ReportViolation): void {
+  private onStep(step: TxnProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (step.kind === 'txn.heart-beat-proposed' || step.kind === 'txn.lock-proposed') return;
     if (step.kind === 'txn.rollback-proposed' && this.inFlashback) return;
     const before = this.txnOf(step.cluster, step.startTs);
@@ -109,7 +109,7 @@ class TxnAtomicity extends CheckBase {
   private onCommit(
     before: Txn,
     step: EventOf<'txn.commit-proposed'>,
-    applied: FirstApply,
+    applied: FirstApplyOfWrite,
     report: ReportViolation,
   ): void {
     this.evaluations++;
@@ -136,7 +136,7 @@ class TxnAtomicity extends CheckBase {
   }
 
   /** Reports a transaction that has both a committed key and a rolled-back key. */
-  private judge(before: Txn, step: TxnProposal, applied: FirstApply, report: ReportViolation): void {
+  private judge(before: Txn, step: TxnProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     const txn = this.txnOf(step.cluster, step.startTs);
     const done = txn.committed[0];
     const undone = txn.rolledBack[0];
@@ -151,7 +151,7 @@ class TxnAtomicity extends CheckBase {
   /** Checks that a downstream transaction that copies one key of an upstream transaction also locks all its other keys in the same span. */
   private judgeCarried(
     step: EventOf<'txn.commit-proposed'>,
-    applied: FirstApply,
+    applied: FirstApplyOfWrite,
     report: ReportViolation,
   ): void {
     const other = step.cluster === 'upstream' ? 'recovery' : 'upstream';
@@ -188,7 +188,7 @@ class TxnAtomicity extends CheckBase {
     report: ReportViolation,
   ): void {
     // Skip read-only clients: they write nothing, and their timestamp may be a writer's, since a safe ts is often the start ts of a lock.
-    if (isReader(client)) return;
+    if (isReadClient(client)) return;
     const txn = this.txnOf(clusterOf(client), startTs);
     this.set({ ...txn, refused: client });
     if (txn.committed.length === 0) return;

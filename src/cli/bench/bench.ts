@@ -18,9 +18,9 @@ import { benchRecovery } from './recovery.ts';
 import { benchReplication } from './replication.ts';
 import { benchKeys, benchRegions, benchTables, benchTransactions } from './scale.ts';
 import { benchZones } from './zones.ts';
-import { firstLightBench, largeBench, writesBench } from './scenarios.ts';
+import { firstLightBenchScenario, largeBenchScenario, writesBenchScenario } from './scenarios.ts';
 import { runScenario } from '../run-scenario.ts';
-import { SEARCH_FLAGS } from '../hunt/hunt.ts';
+import { HUNT_SEARCH_FLAGS } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
 import type { BenchFigure, CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
@@ -36,9 +36,10 @@ type Measure = (runs: number, io: Io, parts: CliDependencies) => Promise<Result<
 
 /** The benchmarks that run when none is named. Add a new one here and in `ABOUT`. */
 const BENCHES: Readonly<Record<string, Measure>> = {
-  'first-light': (runs, io, parts) => scenarioBench('first-light', firstLightBench(), runs, io, parts),
-  large: (runs, io, parts) => scenarioBench('large', largeBench(), runs, io, parts),
-  writes: (runs, io, parts) => scenarioBench('writes', writesBench(), runs, io, parts),
+  'first-light': (runs, io, parts) =>
+    scenarioBench('first-light', firstLightBenchScenario(), runs, io, parts),
+  large: (runs, io, parts) => scenarioBench('large', largeBenchScenario(), runs, io, parts),
+  writes: (runs, io, parts) => scenarioBench('writes', writesBenchScenario(), runs, io, parts),
   raft: raftBench,
 };
 /** The name of the calibration loop, which is always measured. Naming it runs only that loop. */
@@ -117,7 +118,7 @@ export const BENCH_COMMAND: CliCommand = {
       value: 'N',
       about: `Only for seek: simulate this many seconds, from 1 to ${SEEK_BENCH_S} (the default).`,
     },
-    ...Object.fromEntries(Object.entries(SEARCH_FLAGS).map(([name, flag]) => [name, onlyForHunt(flag)])),
+    ...Object.fromEntries(Object.entries(HUNT_SEARCH_FLAGS).map(([name, flag]) => [name, onlyForHunt(flag)])),
   },
   example: 'bench first-light --runs 5',
   run: benchCommand,
@@ -138,7 +139,7 @@ async function benchCommand(args: Args, io: Io, parts: CliDependencies): Promise
     return fail(
       `no benchmark ${JSON.stringify(chosen)}${didYouMean(chosen, BENCH_NAMES)}; there are ${BENCH_NAMES.join(', ')}`,
     );
-  const foreign = (only === HUNT ? ['--runs', '--seconds'] : Object.keys(SEARCH_FLAGS)).find((flag) =>
+  const foreign = (only === HUNT ? ['--runs', '--seconds'] : Object.keys(HUNT_SEARCH_FLAGS)).find((flag) =>
     args.has(flag),
   );
   if (foreign !== undefined)

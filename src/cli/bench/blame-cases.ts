@@ -11,7 +11,7 @@ export type BlameCases = Readonly<Record<ActionCost, Readonly<Record<string, rea
  * Actions that `bench blame` judges as the page judges a user's click: by comparing the runs with and without it until they have settled,
  * for 8 s at most. They fall in calm periods, in elections, and in lock conflicts.
  */
-export const CLICK_CASES: BlameCases = {
+export const SHORT_WINDOW_CASES: BlameCases = {
   nothing: {
     'first-light': [
       'at=5s get key=g',
@@ -140,7 +140,7 @@ export const CLICK_CASES: BlameCases = {
 };
 
 /** Test actions that are judged as `compare` judges two variants, grouped by the length of the compared window in seconds. */
-export const WINDOW_CASES: readonly (readonly [seconds: number, cases: BlameCases])[] = [
+export const LONG_WINDOW_CASES: readonly (readonly [seconds: number, cases: BlameCases])[] = [
   [
     20,
     {

@@ -1,15 +1,15 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
-import { createEngine, effectsBetween } from '../../engine/index.ts';
+import { isDeepEqual } from '../../base/same.ts';
+import { createEngine, differencesBetweenRuns } from '../../engine/index.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { NO_CHANGES, withChanges } from '../../scenario/document/variant.ts';
+import { NO_CHANGES, applyVariantChanges } from '../../scenario/document/variant.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { BlameCases, ActionCost } from './blame-cases.ts';
-import { CLICK_CASES, WINDOW_CASES } from './blame-cases.ts';
+import { SHORT_WINDOW_CASES, LONG_WINDOW_CASES } from './blame-cases.ts';
 import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 import type { Io } from '../io.ts';
 import { ProgressCounter } from '../progress-counter.ts';
@@ -28,8 +28,8 @@ interface BlameCase {
 }
 
 const BLAME_CASES: readonly BlameCase[] = [
-  ...listOf(CLICK_CASES, null),
-  ...WINDOW_CASES.flatMap(([seconds, cases]) => listOf(cases, seconds)),
+  ...listOf(SHORT_WINDOW_CASES, null),
+  ...LONG_WINDOW_CASES.flatMap(([seconds, cases]) => listOf(cases, seconds)),
 ];
 
 /** `bench blame`: how often the comparison of two runs blames a harmless action, and how often it misses a costly one. */
@@ -94,10 +94,10 @@ function judge(each: BlameCase): Result<Judged> {
 
 function effectsOf({ story, do: command, windowS }: BlameCase): Result<readonly Effect[]> {
   const without = must(libraryDoc(story), `story ${story}`);
-  const changed = withChanges(without, { ...NO_CHANGES, do: [command] });
+  const changed = applyVariantChanges(without, { ...NO_CHANGES, do: [command] });
   if (!changed.ok) return changed;
   const { commands } = changed.value;
-  const index = commands.findIndex((each, i) => !samePlain(each, without.commands[i]));
+  const index = commands.findIndex((each, i) => !isDeepEqual(each, without.commands[i]));
   const { at } = must(commands[index], 'the command of a case');
   const built = createEngine(changed.value, { history: true, checks: [] });
   if (!built.ok) return built;
@@ -107,7 +107,7 @@ function effectsOf({ story, do: command, windowS }: BlameCase): Result<readonly 
   if (windowS !== null) {
     const outcome = { atMs: (at + windowS * US_PER_S) / US_PER_MS, lost: 0 };
     const runOf = (scenario: ScenarioDoc) => ({ scenario, checks: [], outcome });
-    return effectsBetween(runOf(without), runOf(changed.value));
+    return differencesBetweenRuns(runOf(without), runOf(changed.value));
   }
   const experiment = built.value.experiment({ commands: [index], horizonUs: HORIZON_US });
   while (!experiment.advance(Infinity, Infinity));

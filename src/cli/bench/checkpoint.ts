@@ -5,7 +5,7 @@ import { COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { stream, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import { streamingClusterSpec, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { BarrierTimes } from './barrier-times.ts';
 import type { Io } from '../io.ts';
 import type { CliDependencies } from '../dependencies.ts';
@@ -41,7 +41,7 @@ function run(
 ) {
   const views = [accounts, rich, { ...levels, rowUs }, ledger, auditAccounts];
   const scenario = streamingStory(
-    COMMIT_SCOPES.map((scope) => stream(views, { id: scope, scope, ...changes })),
+    COMMIT_SCOPES.map((scope) => streamingClusterSpec(views, { id: scope, scope, ...changes })),
     { id: 'bench-checkpoint', title: '', shows: '', untilUs, commands },
   );
   const built = parts.createEngine(scenario, { history: false, checks: [] });

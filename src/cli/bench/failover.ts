@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
-import { loseZone } from '../../engine/sweep/zone-loss.ts';
+import { measureZoneLoss } from '../../engine/sweep/zone-loss.ts';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { Io } from '../io.ts';
 import { median } from './stats.ts';
@@ -12,7 +12,7 @@ const SEEDS = 200;
 export async function benchFailover(json: boolean, io: Io): Promise<Result<number>> {
   const rows = Object.entries({ production: DEFAULT_CONFIG, fast: FAST_TIMERS_CONFIG }).map(
     ([clocks, config]) => {
-      const runs = Array.from({ length: SEEDS }, (_, seed) => loseZone(seed, config));
+      const runs = Array.from({ length: SEEDS }, (_, seed) => measureZoneLoss(seed, config));
       const spread = (ms: readonly number[]) => ({ median: median(ms), worst: Math.max(...ms) });
       return {
         clocks,

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { baseOf } from '../../headless/link-base.ts';
+import { linkBaseUrl } from '../../headless/link-base.ts';
 import type { HuntPlan, HuntState } from '../../hunt/index.ts';
 import { hunt } from '../../hunt/index.ts';
 import { didYouMean } from '../../scenario/nearest.ts';
@@ -11,7 +11,7 @@ import { readSearchFlags } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
 import type { CliDependencies } from '../dependencies.ts';
 import { HuntThreadPool } from '../pool.ts';
-import { readJobs } from '../seeds.ts';
+import { readJobsFlag } from '../seeds.ts';
 import { median } from './stats.ts';
 import { groupDigits } from '../table.ts';
 
@@ -51,7 +51,7 @@ export async function benchHunt(args: Args, io: Io, parts: CliDependencies): Pro
     );
   const plan = readSearchFlags(args);
   if (!plan.ok) return plan;
-  const jobs = readJobs(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
   const json = args.has('--json');
   const print = async (line: string) => (json ? io.err(`${line}\n`) : io.out(`${line}\n`));
@@ -86,7 +86,7 @@ export async function benchHunt(args: Args, io: Io, parts: CliDependencies): Pro
 async function rowOf(plan: HuntPlan, state: HuntState): Promise<Row> {
   const { tried, find, shrunk } = state;
   const rule = plan.off.join();
-  const { found } = await huntReport(plan, state, baseOf(null));
+  const { found } = await huntReport(plan, state, linkBaseUrl(null));
   const row = { rule, runs: tried.runs, events: tried.events };
   if (find === null || shrunk === null || found === null) return { ...row, found: null };
   const { check } = find.finding;

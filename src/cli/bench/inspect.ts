@@ -1,12 +1,12 @@
 import process from 'node:process';
 import { AssertionError, must } from '../../base/assert.ts';
-import { randomSketch, regionText, storeText } from '../../dump/compose.ts';
-import { simulationOf } from '../../dump/document/index.ts';
+import { randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../../dump/compose.ts';
+import { scenarioOfImportedCluster } from '../../dump/document/index.ts';
 import { importCluster } from '../../dump/cluster.ts';
 import type { ImportedCluster } from '../../dump/cluster.ts';
-import type { Plan } from '../../dump/plan/index.ts';
-import { findingsOf } from '../../dump/questions/index.ts';
-import { readText } from '../../dump/read/text.ts';
+import type { ClusterChangePlan } from '../../dump/plan/index.ts';
+import { diagnoseCluster } from '../../dump/questions/index.ts';
+import { parsePastedText } from '../../dump/read/text.ts';
 import { inspectReport, parsePlanOption } from '../../headless/inspect.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Io } from '../io.ts';
@@ -16,30 +16,30 @@ import { median } from './stats.ts';
 /** `bench inspect`: times the import of a large cluster, from its text to its findings, and to the end of its first simulated second. */
 export function benchInspect(runs: number, io: Io, parts: CliDependencies): readonly BenchFigure[] {
   const measure = (regions: number, use: (imported: ImportedCluster) => unknown): number => {
-    const sketch = randomSketch(regions, 1);
-    const texts = [storeText(sketch), regionText(sketch)];
+    const sketch = randomClusterSketch(regions, 1);
+    const texts = [pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch)];
     return median(
       Array.from({ length: runs }, () => {
         const startedMs = io.now();
-        use(importCluster(texts.map((text) => readText('bench', text))));
+        use(importCluster(texts.map((text) => parsePastedText('bench', text))));
         return io.now() - startedMs;
       }),
     );
   };
-  const planned = (imported: ImportedCluster): Plan => {
+  const planned = (imported: ImportedCluster): ClusterChangePlan => {
     const plan = parsePlanOption(imported, 'remove 11 14; add 4', 'plan');
     if (!plan.ok) throw new AssertionError(plan.error);
     return plan.value;
   };
   const simulate = (imported: ImportedCluster): void => {
-    const engine = parts.createEngine(must(simulationOf(imported).scenario, 'a scenario'), {
+    const engine = parts.createEngine(must(scenarioOfImportedCluster(imported).scenario, 'a scenario'), {
       history: false,
     });
     if (!engine.ok) throw new AssertionError(engine.error);
     engine.value.advance(US_PER_S);
   };
   return [
-    { name: 'inspect: facts of 100,000 Regions', value: measure(100_000, findingsOf), unit: 'ms' },
+    { name: 'inspect: facts of 100,000 Regions', value: measure(100_000, diagnoseCluster), unit: 'ms' },
     {
       name: 'inspect: a plan for 100,000 Regions',
       value: measure(100_000, (imported) => inspectReport(imported, 0, planned(imported))),

@@ -3,12 +3,12 @@ import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { Rng } from '../../base/rng.ts';
 import { createEngine } from '../../engine/index.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import type { Io } from '../io.ts';
-import { heapBytesOf } from '../memory.ts';
+import { retainedHeapBytes } from '../memory.ts';
 import { formatTable } from '../table.ts';
 
 const SEEDS = 70;
@@ -83,7 +83,7 @@ export function extremeScenario(seed: number): ScenarioDoc {
 /** Runs a scenario, and returns when it stopped and its memory then: the bytes that the engine counted, and those on the heap. */
 export function measureMemory(scenario: ScenarioDoc): { at: number; counted: number; real: number } {
   const run = { at: 0, counted: 0 };
-  const real = heapBytesOf(() => {
+  const real = retainedHeapBytes(() => {
     const built = createEngine(scenario, { history: false, memoryBytes: SEARCH_BUDGET_BYTES });
     const engine = must(built.ok ? built.value : null, 'an engine');
     run.at = engine.advance(scenario.untilUs, ITEMS_MAX).at;
@@ -100,7 +100,7 @@ export async function benchMemory(json: boolean, io: Io): Promise<Result<number>
   const mb = (bytes: number) => (bytes / 1_000_000).toFixed(1);
   const rows = worst.map(({ seed, at, counted, real }) => [
     String(seed),
-    formatMoment(at),
+    formatTimeToMs(at),
     mb(counted),
     mb(real),
   ]);

@@ -47,7 +47,7 @@ export interface OverheadCurve {
   readonly crossing: { readonly within: number | null; readonly beyond: number } | null;
 }
 
-export interface Sweep extends OverheadCurve {
+export interface OverheadSweep extends OverheadCurve {
   readonly build: CaptureVariant;
   readonly varies: 'threads' | (typeof COST_SETTINGS)[number];
 }
@@ -77,7 +77,11 @@ export function measureCurve(
   });
 }
 
-export function overheadSweeps(seeds: number, io: Io, parts: CliDependencies): Result<readonly Sweep[]> {
+export function overheadSweeps(
+  seeds: number,
+  io: Io,
+  parts: CliDependencies,
+): Result<readonly OverheadSweep[]> {
   const known = new Map<string, OverheadMetrics>();
   const figuresOf = (setup: OverheadSetup): Result<OverheadMetrics> => {
     const name = JSON.stringify(setup);
@@ -103,7 +107,7 @@ export function overheadSweeps(seeds: number, io: Io, parts: CliDependencies): R
       return { build: 'batch-tso', varies, steps } as const;
     }),
   ];
-  const sweeps: Sweep[] = [];
+  const sweeps: OverheadSweep[] = [];
   for (const { build, varies, steps } of axes) {
     const curve = measureCurve(steps, (value) => {
       io.err(`measuring ${VARIANT_LABELS[build]}, ${varies} = ${value} …\n`);

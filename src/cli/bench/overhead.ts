@@ -17,7 +17,7 @@ import {
 } from './overhead-runs.ts';
 import type { CaptureVariant, MetricsWithRatios, OverheadMetrics } from './overhead-runs.ts';
 import { overheadSweeps } from './overhead-sweeps.ts';
-import type { Sweep } from './overhead-sweeps.ts';
+import type { OverheadSweep } from './overhead-sweeps.ts';
 import type { CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
 
@@ -101,7 +101,7 @@ function figuresTable(title: string, rows: readonly (readonly [string, MetricsWi
   );
 }
 
-export function sweepText({ build, varies, points, crossing }: Sweep): string {
+export function sweepText({ build, varies, points, crossing }: OverheadSweep): string {
   const isLoad = varies === 'threads';
   const amount = (value: number): string => `${value} ${isLoad ? 'threads' : 'µs'}`;
   const title = isLoad
@@ -114,8 +114,8 @@ export function sweepText({ build, varies, points, crossing }: Sweep): string {
 }
 
 function crossingText(
-  crossing: Sweep['crossing'],
-  points: Sweep['points'],
+  crossing: OverheadSweep['crossing'],
+  points: OverheadSweep['points'],
   amount: (value: number) => string,
 ): string {
   if (crossing === null)

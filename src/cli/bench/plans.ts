@@ -1,10 +1,10 @@
 import { AssertionError, must } from '../../base/assert.ts';
-import { simulationOf } from '../../dump/document/index.ts';
+import { scenarioOfImportedCluster } from '../../dump/document/index.ts';
 import { importCluster } from '../../dump/cluster.ts';
 import { sum } from '../../dump/lists.ts';
-import { planOf } from '../../dump/plan/index.ts';
-import { randomChange } from '../../dump/plan/random.ts';
-import { readText } from '../../dump/read/text.ts';
+import { planClusterChange } from '../../dump/plan/index.ts';
+import { randomClusterAndChange } from '../../dump/plan/random.ts';
+import { parsePastedText } from '../../dump/read/text.ts';
 import { createEngine } from '../../engine/index.ts';
 import type { Frame } from '../../model/frame.ts';
 import { MIB } from '../../model/settings/setting.ts';
@@ -54,12 +54,12 @@ export interface PlanAccuracy {
 
 /** Plans a random change to a random cluster, simulates the change, and returns how plan and simulation compare. */
 export function measurePlanAccuracy(regions: number, seed: number, isUneven = false): PlanAccuracy {
-  const { text, plan: change } = randomChange(regions, seed, isUneven);
-  const imported = importCluster([readText('random', text)]);
-  const plan = planOf(imported, change);
+  const { text, plan: change } = randomClusterAndChange(regions, seed, isUneven);
+  const imported = importCluster([parsePastedText('random', text)]);
+  const plan = planClusterChange(imported, change);
   if (!plan.ok) throw new AssertionError(`${change}: ${plan.error.join(' ')}`);
   const { replicas, dropped, range, least, zones, changed, stuck, isBalanced, crossZoneMib } = plan.value;
-  const { scenario } = simulationOf(imported, { plan: plan.value });
+  const { scenario } = scenarioOfImportedCluster(imported, { plan: plan.value });
   const engine = createEngine(must(scenario, 'a rehearsal'), { history: false });
   if (!engine.ok) throw new AssertionError(engine.error);
   const names = [...changed.zones.keys()];

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import type { GroupLoad } from '../../raft/bench.ts';
 import { benchGroup, benchMulti, idleGroups } from '../../raft/bench.ts';
-import { heapBytesOf } from '../memory.ts';
+import { retainedHeapBytes } from '../memory.ts';
 import type { BenchFigure } from '../dependencies.ts';
 import { median } from './stats.ts';
 
@@ -40,7 +40,7 @@ export function benchRaft(row: string, runs: number, now: () => number): BenchFi
   });
   const [first = '', second = ''] = row.split(', ');
   if (first === 'idle peer') {
-    const bytes = heapBytesOf(() => idleGroups(GROUPS));
+    const bytes = retainedHeapBytes(() => idleGroups(GROUPS));
     return bytes === null ? null : figure(bytes / (3 * GROUPS), 'bytes');
   }
   if (first.endsWith('groups')) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { measureRecovery, scenarioOf } from './recovery.ts';
+import { measureRecovery, recoveryBenchScenario } from './recovery.ts';
 
 test('redo loses less than undo, and neither leaves a transaction torn', () => {
   const rows = measureRecovery(
@@ -22,7 +22,11 @@ test('redo loses less than undo, and neither leaves a transaction torn', () => {
 });
 
 test('the locks of a sink that died in a commit delay an undo, and violate no check', () => {
-  const rows = measureRecovery(scenarioOf({ redo: false, commands: [] }), [['undo']], [65_586_490]);
+  const rows = measureRecovery(
+    recoveryBenchScenario({ redo: false, commands: [] }),
+    [['undo']],
+    [65_586_490],
+  );
   const [undo] = rows.ok ? rows.value : [];
   expect(undo?.rtoMs?.worst).toBeGreaterThan(3_000);
   expect(undo).toMatchObject({ equal: 1, violated: 0 });

@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { Rng } from '../../base/rng.ts';
-import { runToCompletion, Drill } from '../../engine/index.ts';
+import { runToCompletion, DisasterDrill } from '../../engine/index.ts';
 import type { DataLoss, DrillMethod } from '../../model/drill.ts';
 import { REDO_DEFAULTS, REDO_STORE } from '../../model/recovery.ts';
 import type { UndoMode } from '../../model/recovery.ts';
@@ -88,7 +88,7 @@ export async function benchRecovery(json: boolean, io: Io): Promise<Result<numbe
   const rows: (RecoveryRow & { readonly setup: string })[] = [];
   for (const setup of SETUPS) {
     io.err(`measuring ${setup.name} …\n`);
-    const measured = measureRecovery(scenarioOf(setup), setup.ways, instants);
+    const measured = measureRecovery(recoveryBenchScenario(setup), setup.ways, instants);
     if (!measured.ok) return measured;
     rows.push(...measured.value.map((row) => ({ setup: setup.name, ...row })));
   }
@@ -121,7 +121,7 @@ export function measureRecovery(
   ways: Setup['ways'],
   instants: readonly SimTime[],
 ): Result<readonly RecoveryRow[]> {
-  const drill = Drill.of(scenario);
+  const drill = DisasterDrill.of(scenario);
   if (!drill.ok) return drill;
   const played = instants.map((at) =>
     ways.map(([way, mode]) => runToCompletion(drill.value.rehearse(at, way, mode))),
@@ -146,7 +146,7 @@ export function measureRecovery(
   );
 }
 
-export function scenarioOf({ redo, commands }: Pick<Setup, 'redo' | 'commands'>): ScenarioDoc {
+export function recoveryBenchScenario({ redo, commands }: Pick<Setup, 'redo' | 'commands'>): ScenarioDoc {
   const scenario = must(libraryDoc('dr-nothing'), 'story');
   const precautions = { syncpointIntervalUs: SYNCPOINT_US, ...(redo ? { redo: REDO_DEFAULTS } : {}) };
   return {

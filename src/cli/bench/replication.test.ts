@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { engineOf } from '../../engine/testing.ts';
 import type { Report } from '../../model/report.ts';
-import { compareModes, expectedSaving, placementScenario, PLACEMENTS } from './replication.ts';
+import { compareModes, expectedCrossZoneSaving, placementScenario, PLACEMENTS } from './replication.ts';
 
 /** Returns the report of a shortened run, with about 350 writes after the election. */
 function reportOf(...args: Parameters<typeof placementScenario>): Report {
@@ -16,7 +16,7 @@ function reportOf(...args: Parameters<typeof placementScenario>): Report {
 
 describe('one copy per zone', () => {
   it('is expected to save nothing with one replica per zone, and half with two', () => {
-    expect(PLACEMENTS.map((placement) => Number(expectedSaving(placement).toFixed(2)))).toEqual([
+    expect(PLACEMENTS.map((placement) => Number(expectedCrossZoneSaving(placement).toFixed(2)))).toEqual([
       0, 0.33, 0.5, 0.5, 0.67, 0.33, 0.5,
     ]);
   });

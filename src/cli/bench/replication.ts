@@ -4,7 +4,7 @@ import type { Report } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
-import { scenarioOf } from '../../scenario/library/story.ts';
+import { scenarioFromParts } from '../../scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { runScenario } from '../run-scenario.ts';
 import type { Io } from '../io.ts';
@@ -48,7 +48,7 @@ const BEGIN_US = 1_500 * US_PER_MS;
 const WRITING_US = 8 * US_PER_S;
 
 /** Returns the share of the entry copies leaving the leader's zone that is saved by sending only one copy per zone. */
-export function expectedSaving({ zones }: Placement): number {
+export function expectedCrossZoneSaving({ zones }: Placement): number {
   const others = zones.slice(1).map(({ voters, learners }) => voters + learners);
   const copies = others.reduce((sum, count) => sum + count, 0);
   return 1 - others.filter((count) => count > 0).length / copies;
@@ -65,7 +65,7 @@ export function placementScenario(
   zones.forEach(({ learners }, i) =>
     stores.push(...Array.from({ length: learners }, () => ({ az: zoneOf(i), learners: true }))),
   );
-  return scenarioOf({
+  return scenarioFromParts({
     id: 'bench-replication',
     title: name,
     shows: '',
@@ -116,7 +116,7 @@ export function compareModes(placement: Placement, valueBytes: number, before: R
     copies: b.copiesAcrossAz / b.entries,
     copiesBefore: a.copiesAcrossAz / a.entries,
     saved: 1 - b.payloadAcrossAzBytes / b.entries / (a.payloadAcrossAzBytes / a.entries),
-    expected: expectedSaving(placement),
+    expected: expectedCrossZoneSaving(placement),
     savedOfAll: 1 - ratio((report) => report.traffic.crossAzBytes),
     writeP50Ratio: ratio((report) => report.latency.write?.p50Ms),
     writeP99Ratio: ratio((report) => report.latency.write?.p99Ms),

@@ -3,7 +3,13 @@ import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { KEYS_LOADED_US, keysBench, regionsBench, tablesBench, transactionBench } from './scenarios.ts';
+import {
+  KEYS_LOADED_US,
+  keysBenchScenario,
+  regionsBenchScenario,
+  tablesBenchScenario,
+  transactionBenchScenario,
+} from './scenarios.ts';
 import type { Io } from '../io.ts';
 import { collectGarbage } from '../memory.ts';
 import type { CliDependencies } from '../dependencies.ts';
@@ -19,28 +25,28 @@ type Case = readonly [name: string, scenario: ScenarioDoc, fromUs?: number];
 
 /** `bench regions`: the CPU time that the number of Regions costs, under the same load and when idle. */
 export const benchRegions = scaleBench(() => [
-  ['10 Regions', regionsBench(10)],
-  ['3,000 Regions', regionsBench(3_000)],
-  ['3,000 Regions, idle', { ...regionsBench(3_000), workload: [] }],
+  ['10 Regions', regionsBenchScenario(10)],
+  ['3,000 Regions', regionsBenchScenario(3_000)],
+  ['3,000 Regions, idle', { ...regionsBenchScenario(3_000), workload: [] }],
 ]);
 
 /** `bench tables`: the CPU time that the number of tables costs, with the same load on each table. */
 export const benchTables = scaleBench(() => [
-  ['20 tables', tablesBench(20)],
-  ['200 tables', tablesBench(200)],
+  ['20 tables', tablesBenchScenario(20)],
+  ['200 tables', tablesBenchScenario(200)],
 ]);
 
 /** `bench keys`: the CPU time that previously written keys cost in a second with little load. */
 export const benchKeys = scaleBench(() => [
-  ['after 1,000 keys', keysBench(1_000), KEYS_LOADED_US],
-  ['after 10,000 keys', keysBench(10_000), KEYS_LOADED_US],
+  ['after 1,000 keys', keysBenchScenario(1_000), KEYS_LOADED_US],
+  ['after 10,000 keys', keysBenchScenario(10_000), KEYS_LOADED_US],
 ]);
 
 /** `bench transactions`: the CPU time that a transaction's size costs, from its locks to its rows in a database. Each row fills a batch. */
 export const benchTransactions = scaleBench(() => [
-  ['no transaction', transactionBench(0)],
-  ['100 rows', transactionBench(100)],
-  ['1,000 rows', transactionBench(1_000)],
+  ['no transaction', transactionBenchScenario(0)],
+  ['100 rows', transactionBenchScenario(100)],
+  ['1,000 rows', transactionBenchScenario(1_000)],
 ]);
 
 function scaleBench(cases: () => readonly [Case, ...Case[]]) {

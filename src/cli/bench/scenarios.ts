@@ -1,7 +1,7 @@
 import { importCluster } from '../../dump/cluster.ts';
-import { regionText, rowKey, storeText } from '../../dump/compose.ts';
-import { simulationOf } from '../../dump/document/index.ts';
-import { readText } from '../../dump/read/text.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../../dump/compose.ts';
+import { scenarioOfImportedCluster } from '../../dump/document/index.ts';
+import { parsePastedText } from '../../dump/read/text.ts';
 import { parsePlanOption } from '../../headless/inspect.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
@@ -14,7 +14,7 @@ import {
   clusterWithMysqlSink,
   seconds,
 } from '../../scenario/library/pessimistic-parts.ts';
-import { scenarioOf } from '../../scenario/library/story.ts';
+import { scenarioFromParts } from '../../scenario/library/story.ts';
 import { DEFAULT_COUNTER } from '../../scenario/workloads/counter.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
@@ -27,30 +27,30 @@ const THREE_ZONES = [
 ];
 
 /** The first 30 s of the default story, which include a leader transfer, a split and a crash. */
-export function firstLightBench(): ScenarioDoc {
+export function firstLightBenchScenario(): ScenarioDoc {
   return { ...must(libraryDoc('first-light'), 'first-light'), untilUs: 30 * US_PER_S };
 }
 
 /** The first 12 s of removing one of twelve stores from an imported cluster of 5,000 Regions, which is simulated with 1,000. */
-export function rehearsalBench(): ScenarioDoc {
+export function storeRemovalBenchScenario(): ScenarioDoc {
   const stores = Array.from({ length: 12 }, (_, i) => ({ id: i + 1, labels: { zone: `zone-${i % 3}` } }));
   const regions = Array.from({ length: 5_000 }, (_, i) => {
     const first = 1 + 3 * (Math.floor(i / 3) % 4);
-    const start = i === 0 ? '' : rowKey(100, i);
+    const start = i === 0 ? '' : encodedTidbRowKey(100, i);
     return { id: 1_000 + i, start, voters: [first, first + 1, first + 2], leader: first + (i % 3) };
   });
   const imported = importCluster([
-    readText('bench', storeText({ stores, regions }) + regionText({ regions })),
+    parsePastedText('bench', pdCtlStoreOutput({ stores, regions }) + pdCtlRegionOutput({ regions })),
   ]);
   const plan = parsePlanOption(imported, 'remove 1', 'plan');
   if (!plan.ok) throw new AssertionError(plan.error);
-  const { scenario } = simulationOf(imported, { plan: plan.value });
+  const { scenario } = scenarioOfImportedCluster(imported, { plan: plan.value });
   return { ...must(scenario, 'a rehearsal'), untilUs: 12 * US_PER_S };
 }
 
 /** A scenario of 100 Regions with three replicas on nine stores, with two captures and load on every Region. */
-export function largeBench(): ScenarioDoc {
-  return scenarioOf({
+export function largeBenchScenario(): ScenarioDoc {
+  return scenarioFromParts({
     id: 'bench-large',
     title: '100 Regions on 9 stores',
     shows: '',
@@ -80,8 +80,8 @@ export function largeBench(): ScenarioDoc {
 }
 
 /** The stores and threads of the benchmark `large` with this many Regions: writes only, production timers, no hibernation and no capture. */
-export function regionsBench(regions: number): ScenarioDoc {
-  const large = largeBench();
+export function regionsBenchScenario(regions: number): ScenarioDoc {
+  const large = largeBenchScenario();
   return {
     ...large,
     cluster: {
@@ -98,8 +98,8 @@ export function regionsBench(regions: number): ScenarioDoc {
 }
 
 /** A scenario of writes only, with three replicas and no capture: just the path from client to quorum. */
-export function writesBench(): ScenarioDoc {
-  return scenarioOf({
+export function writesBenchScenario(): ScenarioDoc {
+  return scenarioFromParts({
     id: 'bench-writes',
     title: 'Writes at three replicas',
     shows: '',
@@ -124,7 +124,7 @@ export function evenSplitKeys(n: number): string[] {
 }
 
 /** A scenario of `count` tables that are replicated to MySQL, with one client thread per five tables and a schema change each second. */
-export function tablesBench(count: number): ScenarioDoc {
+export function tablesBenchScenario(count: number): ScenarioDoc {
   const scenario = must(libraryDoc('ddl-every-kind'), 'story');
   const tables = Array.from({ length: count }, (_, i) => ({ name: `t${i}` }));
   return {
@@ -147,17 +147,17 @@ export function tablesBench(count: number): ScenarioDoc {
   };
 }
 
-/** The time by which the records of `keysBench` are loaded and have reached Kafka. */
+/** The time by which the records of `keysBenchScenario` are loaded and have reached Kafka. */
 export const KEYS_LOADED_US = 15 * US_PER_S;
 
 /**
  * A scenario that loads this many records, and then writes 20 times a second. Kafka gets every key, and the downstream cluster a range
  * without the records.
  */
-export function keysBench(records: number): ScenarioDoc {
+export function keysBenchScenario(records: number): ScenarioDoc {
   const load = { threads: 100, records, fields: 1, fieldBytes: 8, startAtUs: seconds(3), operations: 1 };
   const trickle = { threads: 1, keys: 10, thinkUs: 50 * US_PER_MS, readPercent: 0, valueBytes: 8 };
-  return scenarioOf({
+  return scenarioFromParts({
     id: 'bench-keys',
     title: `A quiet cluster after ${records} keys`,
     shows: '',
@@ -185,7 +185,7 @@ export function keysBench(records: number): ScenarioDoc {
  * A scenario of one transaction with this many rows, after the 3 s in which a benchmark lets its cluster settle. The rows have reached the
  * database by the end.
  */
-export function transactionBench(rows: number): ScenarioDoc {
+export function transactionBenchScenario(rows: number): ScenarioDoc {
   const update: ScenarioCommand = {
     at: seconds(3.1),
     do: 'txnUpdate',
@@ -194,7 +194,7 @@ export function transactionBench(rows: number): ScenarioDoc {
     rows,
     rowBytes: 16_384,
   };
-  return scenarioOf({
+  return scenarioFromParts({
     id: 'bench-transaction',
     title: `A transaction of ${rows} rows`,
     shows: '',

@@ -10,7 +10,7 @@ import { createEngine } from '../../engine/index.ts';
 import type { Engine } from '../../engine/index.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { largeBench } from './scenarios.ts';
+import { largeBenchScenario } from './scenarios.ts';
 import type { BenchFigure } from '../dependencies.ts';
 
 const SEEKS = 1_000;
@@ -27,7 +27,7 @@ export async function benchSeek(
   seconds: number,
   note: (words: string) => void,
 ): Promise<Result<readonly BenchFigure[]>> {
-  const scenario = { ...largeBench(), untilUs: seconds * US_PER_S };
+  const scenario = { ...largeBenchScenario(), untilUs: seconds * US_PER_S };
   const bare = runBare(scenario, now, note);
   if (!bare.ok) return bare;
   const kept = runWhole(scenario, true, now, note);

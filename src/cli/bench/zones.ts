@@ -3,8 +3,8 @@ import { fail, ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { keyAt } from '../../scenario/library/many-regions.ts';
-import { scenarioOf } from '../../scenario/library/story.ts';
+import { keyAtFraction } from '../../scenario/library/many-regions.ts';
+import { scenarioFromParts } from '../../scenario/library/story.ts';
 import type { Io } from '../io.ts';
 import type { HeadlessEngine, CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
@@ -44,14 +44,14 @@ interface Row {
 /** A scenario with five replicas of each Region, all on the same stores, so that PD moves nothing before it merges. */
 function zonesScenario(home: Home, regions: number): ScenarioDoc {
   const zones = ['az-1', 'az-1', 'az-2', 'az-2', 'az-3'];
-  return scenarioOf({
+  return scenarioFromParts({
     id: 'bench-zones',
     title: `${regions} Regions`,
     shows: '',
     seed: 1,
     cluster: {
       stores: zones.map((zone) => ({ az: zone })),
-      splitKeys: Array.from({ length: regions - 1 }, (_, i) => keyAt((i + 1) / regions)),
+      splitKeys: Array.from({ length: regions - 1 }, (_, i) => keyAtFraction((i + 1) / regions)),
       replicas: zones.length,
     },
     config: {
@@ -62,7 +62,7 @@ function zonesScenario(home: Home, regions: number): ScenarioDoc {
     commands: [
       ...writes(SPLIT_US, MERGE_US, [0.2, 0.8], regions),
       ...writes(MERGE_US, UNTIL_US, [3.5, 4.5, 5.5], regions),
-      { at: SPLIT_US, do: 'splitRegion', region: 1, key: keyAt(0.5 / regions) },
+      { at: SPLIT_US, do: 'splitRegion', region: 1, key: keyAtFraction(0.5 / regions) },
       { at: MERGE_US, do: 'mergeRegion', region: 5 },
     ],
     untilUs: UNTIL_US,
@@ -82,7 +82,7 @@ function writes(
   const seconds = Array.from({ length: (untilUs - fromUs) / US_PER_S - 1 }, (_, i) => i + 1);
   return seconds.flatMap((second) =>
     places.map((place): ScenarioCommand => {
-      const key = keyAt(place / regions);
+      const key = keyAtFraction(place / regions);
       return { at: fromUs + second * US_PER_S, do: 'put', key, value: String(second) };
     }),
   );
@@ -103,7 +103,7 @@ function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: nu
 }
 
 /** Measures the cost of keeping the table of zones in each store or in each peer (`home`), in a cluster of this many Regions. */
-export function measureZones(
+export function measureZoneTableCost(
   home: Home,
   regions: number,
   parts: Pick<CliDependencies, 'createEngine'>,
@@ -137,7 +137,7 @@ export async function benchZones(json: boolean, io: Io, parts: CliDependencies):
   for (const regions of SIZES)
     for (const home of HOMES) {
       io.err(`measuring ${regions} Regions, zones in each ${home} …\n`);
-      const row = measureZones(home, regions, parts);
+      const row = measureZoneTableCost(home, regions, parts);
       if (!row.ok) return row;
       rows.push(row.value);
     }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
-import type { HuntAnswer, HuntJob } from '../../hunt/index.ts';
+import type { HuntJobResult, HuntJob } from '../../hunt/index.ts';
 import type { HuntReport } from './report.ts';
 import { HuntThreadPool } from '../pool.ts';
 import { cli } from '../testing.ts';
@@ -82,18 +82,18 @@ test.each([
 });
 
 test('a pool keeps its threads, and an answer that is no longer wanted reaches nobody', async () => {
-  const pending: ((answer: HuntAnswer) => void)[] = [];
+  const pending: ((answer: HuntJobResult) => void)[] = [];
   let started = 0;
   const pool = new HuntThreadPool(() => {
     started++;
     return {
-      run: () => new Promise<HuntAnswer>((resolve) => pending.push(resolve)),
+      run: () => new Promise<HuntJobResult>((resolve) => pending.push(resolve)),
       close: () => Promise.resolve(),
     };
   }, 2);
   const jobs = [{}, {}, {}] as HuntJob[];
   const heard: unknown[] = [];
-  const hear = (answer: HuntAnswer, index: number) => heard.push([answer, index]) < 0;
+  const hear = (answer: HuntJobResult, index: number) => heard.push([answer, index]) < 0;
 
   const first = pool.runJobs(jobs, hear);
   pending[1]?.(fail('second job'));

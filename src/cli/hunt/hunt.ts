@@ -1,24 +1,24 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { HuntPlan, HuntState } from '../../hunt/index.ts';
-import { DEFAULT_PLAN, hunt, disabledRulesOf } from '../../hunt/index.ts';
+import { DEFAULT_HUNT_PLAN, hunt, disabledRulesOf } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
-import { conditionOf } from '../../model/condition.ts';
+import { parseStopCondition } from '../../model/condition.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
-import { baseOf } from '../../headless/link-base.ts';
+import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
+import { linkBaseUrl } from '../../headless/link-base.ts';
 import { type Args, type FlagsByName, flagsToArgv, withoutFlag } from '../args.ts';
 import type { CliCommand } from '../command.ts';
-import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from '../flags.ts';
+import { BASE_URL_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from '../flags.ts';
 import { readLink } from '../link.ts';
-import { huntReport, huntText } from './report.ts';
+import { huntReport, formatHuntReport } from './report.ts';
 import type { Io } from '../io.ts';
 import type { CliDependencies } from '../dependencies.ts';
 import { HuntThreadPool } from '../pool.ts';
-import { SCHEDULER_FLAGS, printJob, wantsSchedulerJob } from '../print-job.ts';
+import { SCHEDULER_FLAGS, printSchedulerJob, wantsSchedulerJob } from '../print-job.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { readJobs, readShard } from '../seeds.ts';
+import { readJobsFlag, readShard } from '../seeds.ts';
 import { loadScenario, SCENARIO_FLAGS } from '../load-scenario.ts';
 
 /** The flags of `hunt` that change a scenario, and so require one. */
@@ -31,11 +31,11 @@ const CHANGES: FlagsByName = {
 };
 
 /** The flags that `hunt` and `bench hunt` share. */
-export const SEARCH_FLAGS: FlagsByName = {
-  '--seed': { value: 'N', about: `Choose the series of trials (default: ${DEFAULT_PLAN.seed}).` },
+export const HUNT_SEARCH_FLAGS: FlagsByName = {
+  '--seed': { value: 'N', about: `Choose the series of trials (default: ${DEFAULT_HUNT_PLAN.seed}).` },
   '--budget': {
     value: 'EVENTS',
-    about: `Start no new trial once a hunt has simulated this many events (default: ${DEFAULT_PLAN.budget}).`,
+    about: `Start no new trial once a hunt has simulated this many events (default: ${DEFAULT_HUNT_PLAN.budget}).`,
   },
   '--jobs': JOBS_FLAG,
 };
@@ -62,7 +62,7 @@ export const HUNT_COMMAND: CliCommand = {
       about:
         "Search for this: violation (the default), 'lag checkpoint 30s' (or resolved-ts, or write), 'log WORDS' or 'leader region=3'.",
     },
-    ...SEARCH_FLAGS,
+    ...HUNT_SEARCH_FLAGS,
     '--cpu': {
       value: 'SECONDS',
       about:
@@ -70,7 +70,7 @@ export const HUNT_COMMAND: CliCommand = {
     },
     '--from': {
       value: 'TRIAL',
-      about: `Start at the trial of this number, to continue an earlier hunt (default: ${DEFAULT_PLAN.from}).`,
+      about: `Start at the trial of this number, to continue an earlier hunt (default: ${DEFAULT_HUNT_PLAN.from}).`,
     },
     '--shard': {
       value: 'I/N',
@@ -78,7 +78,7 @@ export const HUNT_COMMAND: CliCommand = {
     },
     '--futures': { about: 'Also find the moment from which the failure was inevitable.' },
     ...CHANGES,
-    '--base': BASE_FLAG,
+    '--base': BASE_URL_FLAG,
     '--json': JSON_FLAG,
     '--progress': PROGRESS_FLAG,
     ...SCHEDULER_FLAGS,
@@ -91,7 +91,7 @@ export const HUNT_COMMAND: CliCommand = {
 async function huntCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
-  const jobs = readJobs(args.value('--jobs'), wantsSchedulerJob(args) ? 1 : parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), wantsSchedulerJob(args) ? 1 : parts.cpus);
   if (!jobs.ok) return jobs;
 
   const cpu = readCpu(args);
@@ -110,7 +110,7 @@ async function huntCommand(args: Args, io: Io, parts: CliDependencies): Promise<
       '--base',
       '--progress',
     ]);
-    return printJob(
+    return printSchedulerJob(
       {
         command: 'hunt',
         scenario: plan.value.scenario,
@@ -152,9 +152,9 @@ async function huntCommand(args: Args, io: Io, parts: CliDependencies): Promise<
     progress.clear();
   }
   if (!state.ok) return state;
-  const base = baseOf(args.value('--base'));
+  const base = linkBaseUrl(args.value('--base'));
   const report = await huntReport(plan.value, state.value, base, limitS);
-  await io.out(`${args.has('--json') ? JSON.stringify(report) : huntText(report)}\n`);
+  await io.out(`${args.has('--json') ? JSON.stringify(report) : formatHuntReport(report)}\n`);
   return ok(report.found === null ? interrupted : 1);
 }
 
@@ -168,7 +168,7 @@ function progressText({ phase, tried, shrunk, harm, futures }: HuntState, spent:
 async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
   const search = readSearchFlags(args);
   if (!search.ok) return search;
-  const from = readWhole(args, '--from', 0, DEFAULT_PLAN.from);
+  const from = readWhole(args, '--from', 0, DEFAULT_HUNT_PLAN.from);
   if (!from.ok) return from;
   const goal = readGoal(args.value('--goal'));
   if (!goal.ok) return goal;
@@ -206,7 +206,7 @@ async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): P
     return fail(`--goal: ${scenario.id} has no changefeed, and so no ${plan.goal.of} lag`);
   const { opens, brokenRule } = viewpoint;
   const off =
-    opens === 'hunt' && brokenRule !== undefined && brokenRule !== WHY_IT_BROKE
+    opens === 'hunt' && brokenRule !== undefined && brokenRule !== EXPLAIN_ANY_VIOLATION
       ? [...new Set([brokenRule, ...plan.off])]
       : plan.off;
   return ok({ ...plan, scenario, off });
@@ -214,10 +214,10 @@ async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): P
 
 /** Returns the default hunt plan with the values of `--seed` and `--budget`. */
 export function readSearchFlags(args: Args): Result<HuntPlan> {
-  const seed = readWhole(args, '--seed', 0, DEFAULT_PLAN.seed);
+  const seed = readWhole(args, '--seed', 0, DEFAULT_HUNT_PLAN.seed);
   if (!seed.ok) return seed;
-  const budget = readWhole(args, '--budget', 1, DEFAULT_PLAN.budget);
-  return budget.ok ? ok({ ...DEFAULT_PLAN, seed: seed.value, budget: budget.value }) : budget;
+  const budget = readWhole(args, '--budget', 1, DEFAULT_HUNT_PLAN.budget);
+  return budget.ok ? ok({ ...DEFAULT_HUNT_PLAN, seed: seed.value, budget: budget.value }) : budget;
 }
 
 /** Parses `--cpu`, the hunt's limit in CPU seconds; null if the flag is not given. */
@@ -238,7 +238,7 @@ function readWhole(args: Args, flag: string, least: number, standard: number): R
 }
 
 function readGoal(text: string | null): Result<RunCondition> {
-  const goal = text === null ? DEFAULT_PLAN.goal : conditionOf(text);
+  const goal = text === null ? DEFAULT_HUNT_PLAN.goal : parseStopCondition(text);
   if (goal?.on === 'lag' && goal.aboveMs * US_PER_MS >= LIMITS.untilUs)
     return fail('--goal: expected a lag below 1h, since no run is longer');
   // A story's caption cannot be the goal of a search, because the runs that it tries have no captions.

@@ -1,20 +1,25 @@
 import { CHECKS } from '../../checks/index.ts';
-import { storyLeftOut } from '../../hunt/sources.ts';
+import { storyExcludedFromHunt } from '../../hunt/sources.ts';
 import type {
   FuturesAtMoment,
-  Counts,
+  CountsByName,
   FailingRun,
   FailingTrial,
-  Futures,
+  AlternativeFutureResults,
   HuntPlan,
   HuntState,
 } from '../../hunt/index.ts';
-import { FUTURES_PER_MOMENT, GOAL_MET, isUnchangedTrial, marksNotReached } from '../../hunt/index.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import {
+  FUTURES_PER_MOMENT,
+  GOAL_MET_CHECK_ID,
+  isUnchangedTrial,
+  unreachedCoveragePoints,
+} from '../../hunt/index.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import type { TimersReport } from '../../model/timers.ts';
 import { timersText } from '../../model/timers.ts';
 import { countWithNoun } from '../../model/words/amounts.ts';
-import { formatTimed } from '../../scenario/actions/index.ts';
+import { formatTimedCommand } from '../../scenario/actions/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { timersReport } from '../../scenario/document/timers.ts';
 import { runAddress, writeAddress } from '../../scenario/link/address.ts';
@@ -67,7 +72,7 @@ export interface HuntReport extends Pick<HuntPlan, 'off' | 'goal' | 'seed' | 'fr
   readonly futures: Curves | null;
   readonly unrelated: readonly FailureSummary[];
   readonly tried: HuntState['tried'] & {
-    readonly bases: Counts;
+    readonly bases: CountsByName;
     readonly notAtRest: readonly number[];
     readonly marksNotReached: readonly string[];
   };
@@ -105,7 +110,7 @@ export async function huntReport(
       ...tried,
       bases,
       notAtRest,
-      marksNotReached: marksNotReached(tried),
+      marksNotReached: unreachedCoveragePoints(tried),
     },
     next: state.next,
   };
@@ -133,10 +138,10 @@ async function foundOf(
 }
 
 function textOf({ at, ...action }: ScenarioCommand): string {
-  return formatTimed({ at, action });
+  return formatTimedCommand({ at, action });
 }
 
-function curvesOf({ dropped, kept, inevitable }: Futures): Curves {
+function curvesOf({ dropped, kept, inevitable }: AlternativeFutureResults): Curves {
   const failing = ({ fails }: FuturesAtMoment) => fails.filter(Boolean).length;
   return {
     each: FUTURES_PER_MOMENT,
@@ -152,7 +157,7 @@ function curvesOf({ dropped, kept, inevitable }: Futures): Curves {
   };
 }
 
-export function huntText(report: HuntReport): string {
+export function formatHuntReport(report: HuntReport): string {
   const { found, harm, futures, unrelated, off, stopped } = report;
   const rules = `${off.join(' and ')} on`;
   const asides = unrelated.flatMap(({ trial, check, words, link }) => [
@@ -164,7 +169,7 @@ export function huntText(report: HuntReport): string {
     ...asides,
     ...stepLines(leadOf(report, found), found),
     ...(futures === null ? [] : inevitableLines(futures)),
-    `At ${moment(found.atMs)}, ${found.check === GOAL_MET ? 'the goal is met' : `${found.check} fails`}: ${found.words}`,
+    `At ${moment(found.atMs)}, ${found.check === GOAL_MET_CHECK_ID ? 'the goal is met' : `${found.check} fails`}: ${found.words}`,
     ...noticedLines(found),
     ...(found.control === 'clean' ? [`With ${rules}, the same run is clean.`] : []),
     ...(stopped ? ['Stopped early: the run may not be the smallest.'] : []),
@@ -177,11 +182,11 @@ export function huntText(report: HuntReport): string {
 
 function leadOf(report: HuntReport, { trial, base, check }: FailureSummary): string {
   if (!isUnchangedTrial(report, trial)) return `Found in trial ${trial}, which starts from ${base}.`;
-  return `The scenario ${check === GOAL_MET ? 'meets the goal' : 'fails'} as it is; --from 1 searches for other runs.`;
+  return `The scenario ${check === GOAL_MET_CHECK_ID ? 'meets the goal' : 'fails'} as it is; --from 1 searches for other runs.`;
 }
 
 function knownLines(report: HuntReport): readonly string[] {
-  const story = storyLeftOut(report);
+  const story = storyExcludedFromHunt(report);
   const rule = RULES.find(({ id }) => id === report.off[0]);
   if (story === null || rule === undefined) return [];
   const settings = (rule.given ?? []).map((setting) => ` --set ${setting}`).join('');
@@ -269,5 +274,5 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
 }
 
 function moment(atMs: number): string {
-  return formatMoment(Math.round(atMs * US_PER_MS));
+  return formatTimeToMs(Math.round(atMs * US_PER_MS));
 }

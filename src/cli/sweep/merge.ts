@@ -6,8 +6,8 @@ import type { Args } from '../args.ts';
 import type { Io } from '../io.ts';
 import { readLargeFiles } from '../large-files.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
-import { firstSeed, seedCount, SweepTotals, ALL_SEEDS_SHARD } from '../../headless/sweep-report.ts';
-import { exitCodeOf, failureText, summaryText } from './text.ts';
+import { firstSeedOfShard, seedCount, SweepTotals, ALL_SEEDS_SHARD } from '../../headless/sweep-report.ts';
+import { exitCodeOfSweep, failureText, summaryText } from './text.ts';
 
 /**
  * The largest allowed size of a shard's report file: half of what a string can hold. A failure with its commands and link takes a few
@@ -56,7 +56,7 @@ export async function mergeShardReports(
   await io.out(
     args.has('--json') ? `${JSON.stringify(report)}\n` : `${failures.join('')}${summaryText(report)}`,
   );
-  return ok(exitCodeOf(report, args.has('--strict')));
+  return ok(exitCodeOfSweep(report, args.has('--strict')));
 }
 
 /** Parses a file of shard reports: either one JSON report in any layout, or one report on each line. */
@@ -116,13 +116,13 @@ function foreign(pieces: readonly Piece[]): string | null {
  */
 function gapOrOverlap(pieces: readonly Piece[], from: number): string | null {
   const { to, shard } = must(pieces[0], 'a report').report.coverage;
-  const startOf = ({ report: { coverage } }: Piece) => firstSeed(coverage.from, coverage.shard);
+  const startOf = ({ report: { coverage } }: Piece) => firstSeedOfShard(coverage.from, coverage.shard);
   const lastOf = new Map<number, Piece>();
   for (const piece of pieces.toSorted((a, b) => startOf(a) - startOf(b) || a.report.seeds - b.report.seeds)) {
     const { coverage } = piece.report;
     const { index } = coverage.shard;
     const last = lastOf.get(index);
-    const expected = last === undefined ? firstSeed(from, coverage.shard) : last.report.coverage.next;
+    const expected = last === undefined ? firstSeedOfShard(from, coverage.shard) : last.report.coverage.next;
     if (expected === null || startOf(piece) < expected)
       return `shard ${index}/${shard.of} is repeated: ${last?.name} and ${piece.name} overlap`;
     if (startOf(piece) > expected)

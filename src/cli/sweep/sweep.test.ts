@@ -4,10 +4,10 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { runTrial } from '../../engine/index.ts';
 import { storyOf } from '../../engine/testing.ts';
-import { RELEASE, VERSION } from '../../model/release.ts';
+import { RELEASE_NAME, VERSION } from '../../model/release.ts';
 import type { Report } from '../../model/report.ts';
-import { withChanges } from '../../scenario/document/variant.ts';
-import { shellLine } from '../shell.ts';
+import { applyVariantChanges } from '../../scenario/document/variant.ts';
+import { quoteForShell } from '../shell.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
 import { cli } from '../testing.ts';
 
@@ -42,7 +42,7 @@ test('the release is that of the package and of the image', () => {
 
 test('a shell reads printed words back as they were', () => {
   const words = ['plain', '', "it's", '$(id) `id` $HOME', '#/run', 'a[0]=*', '~', 'two\nlines', '\\"'];
-  expect(wordsOf(shellLine(words))).toEqual(words);
+  expect(wordsOf(quoteForShell(words))).toEqual(words);
 });
 
 describe('shards', () => {
@@ -116,7 +116,7 @@ describe('shards', () => {
         { a, b, c: await other('--checks', 'causality') },
         '--checks is "all" in one and ["causality"] in the other',
       ],
-      [{ a, b, c: c.replace(`"${RELEASE}+`, '"0.0.1+') }, 'a and c are of different sweeps: version is'],
+      [{ a, b, c: c.replace(`"${RELEASE_NAME}+`, '"0.0.1+') }, 'a and c are of different sweeps: version is'],
       [{ a, whole: whole.json }, 'number of shards is 3 in one and 1 in the other'],
       [{ a, b, c: '' }, 'c: is empty'],
       [{ a, b, c: c.slice(0, 100) }, 'c: is not a report'],
@@ -170,7 +170,7 @@ describe('--nemesis', () => {
     ['h1-transfer-without-flush', []],
     ['h9-cas-order', ['R-TS-IN-LATCH']],
   ])('plays a seed of %s as the sweep does', async (id, off) => {
-    const scenario = withChanges(storyOf(id, { seed: 5, untilUs: 2_000_000 }), {
+    const scenario = applyVariantChanges(storyOf(id, { seed: 5, untilUs: 2_000_000 }), {
       set: [],
       on: [],
       off,

@@ -1,26 +1,26 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { Trial } from '../../engine/index.ts';
+import type { SeedTrialResult } from '../../engine/index.ts';
 import { seedCount, SweepTotals } from '../../headless/sweep-report.ts';
-import type { Sweep } from '../../headless/sweep.ts';
-import { findingsOf, sweepReport, tasksOf } from '../../headless/sweep.ts';
+import type { SweepRequest } from '../../headless/sweep.ts';
+import { sweepFindingsOfTrial, sweepReport, sweepTasks } from '../../headless/sweep.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
-import { baseOf } from '../../headless/link-base.ts';
+import { linkBaseUrl } from '../../headless/link-base.ts';
 import { type Args, type FlagsByName, flagsToArgv } from '../args.ts';
 import type { CliCommand } from '../command.ts';
-import { BASE_FLAG, CHECKS_FLAG, PROGRESS_FLAG, STRICT_FLAG } from '../flags.ts';
+import { BASE_URL_FLAG, CHECKS_FLAG, PROGRESS_FLAG, STRICT_FLAG } from '../flags.ts';
 import { ProgressCounter } from '../progress-counter.ts';
 import type { Io } from '../io.ts';
-import { readChecks } from '../checks-flag.ts';
+import { readChecksFlag } from '../checks-flag.ts';
 import type { CliDependencies } from '../dependencies.ts';
-import { readJobs, readSeeds, readShard } from '../seeds.ts';
-import { shellLine } from '../shell.ts';
+import { readJobsFlag, readSeeds, readShard } from '../seeds.ts';
+import { quoteForShell } from '../shell.ts';
 import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from '../load-scenario.ts';
 import { mergeShardReports } from './merge.ts';
 
-import { exitCodeOf, failureText, summaryText } from './text.ts';
+import { exitCodeOfSweep, failureText, summaryText } from './text.ts';
 import { version } from '../version.ts';
-import { SCHEDULER_FLAGS, printJob, wantsSchedulerJob, type ShardedWork } from '../print-job.ts';
+import { SCHEDULER_FLAGS, printSchedulerJob, wantsSchedulerJob, type ShardedWork } from '../print-job.ts';
 
 const SWEEP_FLAGS: FlagsByName = {
   ...SCENARIO_FLAGS,
@@ -38,7 +38,7 @@ const SWEEP_FLAGS: FlagsByName = {
   },
   '--checks': CHECKS_FLAG,
   '--shrink': { about: 'Reduce each failure to a few commands that still cause it.' },
-  '--base': BASE_FLAG,
+  '--base': BASE_URL_FLAG,
   '--json': { about: 'Print the report as JSON. Failures are also printed on stderr as they are found.' },
   '--strict': STRICT_FLAG,
   '--progress': PROGRESS_FLAG,
@@ -61,7 +61,7 @@ export const SWEEP_COMMAND: CliCommand = {
 };
 
 /** A sweep as its command line specifies it, with the number of threads. */
-export interface SweepPlan extends Sweep {
+export interface SweepPlan extends SweepRequest {
   readonly jobs: number;
 }
 
@@ -81,7 +81,7 @@ async function sweep(args: Args, io: Io, parts: CliDependencies): Promise<Result
   // A printed job defaults to one thread per shard, because a scheduler distributes those best.
   const plan = await readPlan(args, io, parts, printing ? 1 : parts.cpus);
   if (!plan.ok) return plan;
-  if (printing) return printJob(workOf(plan.value, args), args, io);
+  if (printing) return printSchedulerJob(workOf(plan.value, args), args, io);
   const stop = new AbortController();
   const release = io.onInterrupt?.((code) => stop.abort(code));
   try {
@@ -105,9 +105,9 @@ async function readPlan(
   if (!seeds.ok) return seeds;
   const shard = readShard(args.value('--shard'));
   if (!shard.ok) return shard;
-  const jobs = readJobs(args.value('--jobs'), threads);
+  const jobs = readJobsFlag(args.value('--jobs'), threads);
   if (!jobs.ok) return jobs;
-  const checks = readChecks(args.value('--checks'), parts.checks);
+  const checks = readChecksFlag(args.value('--checks'), parts.checks);
   if (!checks.ok) return checks;
   const source = await loadScenario(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;
@@ -115,7 +115,7 @@ async function readPlan(
   const options = {
     checks: checks.value?.toSorted() ?? null,
     shrink: args.has('--shrink'),
-    base: baseOf(args.value('--base')),
+    base: linkBaseUrl(args.value('--base')),
   };
   const [nemesis, mix] = [args.has('--nemesis'), args.has('--mix')];
   return ok({ ...seeds.value, shard: shard.value, options, nemesis, mix, scenario, jobs: jobs.value });
@@ -138,12 +138,12 @@ async function runSweep(
   const counter = new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), count, 'seeds');
   const totals = new SweepTotals();
   let problem: string | null = null;
-  const onAnswer = async (answer: Result<Trial>) => {
+  const onAnswer = async (answer: Result<SeedTrialResult>) => {
     if (!answer.ok) {
       problem = answer.error;
       return false;
     }
-    const findings = await findingsOf(answer.value, options.base);
+    const findings = await sweepFindingsOfTrial(answer.value, options.base);
     totals.add(findings);
     for (const failed of findings.failures) {
       counter.clear();
@@ -153,16 +153,16 @@ async function runSweep(
     counter.show(totals.seeds, totals.failures.length);
     return !io.outIsClosed();
   };
-  await parts.runTasks(tasksOf(plan), plan.jobs, onAnswer, stop);
+  await parts.runTasks(sweepTasks(plan), plan.jobs, onAnswer, stop);
   counter.clear();
   if (problem !== null) return fail(problem);
   const report = sweepReport(plan, totals, build);
   const { complete, next } = report.coverage;
   await io.out(json ? `${JSON.stringify(report)}\n` : summaryText(report));
-  if (complete || stop?.aborted !== true) return ok(exitCodeOf(report, args.has('--strict')));
+  if (complete || stop?.aborted !== true) return ok(exitCodeOfSweep(report, args.has('--strict')));
   const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
   const words = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagsToArgv(args, flags)];
-  const again = shellLine([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
+  const again = quoteForShell([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
   io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${again}\n`);
   return ok(Number(stop.reason));
 }

@@ -1,6 +1,6 @@
-import type { FailedSeed, SweepFindings, Seeded, SweepReport } from '../../headless/sweep-report.ts';
+import type { FailedSeed, SweepFindings, WithSeed, SweepReport } from '../../headless/sweep-report.ts';
 import { provesNothing, seedCount } from '../../headless/sweep-report.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { caveatLines } from '../../model/report.ts';
 import { timersText } from '../../model/timers.ts';
 import type { WhyNotJudged } from '../../model/verdict.ts';
@@ -10,7 +10,7 @@ import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 export function failureText(failed: FailedSeed, withSteps: boolean): string {
   const { seed, failure, words, atMs, commands, link } = failed;
   const lines = [...(withSteps ? commands : []), link].map((line) => `    ${line}\n`);
-  return `seed ${seed}: ${failure} at ${formatMoment(Math.round(atMs * US_PER_MS))}: ${words}\n${lines.join('')}`;
+  return `seed ${seed}: ${failure} at ${formatTimeToMs(Math.round(atMs * US_PER_MS))}: ${words}\n${lines.join('')}`;
 }
 
 /** The most seeds whose warnings the text lists. `--json` has all. */
@@ -63,19 +63,19 @@ function unjudgedText({ seeds, judged, notJudged }: SweepReport): string {
  * Returns a sweep's exit code: 1 if a seed failed, or if the sweep proves nothing. With `--strict`, also 1 if a seed's run is degraded or
  * has no verdict.
  */
-export function exitCodeOf(report: SweepReport, isStrict: boolean): number {
+export function exitCodeOfSweep(report: SweepReport, isStrict: boolean): number {
   const isAllOk = report.judged === report.seeds && (report.results?.['degraded'] ?? 0) === 0;
   return report.ok && !provesNothing(report) && (isAllOk || !isStrict) ? EXIT_OK : EXIT_FAILED;
 }
 
-function seedsIn(list: readonly Seeded<object>[]): number[] {
+function seedsIn(list: readonly WithSeed<object>[]): number[] {
   return [...new Set(list.map(({ seed }) => seed))].sort((a, b) => a - b);
 }
 
 function warningLines({ damage, notJudged }: SweepFindings): string {
   const warned = seedsIn([...damage, ...notJudged]);
   const lines = warned.slice(0, WARNED_SHOWN_MAX).flatMap((seed) => {
-    const isOwn = (each: Seeded<object>) => each.seed === seed;
+    const isOwn = (each: WithSeed<object>) => each.seed === seed;
     return caveatLines({ damage: damage.filter(isOwn), notJudged: notJudged.filter(isOwn) }).map(
       (line) => `seed ${seed}: warning: ${line}\n`,
     );

@@ -10,7 +10,7 @@ import { hasMajority } from '../voting.ts';
  * Returns the captions shown during the simulation of an imported cluster. They relate the simulated Regions to the real ones, which have
  * other ids.
  */
-export function beatsOf(
+export function importedRunCaptions(
   imported: ImportedCluster,
   groups: readonly RegionGroup[],
   groupSize: number,

@@ -1,5 +1,5 @@
 import { isRecordKey } from '../../model/record-key.ts';
-import { decodeHexKey, printableText, tableKey, tableOf } from '../keys.ts';
+import { decodeHexKey, printableText, parseTableKey, tableOfEncodedKey } from '../keys.ts';
 
 /**
  * Converts Region boundaries to the keys of a scenario: printable, short, in the same order, and in the same tables (`tableOfBoundary`).
@@ -16,9 +16,10 @@ const padded = (value: number, most: number): string => String(value).padStart(S
 export function anonymizedKeys(keys: readonly string[]): string[] {
   let tables = 0;
   return keys.map((key, i) => {
-    const table = tableOf(key);
+    const table = tableOfEncodedKey(key);
     const rank = padded(i + 1, keys.length);
-    if (table !== '' && table !== tableOf(keys[i - 1] ?? '')) return `t${padded(++tables, keys.length)}`;
+    if (table !== '' && table !== tableOfEncodedKey(keys[i - 1] ?? ''))
+      return `t${padded(++tables, keys.length)}`;
     return tables === 0 ? `k${rank}` : `t${padded(tables, keys.length)}${table === '' ? '~' : ':'}${rank}`;
   });
 }
@@ -26,7 +27,7 @@ export function anonymizedKeys(keys: readonly string[]): string[] {
 /** Returns the keys in the most readable spelling that keeps their order; null if no spelling does. */
 export function readableKeys(keys: readonly string[]): string[] | null {
   const userKeys = withoutCommonKeyspace(keys.map(decodeHexKey));
-  const hasTables = keys.some((key) => tableOf(key) !== '');
+  const hasTables = keys.some((key) => tableOfEncodedKey(key) !== '');
   const spellings = [
     spelled(userKeys, true),
     spelled(userKeys, false),
@@ -60,7 +61,7 @@ function withoutCommonKeyspace(userKeys: string[]): string[] {
 }
 
 function spelled(userKeys: readonly string[], decimalRows: boolean): string[] {
-  const inTables = userKeys.flatMap((key) => tableKey(key) ?? []);
+  const inTables = userKeys.flatMap((key) => parseTableKey(key) ?? []);
   const lastTable = Math.max(0, ...inTables.map(({ table }) => (table < SYSTEM_TABLES ? table : 0)));
   const lastRow = Math.max(0, ...inTables.map(({ row }) => row ?? 0));
   const letters = (hex: string): string =>
@@ -68,7 +69,7 @@ function spelled(userKeys: readonly string[], decimalRows: boolean): string[] {
   return userKeys.map((key) => {
     const prefix = keyspaceOf(key);
     const parts = [printableText(prefix.slice(0, 2)), prefix.slice(2)];
-    const found = tableKey(key);
+    const found = parseTableKey(key);
     if (found === null) parts.push(letters(key.slice(prefix.length)));
     else {
       const { table, row, rest } = found;

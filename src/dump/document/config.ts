@@ -22,7 +22,7 @@ export const FIRST_PD_ROUND_US = US_PER_S;
  * Returns the imported cluster's settings with the simulator's fast timers, for a run with `regions` Regions. If Regions were grouped, PD
  * must not act on their sizes and counts.
  */
-export function configOf(imported: ImportedCluster, regions: number): SystemConfig {
+export function systemConfigOfCluster(imported: ImportedCluster, regions: number): SystemConfig {
   const isReduced = regions < imported.regions.length;
   const { settings } = imported;
   const { pd, store, raft } = FAST_TIMERS_CONFIG;

@@ -2,9 +2,9 @@ import type { DiskSpec } from '../../model/placement/store-spec.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { clusterUsageOf } from '../plan/disks.ts';
-import { type RegionGroup, totalsByStore } from './reduce.ts';
+import { type RegionGroup, sumRegionGroupsByStore } from './reduce.ts';
 
-export interface Disks {
+export interface SimulatedDisks {
   /**
    * The disk of each store. Empty unless the texts give the disks of all stores that are Up: PD's score of a store with a disk cannot be
    * compared with the score of one without.
@@ -21,8 +21,8 @@ const RATIO_STEPS = 100_000;
  * Returns the simulated disks. Each store starts with its real free space, even if grouping Regions gives it a little more or less data
  * than it really has.
  */
-export function disksOf(imported: ImportedCluster, groups: readonly RegionGroup[]): Disks {
-  const sizes = totalsByStore(groups, Number);
+export function simulatedDisksOf(imported: ImportedCluster, groups: readonly RegionGroup[]): SimulatedDisks {
+  const sizes = sumRegionGroupsByStore(groups, Number);
   const { byStore, inSnapshot } = clusterUsageOf(imported, 'all');
   const specs = [...byStore].flatMap(([id, { disk, onDisk, isGuessed }]): [number, DiskSpec][] => {
     if (disk === null) return [];

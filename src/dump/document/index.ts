@@ -2,40 +2,40 @@ import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc, StoreSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { isDead, isDown, replicasOf, missingZonesNote, zoneOf } from '../cluster.ts';
+import { isStoreDead, isStoreDown, replicaStoresOf, missingZonesNote, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import type { Plan } from '../plan/index.ts';
+import type { ClusterChangePlan } from '../plan/index.ts';
 import { withoutFalse } from '../questions/fact.ts';
 import type { ListWithFalse, Outage } from '../questions/fact.ts';
-import { zoneOfMember } from '../questions/loss-members.ts';
+import { zoneOfPdMember } from '../questions/loss-members.ts';
 import { sortedUnique, idsOf, sum } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
-import { hasMajority, silentStoresOf } from '../voting.ts';
+import { hasMajority, unresponsiveStoresOf } from '../voting.ts';
 import { english } from '../words/index.ts';
 import type { Sentence, SentenceCatalogue } from '../words/index.ts';
-import { beatsOf } from './beats.ts';
+import { importedRunCaptions } from './beats.ts';
 import { anonymizedKeys, readableKeys } from './boundaries.ts';
-import { configOf, FIRST_PD_ROUND_US } from './config.ts';
-import { disksOf } from './disks.ts';
-import type { Disks } from './disks.ts';
-import { placementOf } from './placement.ts';
-import { groupMib, groupRegions } from './reduce.ts';
+import { systemConfigOfCluster, FIRST_PD_ROUND_US } from './config.ts';
+import { simulatedDisksOf } from './disks.ts';
+import type { SimulatedDisks } from './disks.ts';
+import { scenarioPlacementRules } from './placement.ts';
+import { regionGroupMib, groupRegions } from './reduce.ts';
 import type { RegionGroup } from './reduce.ts';
-import { rehearsalOf } from './rehearsal.ts';
-import { limitsOf, storeLimitOverrides } from './store-limits.ts';
+import { planSimulationSettings } from './rehearsal.ts';
+import { scaledStoreLimits, storeLimitOverrides } from './store-limits.ts';
 
 export interface SimulationOptions {
   /** Keeps the real names of zones and keys in the scenario. Addresses and changefeeds are never included. */
   readonly keepNames?: boolean;
   readonly outage?: Outage | undefined;
   /** A planned change to the same imported cluster, for the run to simulate. */
-  readonly plan?: Plan | undefined;
+  readonly plan?: ClusterChangePlan | undefined;
   /** The language of the title and the captions. */
   readonly words?: SentenceCatalogue;
 }
 
 /** A scenario with notes on how it differs from the real cluster, or the reason why none could be built. */
-export type Simulation =
+export type ImportedScenarioResult =
   | { readonly scenario: ScenarioDoc; readonly notes: readonly Sentence[] }
   | { readonly scenario: null; readonly why: Sentence };
 
@@ -48,10 +48,10 @@ const WEIGHTS = 100_000;
 const WEIGHT_MAX = 1_000_000;
 
 /** Converts an imported cluster to a scenario, with replicas and leaders on the same stores as in reality. */
-export function simulationOf(
+export function scenarioOfImportedCluster(
   pasted: ImportedCluster,
   { keepNames = false, outage, plan, words = english }: SimulationOptions = {},
-): Simulation {
+): ImportedScenarioResult {
   const imported = plan?.changed ?? pasted;
   const voting = sortedUnique(imported.regions.flatMap(({ voters }) => voters));
   const listed = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
@@ -71,13 +71,18 @@ export function simulationOf(
     .map(idOf);
   const { isKnown: isPdKnown, ...pd } = pdOf(imported, zones, homes);
   const here = (ids: readonly number[]): number[] => ids.map((id) => stores.indexOf(id) + 1).filter(Boolean);
-  const dead = stores.filter((id) => isDead(id, imported));
+  const dead = stores.filter((id) => isStoreDead(id, imported));
   const leaving = leavingOf(listed, plan);
-  const { labelsOf, ...placement } = placementOf(imported, groups, splitKeys, zones.areOwn ? idOf : null);
+  const { labelsOf, ...placement } = scenarioPlacementRules(
+    imported,
+    groups,
+    splitKeys,
+    zones.areOwn ? idOf : null,
+  );
   // A planned change includes repairing the replicas on Down stores, so its simulation does not wait for max-store-down-time again.
-  const down = plan === undefined ? [] : idsOf(listed.filter((store) => isDown(store, imported)));
-  const disks = disksOf(imported, groups);
-  const usual = configOf(imported, groups.length);
+  const down = plan === undefined ? [] : idsOf(listed.filter((store) => isStoreDown(store, imported)));
+  const disks = simulatedDisksOf(imported, groups);
+  const usual = systemConfigOfCluster(imported, groups.length);
   const {
     config,
     limits,
@@ -85,8 +90,8 @@ export function simulationOf(
     commands: planned,
     ...rehearsed
   } = plan === undefined
-    ? { config: usual, limits: limitsOf(imported, groups, 1), notes: [], commands: [] }
-    : rehearsalOf(plan, groups, disks, usual);
+    ? { config: usual, limits: scaledStoreLimits(imported, groups, 1), notes: [], commands: [] }
+    : planSimulationSettings(plan, groups, disks, usual);
 
   const parsed = parseScenario({
     v: 1,
@@ -95,7 +100,7 @@ export function simulationOf(
     cluster: {
       azs: zones.names.map((zone) => ({ id: idOf(zone), name: nameOf(zone) })),
       stores: stores.map((id) => ({
-        az: idOf(zoneOf(id, imported)),
+        az: idOf(zoneOfStore(id, imported)),
         ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
         ...(imported.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
         ...spaceOf(id, disks, imported),
@@ -119,7 +124,7 @@ export function simulationOf(
       ...here(imported.evicted).map((store) => ({ at: 0.9 * FIRST_PD_ROUND_US, do: 'evictLeader', store })),
       ...(outage === undefined ? [] : outageCommands(outage, zones, dead, here)),
     ],
-    beats: beatsOf(
+    beats: importedRunCaptions(
       imported,
       groups,
       groupSize,
@@ -150,7 +155,7 @@ function whyNoSimulation(
   imported: ImportedCluster,
   voting: readonly number[],
   stores: readonly number[],
-  plan: Plan | undefined,
+  plan: ClusterChangePlan | undefined,
 ): Sentence | null {
   // Do not simulate a change that PD refuses: its run would end at once, as if the change were complete.
   if (plan?.refusal) return ['plan.refused', plan.refusal.stores];
@@ -207,7 +212,7 @@ function renamedZones({ names, nameOf }: Zones, keepNames: boolean): Sentence | 
 
 /** Places PD's members in their real zones if all of those are known. Otherwise an odd number of members is spread over `homes`. */
 function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly string[]) {
-  const real = imported.members.map((member) => zoneOfMember(member, imported));
+  const real = imported.members.map((member) => zoneOfPdMember(member, imported));
   const isKnown =
     real.length > 0 &&
     real.length <= LIMITS.pdMembers &&
@@ -221,7 +226,7 @@ function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly
 
 function spaceOf(
   id: number,
-  { byStore }: Disks,
+  { byStore }: SimulatedDisks,
   imported: ImportedCluster,
 ): Pick<StoreSpec, 'disk' | 'regionWeight'> {
   const disk = byStore.get(id);
@@ -229,7 +234,7 @@ function spaceOf(
   return { ...(disk === undefined ? {} : { disk }), ...(regionWeight === 1 ? {} : { regionWeight }) };
 }
 
-function diskNote({ byStore }: Disks, { stores }: ImportedCluster): Sentence | false {
+function diskNote({ byStore }: SimulatedDisks, { stores }: ImportedCluster): Sentence | false {
   if (byStore.size === 0) return ['run.no-disks'];
   const guessed = [...byStore.keys()].filter((id) => stores.get(id)?.used === null);
   return guessed.length > 0 && ['run.no-used-size', guessed];
@@ -239,7 +244,7 @@ function diskNote({ byStore }: Disks, { stores }: ImportedCluster): Sentence | f
  * Returns the stores that are Offline in the run. With a planned change, these include stores that PD has removed but that still hold
  * replicas, and exclude Down stores that the change does not remove. A rolling restart has none.
  */
-function leavingOf(listed: readonly Store[], plan: Plan | undefined): readonly number[] {
+function leavingOf(listed: readonly Store[], plan: ClusterChangePlan | undefined): readonly number[] {
   if (plan === undefined) return idsOf(listed.filter(({ state }) => state === 'Offline'));
   const staysDown = (id: number): boolean =>
     plan.imported.stores.get(id)?.state === 'Down' && !plan.change.remove.includes(id);
@@ -272,8 +277,9 @@ function regionOf(
   const { members, representative } = group;
   const learners = here(representative.learners);
   const pending = here(
-    replicasOf(representative).filter(
-      (id) => representative.pending.includes(id) || silentStoresOf(representative, imported).includes(id),
+    replicaStoresOf(representative).filter(
+      (id) =>
+        representative.pending.includes(id) || unresponsiveStoresOf(representative, imported).includes(id),
     ),
   );
   return {
@@ -281,14 +287,14 @@ function regionOf(
     ...(learners.length > 0 ? { learners } : {}),
     ...(pending.length > 0 ? { pending } : {}),
     leader: here(representative.voters.filter((id) => id === representative.leader))[0] ?? 0,
-    mib: groupMib(group),
+    mib: regionGroupMib(group),
     keys: sum(members, ({ keys }) => keys),
     realId: members[0].id,
     ...(members.length > 1 ? { standsFor: members.length } : {}),
   };
 }
 
-function workloadOf(ranges: ReturnType<typeof rangesOf>, plan: Plan | undefined) {
+function workloadOf(ranges: ReturnType<typeof rangesOf>, plan: ClusterChangePlan | undefined) {
   // The simulation of a planned change is longer than a plain run, and is faster while most Regions hibernate, so it gets few client
   // threads.
   const extent = plan === undefined ? { endAtUs: UNTIL_US - 5 * US_PER_S } : { threads: REHEARSAL_THREADS };
@@ -320,7 +326,7 @@ function departures(
       hasMajority({ ...region, down: [], outgoing: [] }, imported) &&
       (region.leader === 0 ||
         region.outgoing.length > 0 ||
-        [...region.down, ...region.pending].some((id) => !isDead(id, imported))),
+        [...region.down, ...region.pending].some((id) => !isStoreDead(id, imported))),
   );
   return [
     dead.length > 0 && ['run.dead', dead],

@@ -1,11 +1,11 @@
-import { isSpecialUse } from '../../model/placement/labels.ts';
+import { isSpecialUseStore } from '../../model/placement/labels.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import type { PlacementSpec } from '../../scenario/document/document.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { labelledStore } from '../fit.ts';
 import { unique } from '../lists.ts';
-import { simulatedRules } from '../simulated-rules.ts';
+import { assumedPlacementRules } from '../simulated-rules.ts';
 import type { RegionGroup } from './reduce.ts';
 
 /** Label names so common that they reveal nothing about the cluster's owner, and need no anonymizing. */
@@ -23,13 +23,13 @@ interface Placement {
  * that it applies to, so rule groups and overrides are resolved. Label names and values are replaced by numbers. `zoneOf` is null if the
  * scenario's zones are not those of the zone label.
  */
-export function placementOf(
+export function scenarioPlacementRules(
   imported: ImportedCluster,
   groups: readonly RegionGroup[],
   splitKeys: readonly string[],
   zoneOf: ((zone: string) => string) | null,
 ): Placement {
-  const rulesOf = simulatedRules(imported);
+  const rulesOf = assumedPlacementRules(imported);
   const runs: { readonly rule: PlacementRule; readonly index: number; readonly from: number; to: number }[] =
     [];
   let open: typeof runs = [];
@@ -76,7 +76,7 @@ export function placementOf(
     );
     return {
       ...Object.fromEntries(labels.map(([key, value]) => [keyOf(key), valueOf(key, value)])),
-      ...(isSpecialUse(labelledStore(id, imported)) ? { specialUse: 'reserved' } : {}),
+      ...(isSpecialUseStore(labelledStore(id, imported)) ? { specialUse: 'reserved' } : {}),
     };
   };
 

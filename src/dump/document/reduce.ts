@@ -1,5 +1,5 @@
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { replicasOf, zoneOf } from '../cluster.ts';
+import { replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { addCount, maxBy, sum } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
@@ -12,21 +12,21 @@ export interface RegionGroup {
   readonly representative: Region;
 }
 
-export const groupMib = ({ members }: RegionGroup): number =>
+export const regionGroupMib = ({ members }: RegionGroup): number =>
   Math.min(
     LIMITS.regionMib,
     sum(members, ({ mib }) => mib),
   );
 
 /** For each store, sums `of` over the Region groups that have a replica on that store. */
-export function totalsByStore(
+export function sumRegionGroupsByStore(
   groups: readonly RegionGroup[],
   of: (mib: number, store: number) => number,
 ): Map<number, number> {
   const totals = new Map<number, number>();
   for (const group of groups) {
-    const mib = groupMib(group);
-    for (const store of replicasOf(group.representative)) addCount(totals, store, of(mib, store));
+    const mib = regionGroupMib(group);
+    for (const store of replicaStoresOf(group.representative)) addCount(totals, store, of(mib, store));
   }
   return totals;
 }
@@ -70,7 +70,7 @@ function standingOut(imported: ImportedCluster, limit: number, dying: readonly n
   const { regions } = imported;
   const groupFlow = sum(regions, flowOf) / limit;
   const needsZoneOf = (region: Region, voter: number): boolean =>
-    !hasMajority(region, imported, (store) => zoneOf(store, imported) === zoneOf(voter, imported));
+    !hasMajority(region, imported, (store) => zoneOfStore(store, imported) === zoneOfStore(voter, imported));
   const kinds = [
     regions.filter((region) => !hasMajority(region, imported, (store) => dying.includes(store))),
     regions.filter((region) => region.leader === 0 || !hasMajority(region, imported)),

@@ -4,14 +4,14 @@ import { MIB } from '../../model/settings/setting.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import type { Plan } from '../plan/index.ts';
+import type { ClusterChangePlan } from '../plan/index.ts';
 import { withoutFalse } from '../questions/fact.ts';
 import { SECOND } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { FIRST_PD_ROUND_US } from './config.ts';
-import type { Disks } from './disks.ts';
+import type { SimulatedDisks } from './disks.ts';
 import type { RegionGroup } from './reduce.ts';
-import { limitsOf } from './store-limits.ts';
+import { scaledStoreLimits } from './store-limits.ts';
 import type { RunStoreLimits } from './store-limits.ts';
 
 /** The simulation of a planned change is sped up until it takes about this many seconds. */
@@ -46,10 +46,10 @@ type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
  * Returns the parts of a scenario that simulate a planned change. Store limits and the rates of snapshots, disks and links are all
  * `speedup` times higher, so the real cluster's bottleneck is also the simulation's.
  */
-export function rehearsalOf(
-  plan: Plan,
+export function planSimulationSettings(
+  plan: ClusterChangePlan,
   groups: readonly RegionGroup[],
-  { inSnapshot }: Disks,
+  { inSnapshot }: SimulatedDisks,
   { pd, store, net, disk, ...others }: SystemConfig,
 ): Parts {
   const { changed, change, least, isBalanced } = plan;
@@ -62,7 +62,7 @@ export function rehearsalOf(
       : (SPEEDUPS.find((each) => each >= Math.max(RESTART_SPEEDUP, leastS / RESTART_AIM_S)) ?? 1);
   // A simulated snapshot has the size that PD counts, and a real one is compressed.
   const faster = (rate: number): number => Math.floor(Math.min(RATE_MAX, (rate * speedup) / inSnapshot));
-  const limits = limitsOf(changed, groups, speedup);
+  const limits = scaledStoreLimits(changed, groups, speedup);
   const downUs = change.restartMs === null ? null : Math.ceil((change.restartMs * US_PER_MS) / speedup);
   // The simulated PD has no switch for each kind of repair. Its repairs are all off if the real switches leave nothing to move.
   const repairs = downUs === null && (moves > 0 || changed.settings.repairsOff.length === 0);
@@ -116,7 +116,7 @@ export function rehearsalOf(
  * Returns when PD's first round should come. A store limit lets its first Region pass at once, but a grouped Region represents many, so PD
  * waits until the bottleneck limit has accumulated tokens for them.
  */
-function firstRoundUs({ limit, stores }: Plan['least'], limits: RunStoreLimits): number {
+function firstRoundUs({ limit, stores }: ClusterChangePlan['least'], limits: RunStoreLimits): number {
   if (limit !== 'add-peer' && limit !== 'remove-peer') return FIRST_PD_ROUND_US;
   const lowest = Math.min(
     ...stores.map((id) => limits.of(id)[limit === 'add-peer' ? 'addPeer' : 'removePeer']),

@@ -1,10 +1,10 @@
 import type { StoreLimits } from '../../model/placement/store-spec.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { isDown } from '../cluster.ts';
+import { isStoreDown } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { commonest, sum } from '../lists.ts';
-import { costOf, LIFTED_STORE_LIMIT, removalCostOf } from '../store-limit.ts';
-import { groupMib, totalsByStore } from './reduce.ts';
+import { storeLimitCostOfMove, LIFTED_STORE_LIMIT, storeLimitCostOfRemoval } from '../store-limit.ts';
+import { regionGroupMib, sumRegionGroupsByStore } from './reduce.ts';
 import type { RegionGroup } from './reduce.ts';
 
 /** The store limits of a run, in replicas per minute. */
@@ -23,13 +23,15 @@ const CLOSE = 1.02;
  * Returns the real store limits, `speedup` times higher. A simulated Region that represents several real ones is charged only once, so the
  * limits are lowered to match.
  */
-export function limitsOf(
+export function scaledStoreLimits(
   imported: ImportedCluster,
   groups: readonly RegionGroup[],
   speedup: number,
 ): RunStoreLimits {
   const { regions, settings, storeLimits, stores, tikv } = imported;
-  const share = sum(groups, (group) => costOf(groupMib(group))) / sum(regions, ({ mib }) => costOf(mib)) || 1;
+  const share =
+    sum(groups, (group) => storeLimitCostOfMove(regionGroupMib(group))) /
+      sum(regions, ({ mib }) => storeLimitCostOfMove(mib)) || 1;
   const scaled = (real = LIFTED_STORE_LIMIT, by = share): number =>
     settings.usesStoreLimits && real < LIMIT_MAX
       ? Math.min(LIMIT_MAX, Math.max(1, Math.floor(real * speedup * by * STEPS)) / STEPS)
@@ -37,10 +39,10 @@ export function limitsOf(
   // A store that is being emptied loses all its replicas, so its own ratio of grouped to real cost is known.
   const costThere = (mib: number, id: number): number => {
     const store = stores.get(id);
-    return removalCostOf(mib, store !== undefined && isDown(store, imported));
+    return storeLimitCostOfRemoval(mib, store !== undefined && isStoreDown(store, imported));
   };
-  const joined = totalsByStore(groups, costThere);
-  const real = totalsByStore(
+  const joined = sumRegionGroupsByStore(groups, costThere);
+  const real = sumRegionGroupsByStore(
     regions.map((representative) => ({ members: [representative], representative })),
     costThere,
   );

@@ -1,14 +1,14 @@
 import { missingZonesNote } from '../cluster.ts';
 import { idsOf, sum } from '../lists.ts';
 import type { ListWithFalse } from '../questions/fact.ts';
-import { knowsIsolation } from '../simulated-rules.ts';
+import { areLocationLabelsKnown } from '../simulated-rules.ts';
 import { replicaHealthOf } from '../voting.ts';
 import type { Sentence } from '../words/index.ts';
 import { defaultRegionMib } from './changed.ts';
-import type { Plan } from './index.ts';
+import type { ClusterChangePlan } from './index.ts';
 
 /** Returns a sentence for each thing that a plan assumes because the pasted texts do not say. */
-export function assumptions({
+export function describePlanAssumptions({
   imported,
   changed,
   change,
@@ -17,7 +17,7 @@ export function assumptions({
   isBalanced,
   guessed,
   otherwise,
-}: Plan): ListWithFalse<Sentence> {
+}: ClusterChangePlan): ListWithFalse<Sentence> {
   const unzoned = imported.zones.size > 1 && missingZonesNote(imported);
   if (change.restartMs !== null) return [unzoned];
   const silent = idsOf(
@@ -43,7 +43,7 @@ export function assumptions({
   return [
     !hasLimits && ['plan.default-limits'],
     !imported.hasRules && ['plan.default-rule', changed.settings.maxReplicas],
-    !knowsIsolation(imported) &&
+    !areLocationLabelsKnown(imported) &&
       imported.zoneLabel !== null && ['plan.default-isolation', imported.zoneLabel],
     unzoned,
     unsized > 0 && ['plan.default-size', unsized, defaultRegionMib(imported)],

@@ -1,12 +1,12 @@
 import type { Rng } from '../../base/rng.ts';
-import { isSatisfied, mayReplace } from '../../model/placement/fit.ts';
+import { areAllRulesSatisfied, mayReplaceReplica } from '../../model/placement/fit.ts';
 import { sum } from '../lists.ts';
-import { BalanceClock } from './clock.ts';
+import { BalancingRateTracker } from './clock.ts';
 import {
   type PlannedReplica,
   hasPlannedLeader,
-  type Layout,
-  leaderOf,
+  type ReplicaLayout,
+  leaderStoreOfRegion,
   type PlannedRegion,
 } from './layout.ts';
 import type { PlannedStore } from './planned-store.ts';
@@ -25,7 +25,7 @@ const EMPTY_MOVES_BELOW = 100;
  * Timing affects the number of moves: while the best target is at its store limit, PD fills the next best, and some replicas then move
  * twice.
  */
-export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): void {
+export function balanceReplicas(layout: ReplicaLayout, tolerantSizeRatio: number, rng: Rng): void {
   const { regions } = layout;
   const sites = layout.sites.filter(({ isLost, isDead }) => !isLost && !isDead);
   const held = new Map(sites.map((site) => [site, [] as PlannedRegion[]]));
@@ -36,7 +36,7 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
   // Pairs of stores between which no replica could move. They are tried again once the other pairs are done.
   let fruitless = new Map(sites.map((site) => [site, new Set<PlannedStore>()]));
 
-  const clock = new BalanceClock(sites);
+  const clock = new BalancingRateTracker(sites);
 
   const moveOne = (): boolean => {
     const ratio =
@@ -61,7 +61,7 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
           tried?.add(to);
           continue;
         }
-        clock.begin(from, to, leaderOf(found.placed), found.placed.region.mib);
+        clock.begin(from, to, leaderStoreOfRegion(found.placed), found.placed.region.mib);
         layout.copy(found.placed, [to], found.copy.role, 'balance', found.copy);
         own[found.index] = own.at(-1) ?? found.placed;
         own.pop();
@@ -86,7 +86,13 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
  * Picks a replica to move from one store to another; null if none is found. Prefers a follower, since moving a leader costs a leader
  * transfer.
  */
-function pick(layout: Layout, own: readonly PlannedRegion[], from: PlannedStore, to: PlannedStore, rng: Rng) {
+function pick(
+  layout: ReplicaLayout,
+  own: readonly PlannedRegion[],
+  from: PlannedStore,
+  to: PlannedStore,
+  rng: Rng,
+) {
   let leader: { placed: PlannedRegion; copy: PlannedReplica; index: number } | null = null;
   // If the store has few Regions, all of them are tried.
   const first = own.length === 0 ? 0 : rng.below(own.length);
@@ -97,7 +103,8 @@ function pick(layout: Layout, own: readonly PlannedRegion[], from: PlannedStore,
     if (placed === undefined || copy === undefined || (leader !== null && copy.role === 'leader')) continue;
     if (placed.copies.some(({ site, staysSilent }) => site === to || staysSilent)) continue;
     const fit = layout.fitOf(placed);
-    if (!mayReplace(fit, copy, to) || !hasPlannedLeader(placed) || !isSatisfied(fit)) continue;
+    if (!mayReplaceReplica(fit, copy, to) || !hasPlannedLeader(placed) || !areAllRulesSatisfied(fit))
+      continue;
     const { mib } = placed.region;
     if (Math.max(to.scoreAfter(mib), from.scoreAfter(-mib)) >= from.score) continue;
     if (copy.role !== 'leader') return { placed, copy, index };

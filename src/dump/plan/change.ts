@@ -26,7 +26,7 @@ export interface NewStore {
 }
 
 /** How long each store is assumed to be down in a rolling restart: no pasted text says how long TiKV takes to start. */
-export const RESTART_MS = 30_000;
+export const ASSUMED_RESTART_MS = 30_000;
 const NEW_STORES_MAX = 1_000;
 const NO_CHANGE: ClusterChange = { remove: [], add: [], replicas: null, limit: null, restartMs: null };
 const MIB_OF: Readonly<Record<string, number>> = { g: 1_024, t: 1_048_576 };
@@ -176,7 +176,7 @@ function limit(words: readonly string[], before: ClusterChange): Result<ClusterC
 }
 
 function restart(words: readonly string[], before: ClusterChange): Result<ClusterChange, Sentence> {
-  if (words.length === 0) return ok({ ...before, restartMs: RESTART_MS });
+  if (words.length === 0) return ok({ ...before, restartMs: ASSUMED_RESTART_MS });
   // The duration needs a unit, because a bare number could be a store id.
   const text = words.join(' ');
   const us = /[a-z]$/.test(text) ? parseDuration(text) : null;

@@ -1,6 +1,6 @@
 import { buildRuleList, isDefaultRule } from '../../model/placement/rules.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import { type ImportedCluster, isTiflash, zonesBy } from '../cluster.ts';
+import { type ImportedCluster, isTiflash, groupStoresByLabel } from '../cluster.ts';
 import { commonest, maxBy, idsOf, sum, unique } from '../lists.ts';
 import { storeLimitsOf } from '../placement.ts';
 import type { Store } from '../read/reading.ts';
@@ -12,7 +12,7 @@ import type { ClusterChange, NewStore } from './change.ts';
  * Returns the cluster as PD would report it right after the operator's commands, before PD has moved anything. Stores that are only
  * Disconnected have come back, lagging replicas have caught up, and every Region has a size.
  */
-export function changedCluster(imported: ImportedCluster, change: ClusterChange): ImportedCluster {
+export function clusterAfterCommands(imported: ImportedCluster, change: ClusterChange): ImportedCluster {
   const lastId = maxBy([...imported.stores.keys()], Number) ?? 0;
   const added = change.add.map((store, i) => newStore(store, lastId + i + 1, i + 1, imported));
   // Deleting a store that is Offline already changes nothing, not even its limit (pd: server/cluster/cluster.go, RemoveStore).
@@ -40,7 +40,7 @@ export function changedCluster(imported: ImportedCluster, change: ClusterChange)
     ...imported,
     stores: new Map(stores.map((store) => [store.id, store])),
     tikv,
-    zones: zonesBy(imported.zoneLabel ?? '', tikv),
+    zones: groupStoresByLabel(imported.zoneLabel ?? '', tikv),
     regions: imported.regions.map((region) =>
       region.mib > 0 && region.down.length + region.pending.length === 0
         ? region

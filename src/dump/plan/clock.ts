@@ -1,5 +1,5 @@
 import { addCount } from '../lists.ts';
-import { costOf } from '../store-limit.ts';
+import { storeLimitCostOfMove } from '../store-limit.ts';
 import { SNAPSHOT_MIB_PER_S } from './duration.ts';
 import type { PlannedStore } from './planned-store.ts';
 
@@ -13,7 +13,7 @@ const MOVING_WEIGHT = 5;
 const ROUND = 0.25 / 60;
 
 /** Tracks each store's limits and snapshots in flight while PD balances. Times are in minutes. */
-export class BalanceClock {
+export class BalancingRateTracker {
   private now = 0;
   private readonly addsAt: Map<PlannedStore, number>;
   private readonly removesAt: Map<PlannedStore, number>;
@@ -51,8 +51,8 @@ export class BalanceClock {
   begin(from: PlannedStore, to: PlannedStore, leader: PlannedStore, mib: number): void {
     const until = Math.max(this.now, this.sendsAt.get(leader) ?? 0) + mib / SNAPSHOT_MIB_PER_S / 60;
     this.sendsAt.set(leader, until);
-    this.addsAt.set(to, this.now + costOf(mib) / to.addLimit);
-    this.removesAt.set(from, this.now + costOf(mib) / from.removeLimit);
+    this.addsAt.set(to, this.now + storeLimitCostOfMove(mib) / to.addLimit);
+    this.removesAt.set(from, this.now + storeLimitCostOfMove(mib) / from.removeLimit);
     this.moving.push({ from, to, mib, until });
     addCount(this.under, to, mib);
     addCount(this.under, from, -mib);

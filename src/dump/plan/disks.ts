@@ -1,7 +1,7 @@
 import type { Disk } from '../../model/placement/score.ts';
-import { type ImportedCluster, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
+import { type ImportedCluster, isTiflash, replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import { addCount, sortedUnique, maxBy, sum } from '../lists.ts';
-import { diskOf } from '../room.ts';
+import { diskOfStore } from '../room.ts';
 
 /** The data on one store. Size and count are summed from the list of Regions, because the store's own counts may be from another moment. */
 export interface StoreUsage {
@@ -30,7 +30,7 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
   const sizes = new Map<number, number>();
   const counts = new Map<number, number>();
   for (const region of imported.regions)
-    for (const id of replicasOf(region)) {
+    for (const id of replicaStoresOf(region)) {
       addCount(sizes, id, region.mib);
       addCount(counts, id, 1);
     }
@@ -40,7 +40,7 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
   const stores = sortedUnique([...listed, ...sizes.keys()]).map((id) => {
     const store = imported.stores.get(id);
     const isGuessed = (store?.used ?? null) === null;
-    const known = diskOf(id, imported);
+    const known = diskOfStore(id, imported);
     const disk = known !== null && isGuessed && guess === 'none' ? { ...known, usedMib: 0 } : known;
     const mib = sizes.get(id) ?? 0;
     return {
@@ -49,7 +49,7 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
       disk,
       isGuessed,
       isTiflash: isTiflash(store),
-      zone: zoneOf(id, imported),
+      zone: zoneOfStore(id, imported),
       onDisk: (disk?.usedMib ?? 0) / mib,
     };
   });
@@ -80,7 +80,7 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
 }
 
 /** Returns a store's disk once the store holds `mib` of data. Files that are not the store's stay. */
-export function diskAtSize({ disk, onDisk, mib: first }: StoreUsage, mib: number): Disk | null {
+export function diskWithDataSize({ disk, onDisk, mib: first }: StoreUsage, mib: number): Disk | null {
   if (disk === null) return null;
   const growth = Math.max(-disk.usedMib, (mib - first) * onDisk);
   return {

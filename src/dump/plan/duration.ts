@@ -1,9 +1,9 @@
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { maxBy, idsOf, sum } from '../lists.ts';
-import { minMsUnderLimits } from '../store-limit.ts';
+import { minMoveMsUnderStoreLimits } from '../store-limit.ts';
 import { SECOND } from '../time.ts';
-import type { Layout } from './layout.ts';
+import type { ReplicaLayout } from './layout.ts';
 import type { PlannedStore } from './planned-store.ts';
 
 /** A lower bound on the time that a change takes, and the limit that sets it. */
@@ -24,7 +24,7 @@ export const NO_MIN_DURATION: MinDuration = { ms: 0, limit: 'none', stores: [], 
  * Returns the minimum time of a plan's replica moves. `inSnapshot` is the ratio of snapshot size to PD's Region size, and `atOnce` is how
  * many operators PD runs at a time.
  */
-export function minMoveDuration(layout: Layout, inSnapshot: number, atOnce: number): MinDuration {
+export function minMoveDuration(layout: ReplicaLayout, inSnapshot: number, atOnce: number): MinDuration {
   const { sites, reasons, largestMib } = layout;
   const staying = sites.filter(({ isLost }) => !isLost);
   const sendingMs = (mib: number, stores: number): number =>
@@ -84,5 +84,10 @@ function byStoreLimit(
   cost: number,
 ): MinDuration {
   const limits = sites.map((site) => (limit === 'add-peer' ? site.addLimit : site.removeLimit));
-  return { limit, stores: idsOf(sites), perMinute: sum(limits, Number), ms: minMsUnderLimits(cost, limits) };
+  return {
+    limit,
+    stores: idsOf(sites),
+    perMinute: sum(limits, Number),
+    ms: minMoveMsUnderStoreLimits(cost, limits),
+  };
 }

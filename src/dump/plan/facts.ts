@@ -1,17 +1,17 @@
 import { must } from '../../base/assert.ts';
-import { isSpecialUse, meetsConstraints } from '../../model/placement/labels.ts';
-import { isDown, runsScheduler } from '../cluster.ts';
+import { isSpecialUseStore, meetsConstraints } from '../../model/placement/labels.ts';
+import { isStoreDown, runsScheduler } from '../cluster.ts';
 import { labelledStore } from '../fit.ts';
 import { sortedUnique, maxBy, idsOf } from '../lists.ts';
-import { type Fact, fact, withoutFalse, type ListWithFalse } from '../questions/fact.ts';
-import { type Findings, findingsOf } from '../questions/index.ts';
-import { downgradeUnproven } from '../questions/unproven.ts';
+import { type ClusterFact, makeFact, withoutFalse, type ListWithFalse } from '../questions/fact.ts';
+import { type ClusterFindings, diagnoseCluster } from '../questions/index.ts';
+import { downgradeUnprovenFacts } from '../questions/unproven.ts';
 import type { Sentence } from '../words/index.ts';
-import { assumptions } from './assumptions.ts';
-import { storesThatFillUp, type Plan } from './index.ts';
+import { describePlanAssumptions } from './assumptions.ts';
+import { storesThatFillUp, type ClusterChangePlan } from './index.ts';
 import { SNAPSHOT_MIB_PER_S } from './duration.ts';
-import { type PlanReport, planReportOf, usdOf } from './report.ts';
-import { restartFacts, zoneFacts } from './risks.ts';
+import { type PlanReport, planReportOf, trafficCostUsd } from './report.ts';
+import { rollingRestartFacts, planZoneLossFacts } from './risks.ts';
 
 /** The share of a disk in use from which PD prefers stores by their free space (`high-space-ratio`). Operators are alerted soon after. */
 const CROWDED = 0.7;
@@ -21,10 +21,10 @@ const CROWDED = 0.7;
  * do. `today` has the findings about the current cluster, whose zone risks still apply.
  */
 export function planFacts(
-  plan: Plan,
+  plan: ClusterChangePlan,
   usdPerGb: number,
-  today: Findings = findingsOf(plan.imported, usdPerGb, ['loss']),
-): readonly Fact[] {
+  today: ClusterFindings = diagnoseCluster(plan.imported, usdPerGb, ['loss']),
+): readonly ClusterFact[] {
   const figures = planReportOf(plan, usdPerGb);
   const losses = today.sections.find(({ topic }) => topic === 'loss')?.facts ?? [];
   const own =
@@ -40,29 +40,32 @@ export function planFacts(
           space(plan),
           time(plan, figures),
           traffic(plan, figures, usdPerGb),
-          ...zoneFacts(plan, figures, losses),
+          ...planZoneLossFacts(plan, figures, losses),
         ]
-      : restartFacts(plan, plan.restart);
-  const assumed = withoutFalse(assumptions(plan));
+      : rollingRestartFacts(plan, plan.restart);
+  const assumed = withoutFalse(describePlanAssumptions(plan));
   return withoutFalse([
-    ...downgradeUnproven(withoutFalse(own), 'plan', plan.imported),
-    assumed.length > 0 && fact('unknown', ['plan.assumed'], assumed),
+    ...downgradeUnprovenFacts(withoutFalse(own), 'plan', plan.imported),
+    assumed.length > 0 && makeFact('unknown', ['plan.assumed'], assumed),
   ]);
 }
 
-function refused({ refusal }: Plan): Fact | false {
+function refused({ refusal }: ClusterChangePlan): ClusterFact | false {
   return (
     refusal !== null &&
-    fact('broken', ['plan.refused', refusal.stores], [refusal.why], { stores: refusal.stores })
+    makeFact('broken', ['plan.refused', refusal.stores], [refusal.why], { stores: refusal.stores })
   );
 }
 
-function unfinished({ stuck, obstacle, stores, otherwise }: Plan, figures: PlanReport): Fact | false {
+function unfinished(
+  { stuck, obstacle, stores, otherwise }: ClusterChangePlan,
+  figures: PlanReport,
+): ClusterFact | false {
   // If the change cannot finish only when the disks are assumed fullest, the finding about disk space reports that instead.
   const sure = figures.stuck === null ? otherwise : { stuck, obstacle, stores };
   if (sure === null || sure.obstacle === null) return false;
   const holders = idsOf(sure.stores.filter(({ is, after }) => is === 'leaving' && after.replicas > 0));
-  return fact(
+  return makeFact(
     'broken',
     holders.length > 0 ? ['plan.stays', holders, sure.stuck] : ['plan.unmet', sure.stuck],
     [sure.obstacle],
@@ -70,7 +73,7 @@ function unfinished({ stuck, obstacle, stores, otherwise }: Plan, figures: PlanR
   );
 }
 
-function order({ change: { remove, add, limit, replicas } }: Plan): Fact | false {
+function order({ change: { remove, add, limit, replicas } }: ClusterChangePlan): ClusterFact | false {
   const first = withoutFalse([
     add.length > 0 && 'add',
     replicas !== null && 'replicas',
@@ -79,21 +82,21 @@ function order({ change: { remove, add, limit, replicas } }: Plan): Fact | false
   return (
     remove.length > 0 &&
     first.length > 0 &&
-    fact('note', ['plan.order', first.join(' ')], [limit !== null && ['plan.limit-first']], {
+    makeFact('note', ['plan.order', first.join(' ')], [limit !== null && ['plan.limit-first']], {
       stores: remove,
     })
   );
 }
 
 function moves(
-  { replicas, mib, range, reasons, dropped, stores, refusal }: Plan,
+  { replicas, mib, range, reasons, dropped, stores, refusal }: ClusterChangePlan,
   figures: PlanReport,
-): Fact | false {
-  if (figures.replicas === null) return fact('unknown', ['plan.moves-open', ...range]);
+): ClusterFact | false {
+  if (figures.replicas === null) return makeFact('unknown', ['plan.moves-open', ...range]);
   if (refusal !== null && replicas + dropped === 0) return false;
   const targets = stores.filter(({ gets }) => gets > 0).sort((a, b) => b.gets - a.gets);
   const ids = figures.stores.every(({ gets }) => gets !== null) ? sortedUnique(idsOf(targets)) : [];
-  return fact(
+  return makeFact(
     'note',
     replicas === 0 && dropped > 0
       ? ['plan.drops', dropped]
@@ -113,10 +116,10 @@ function moves(
 }
 
 /** Returns facts about new stores that PD will not fill. */
-function unused({ stores, changed, imported, isBalanced }: Plan): ListWithFalse<Fact> {
+function unused({ stores, changed, imported, isBalanced }: ClusterChangePlan): ListWithFalse<ClusterFact> {
   const added = stores.filter(({ is }) => is === 'new');
   const empty = added.filter(({ gets }) => gets === 0).map(({ id }) => labelledStore(id, changed));
-  const reserved = idsOf(empty.filter(isSpecialUse));
+  const reserved = idsOf(empty.filter(isSpecialUseStore));
   const unwanted = empty.filter(
     (store) => !changed.rules.some(({ constraints }) => meetsConstraints(store, constraints)),
   );
@@ -125,8 +128,8 @@ function unused({ stores, changed, imported, isBalanced }: Plan): ListWithFalse<
     (demand) => demand.key !== 'engine' && unwanted.some((store) => !meetsConstraints(store, [demand])),
   );
   const others = idsOf(empty).filter((id) => !reserved.includes(id) && !idsOf(unwanted).includes(id));
-  const staying = (ids: readonly number[], why: Sentence): Fact | false =>
-    ids.length > 0 && fact('risk', ['plan.stay-empty', ids], [why], { stores: ids });
+  const staying = (ids: readonly number[], why: Sentence): ClusterFact | false =>
+    ids.length > 0 && makeFact('risk', ['plan.stay-empty', ids], [why], { stores: ids });
   const noBalancing: Sentence = imported.settings.isHalted
     ? ['plan.halted']
     : ['plan.no-balancing', runsScheduler('balance-region-scheduler', imported)];
@@ -140,37 +143,37 @@ function unused({ stores, changed, imported, isBalanced }: Plan): ListWithFalse<
     ),
     isBalanced
       ? staying(others, ['plan.no-gain'])
-      : added.length > 0 && fact('risk', noBalancing, [], { stores: idsOf(added) }),
+      : added.length > 0 && makeFact('risk', noBalancing, [], { stores: idsOf(added) }),
   ];
 }
 
 /** Warns if the plan sends replicas to Disconnected stores: PD waits for such a store, and does not take a worse one instead. */
-function awaited({ stores, imported }: Plan): Fact | false {
+function awaited({ stores, imported }: ClusterChangePlan): ClusterFact | false {
   const ids = idsOf(
     stores.filter(({ id, gets }) => gets > 0 && imported.stores.get(id)?.state === 'Disconnected'),
   );
-  return ids.length > 0 && fact('risk', ['plan.awaits', ids], [], { stores: ids });
+  return ids.length > 0 && makeFact('risk', ['plan.awaits', ids], [], { stores: ids });
 }
 
 /**
  * Warns if balancing may not settle. Between two stores scored by free space alone, a move that levels their free space in PD's estimate
  * may overshoot on the disks.
  */
-function unsettled({ stores, isBalanced }: Plan): Fact | false {
+function unsettled({ stores, isBalanced }: ClusterChangePlan): ClusterFact | false {
   const ids = idsOf(stores.filter(({ is, isScarce }) => is !== 'leaving' && isScarce));
-  return isBalanced && ids.length > 1 && fact('risk', ['plan.unsettled', ids], [], { stores: ids });
+  return isBalanced && ids.length > 1 && makeFact('risk', ['plan.unsettled', ids], [], { stores: ids });
 }
 
-function space(plan: Plan): Fact | false {
+function space(plan: ClusterChangePlan): ClusterFact | false {
   const { stores, changed, stuck, guessed, otherwise } = plan;
   const growing = stores.filter(({ before, after }) => after.mib > before.mib);
   const unknown = idsOf(growing.filter(({ after }) => after.used === null));
   if (unknown.length > 0)
-    return fact('unknown', ['plan.no-disks', unknown], [['plan.room-assumed']], { stores: unknown });
+    return makeFact('unknown', ['plan.no-disks', unknown], [['plan.room-assumed']], { stores: unknown });
   const full = storesThatFillUp(plan);
   if (otherwise !== null) {
     const lacking = guessed.filter((id) => plan.imported.stores.has(id));
-    return fact('unknown', ['plan.no-used', lacking], [full.length > 0 && ['plan.may-fill', full]], {
+    return makeFact('unknown', ['plan.no-used', lacking], [full.length > 0 && ['plan.may-fill', full]], {
       stores: lacking,
     });
   }
@@ -183,7 +186,7 @@ function space(plan: Plan): Fact | false {
   const used = after.used ?? 0;
   const withRoom = stuck.length > 0 ? 'plan.fullest' : 'plan.fits';
   const { lowSpaceRatio } = changed.settings;
-  return fact(
+  return makeFact(
     filled.length > 0 || used >= CROWDED ? 'risk' : 'fine',
     [filled.length > 0 ? 'plan.fills' : withRoom, id, before.used ?? 0, used, guessed.includes(id)],
     [
@@ -197,16 +200,16 @@ function space(plan: Plan): Fact | false {
   );
 }
 
-function time(plan: Plan, figures: PlanReport): Fact | false {
+function time(plan: ClusterChangePlan, figures: PlanReport): ClusterFact | false {
   const { least, leastIfLarge, replicas, dropped, stuck, refusal } = plan;
   if (replicas + dropped === 0 || stuck.length > 0 || refusal !== null) return false;
-  if (figures.least.ms === null) return fact('unknown', ['plan.time-open', leastIfLarge.ms]);
-  if (least.limit === 'none') return fact('note', ['plan.at-once']);
+  if (figures.least.ms === null) return makeFact('unknown', ['plan.time-open', leastIfLarge.ms]);
+  if (least.limit === 'none') return makeFact('note', ['plan.at-once']);
   const isOpen =
     plan.guessed.length > 0 &&
     leastIfLarge.ms > least.ms &&
     !['add-peer', 'remove-peer'].includes(leastIfLarge.limit);
-  return fact(
+  return makeFact(
     'note',
     ['plan.least', least.ms],
     [...deciding(plan), isOpen && ['plan.maybe-snapshots', leastIfLarge.ms]],
@@ -215,7 +218,10 @@ function time(plan: Plan, figures: PlanReport): Fact | false {
 }
 
 /** Returns sentences on the limit that sets the plan's minimum time, and on how to raise that limit. */
-function deciding({ least: { limit, stores, perMinute }, changed }: Plan): ListWithFalse<Sentence> {
+function deciding({
+  least: { limit, stores, perMinute },
+  changed,
+}: ClusterChangePlan): ListWithFalse<Sentence> {
   if (limit === 'schedule-limit') return [['plan.schedule-limit', changed.settings.replicaLimit]];
   if (limit === 'snapshot-rate')
     return [['plan.snapshot-rate', SNAPSHOT_MIB_PER_S], stores.length > 0 && ['plan.receivers', stores]];
@@ -223,28 +229,33 @@ function deciding({ least: { limit, stores, perMinute }, changed }: Plan): ListW
   if (limit === 'add-peer' || store === undefined || store.state === 'Up')
     return [['plan.store-limit', limit, stores, perMinute]];
   return [
-    ['plan.own-limit', store.id, perMinute, isDown(store, changed)],
+    ['plan.own-limit', store.id, perMinute, isStoreDown(store, changed)],
     store.state === 'Down' ? ['plan.lift-by-delete', store.id] : ['plan.lift-again', store.id],
   ];
 }
 
 function traffic(
-  { mib, crossZoneMib, zones, isBalanced }: Plan,
+  { mib, crossZoneMib, zones, isBalanced }: ClusterChangePlan,
   { likelyCrossZoneMib: likely, usd }: PlanReport,
   price: number,
-): Fact | false {
+): ClusterFact | false {
   if (mib === 0 || zones.length < 2) return false;
   // Balancing picks its moves at random, so the traffic has no upper bound, only an estimate.
   if (isBalanced)
     return (
       likely !== null &&
-      fact('note', ['plan.traffic-about', likely, usdOf(likely, price), price], [['plan.from-leaders']])
+      makeFact(
+        'note',
+        ['plan.traffic-about', likely, trafficCostUsd(likely, price), price],
+        [['plan.from-leaders']],
+      )
     );
-  return fact(
+  return makeFact(
     'note',
     ['plan.traffic', crossZoneMib, usd, price],
     [
-      likely !== null && likely < crossZoneMib && ['plan.traffic-likely', likely, usdOf(likely, price)],
+      likely !== null &&
+        likely < crossZoneMib && ['plan.traffic-likely', likely, trafficCostUsd(likely, price)],
       ['plan.from-leaders'],
     ],
   );

@@ -1,10 +1,10 @@
-import { type Disk, isInReserve } from '../../model/placement/score.ts';
-import { type ImportedCluster, isDead } from '../cluster.ts';
+import { type Disk, isDiskNearlyFull } from '../../model/placement/score.ts';
+import { type ImportedCluster, isStoreDead } from '../cluster.ts';
 import { idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import type { ClusterChange } from './change.ts';
-import { type Layout, type PlannedRegion, type MoveReason, criticalZones } from './layout.ts';
-import { isStuck, obstacleOf } from './obstacle.ts';
+import { type ReplicaLayout, type PlannedRegion, type MoveReason, zonesNeededForMajority } from './layout.ts';
+import { isRegionMisplaced, whyRegionIsStuck } from './obstacle.ts';
 import { type MinDuration, minMoveDuration, NO_MIN_DURATION } from './duration.ts';
 import { restartRisks, type RestartRisks } from './restart.ts';
 
@@ -25,12 +25,12 @@ export interface PlanFigures {
   /** The Regions that PD cannot move off a leaving store, or cannot make satisfy their placement rules. */
   readonly stuck: readonly number[];
   readonly obstacle: Sentence | null;
-  readonly stores: readonly StoreFigures[];
-  readonly zones: readonly ZoneFigures[];
+  readonly stores: readonly StorePlanFigures[];
+  readonly zones: readonly ZoneLossFigures[];
   readonly restart: RestartRisks | null;
 }
 
-export interface StoreFigures {
+export interface StorePlanFigures {
   readonly id: number;
   readonly zone: string;
   readonly is: 'staying' | 'leaving' | 'new';
@@ -51,7 +51,7 @@ export interface StoreContents {
 }
 
 /** How many Regions the loss of a zone would stop: before the change, at any of its steps, and after it. */
-export interface ZoneFigures {
+export interface ZoneLossFigures {
   readonly zone: string;
   readonly before: number;
   readonly meanwhile: number;
@@ -68,11 +68,12 @@ export interface PlanInputs {
 }
 
 /** Computes a plan's results from the final placement of replicas. `inSnapshot` is the ratio of snapshot size to PD's Region size. */
-export function planFiguresOf(layout: Layout, setup: PlanInputs, inSnapshot: number): PlanFigures {
+export function planFiguresOf(layout: ReplicaLayout, setup: PlanInputs, inSnapshot: number): PlanFigures {
   const { sites, regions, reasons, dropped, crossZoneMib, likelyCrossZoneMib } = layout;
   const { imported, changed, change } = setup;
   const replicas = sum(sites, ({ gets }) => gets.replicas);
-  const stuck = change.restartMs === null ? regions.filter((placed) => isStuck(layout, placed)) : [];
+  const stuck =
+    change.restartMs === null ? regions.filter((placed) => isRegionMisplaced(layout, placed)) : [];
   // Prefer as the example a Region that blocks the removal of a store, which matters most to the operator.
   const isKept = ({ copies }: PlannedRegion): boolean =>
     copies.some(({ site }) => change.remove.includes(site.id));
@@ -82,15 +83,15 @@ export function planFiguresOf(layout: Layout, setup: PlanInputs, inSnapshot: num
     mib: sum(sites, ({ gets }) => gets.mib),
     range: [replicas, replicas],
     reasons: Object.fromEntries(reasons),
-    least: minDurationOf(layout, setup, inSnapshot),
+    least: minChangeDuration(layout, setup, inSnapshot),
     stuck: stuck.map(({ region }) => region.id),
-    obstacle: example === undefined ? null : obstacleOf(layout, example, changed.settings),
+    obstacle: example === undefined ? null : whyRegionIsStuck(layout, example, changed.settings),
     stores: sites.map((site) => {
       const { id, zone, first } = site;
       const origin = imported.stores.has(id) ? 'staying' : 'new';
       return {
         ...{ id, zone, gets: site.gets.replicas, fills: site.wasFull },
-        isScarce: site.disk !== null && isInReserve(site.disk, changed.settings),
+        isScarce: site.disk !== null && isDiskNearlyFull(site.disk, changed.settings),
         is: site.isLost ? 'leaving' : origin,
         before: { replicas: first.replicas, mib: first.mib, used: usedShare(first.disk) },
         after: { replicas: site.replicas, mib: site.mib, used: usedShare(site.disk) },
@@ -101,8 +102,8 @@ export function planFiguresOf(layout: Layout, setup: PlanInputs, inSnapshot: num
   };
 }
 
-export function minDurationOf(
-  layout: Layout,
+export function minChangeDuration(
+  layout: ReplicaLayout,
   { imported, change: { restartMs } }: PlanInputs,
   inSnapshot: number,
 ): MinDuration {
@@ -113,7 +114,7 @@ export function minDurationOf(
       inSnapshot,
       Math.max(1, replicaLimit + (layout.reasons.has('balance') ? regionLimit : 0)),
     );
-  const stores = idsOf(layout.sites).filter((id) => !isDead(id, imported));
+  const stores = idsOf(layout.sites).filter((id) => !isStoreDead(id, imported));
   return { ...NO_MIN_DURATION, limit: 'restart', stores, ms: stores.length * restartMs };
 }
 
@@ -121,10 +122,10 @@ function usedShare(disk: Disk | null): number | null {
   return disk === null ? null : 1 - disk.availableMib / disk.capacityMib;
 }
 
-function zonesOf({ regions }: Layout, { zones }: ImportedCluster): readonly ZoneFigures[] {
+function zonesOf({ regions }: ReplicaLayout, { zones }: ImportedCluster): readonly ZoneLossFigures[] {
   // A zone whose loss stops a Region after the change also did so at its last step, so `stoppedEver` includes that zone.
   const exposed = regions.filter(({ works, stoppedEver }) => works && stoppedEver.length > 0);
-  const afterwards = exposed.map(({ copies }) => criticalZones(copies, 'staysSilent'));
+  const afterwards = exposed.map(({ copies }) => zonesNeededForMajority(copies, 'staysSilent'));
   return [...zones.keys()].filter(Boolean).map((zone) => {
     const ever = exposed.filter(({ stoppedEver }) => stoppedEver.includes(zone));
     return {

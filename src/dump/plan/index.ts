@@ -6,14 +6,14 @@ import { missingRulesWarning } from '../missing-rules.ts';
 import { type ImportedCluster, runsScheduler } from '../cluster.ts';
 import { idsOf } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
-import { balance } from './balance.ts';
+import { balanceReplicas } from './balance.ts';
 import { parseChange } from './change.ts';
-import { changedCluster } from './changed.ts';
+import { clusterAfterCommands } from './changed.ts';
 import { type ClusterUsage, clusterUsageOf } from './disks.ts';
-import { type PlanFigures, planFiguresOf, minDurationOf, type PlanInputs } from './figures.ts';
+import { type PlanFigures, planFiguresOf, minChangeDuration, type PlanInputs } from './figures.ts';
 import type { MinDuration } from './duration.ts';
-import { type RefusedRemoval, refusalOf } from './refusal.ts';
-import { repair } from './repair.ts';
+import { type RefusedRemoval, removalsRefusedByPd } from './refusal.ts';
+import { repairRegionPlacement } from './repair.ts';
 import { initialLayout } from './start.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
@@ -21,7 +21,7 @@ import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
  * The predicted result of a planned cluster change. If the pasted texts lack `used_size`, the values assume the fullest possible disks.
  * `planReportOf` withholds the values that are uncertain.
  */
-export interface Plan extends PlanFigures, PlanInputs {
+export interface ClusterChangePlan extends PlanFigures, PlanInputs {
   /** True if the plan includes PD's Region balancing, which then also runs when the change is simulated. */
   readonly isBalanced: boolean;
   readonly refusal: RefusedRemoval | null;
@@ -41,19 +41,22 @@ const TRIED_REGIONS = 20_000;
 const TRIES_MAX = 41;
 
 /** Works out what PD would do after the change that `text` describes. */
-export function planOf(imported: ImportedCluster, text: string): Result<Plan, Sentence> {
+export function planClusterChange(
+  imported: ImportedCluster,
+  text: string,
+): Result<ClusterChangePlan, Sentence> {
   const lacking = whyNoPlan(imported);
   if (lacking !== null) return fail(lacking);
   const parsed = parseChange(text, imported);
   if (!parsed.ok) return parsed;
   if (parsed.value.replicas !== null && !imported.rules.some(isDefaultRule))
     return fail(['plan.no-default-rule']);
-  const refusal = refusalOf(imported, parsed.value);
+  const refusal = removalsRefusedByPd(imported, parsed.value);
   const change = {
     ...parsed.value,
     remove: parsed.value.remove.filter((id) => refusal?.stores.includes(id) !== true),
   };
-  const setup = { imported, change, changed: changedCluster(imported, change) };
+  const setup = { imported, change, changed: clusterAfterCommands(imported, change) };
   const { regionLimit, isHalted } = imported.settings;
   const isBalanced =
     change.add.length > 0 &&
@@ -95,11 +98,11 @@ function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, i
     : 1;
   const tries = Array.from({ length: count }, (_, seed) => {
     const layout = initialLayout(imported, changed, holdings);
-    if (change.restartMs === null) repair(layout, changed.settings);
-    if (isBalanced) balance(layout, changed.settings.tolerantSizeRatio, Rng.fromSeed(seed));
+    if (change.restartMs === null) repairRegionPlacement(layout, changed.settings);
+    if (isBalanced) balanceReplicas(layout, changed.settings.tolerantSizeRatio, Rng.fromSeed(seed));
     return {
       ...planFiguresOf(layout, setup, inSnapshot),
-      leastIfLarge: minDurationOf(layout, setup, holdings.inSnapshot),
+      leastIfLarge: minChangeDuration(layout, setup, holdings.inSnapshot),
     };
   }).sort((a, b) => a.replicas - b.replicas);
   return widened(must(tries[count >> 1], 'the median try'), tries);

@@ -3,7 +3,7 @@ import { fitRegion, type RegionFit, type Replica } from '../../model/placement/f
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { addCount, unique } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
-import { costOf } from '../store-limit.ts';
+import { storeLimitCostOfMove } from '../store-limit.ts';
 import { isMajority } from '../voting.ts';
 import type { PlannedStore } from './planned-store.ts';
 
@@ -39,7 +39,7 @@ export interface PlacementDemand {
 }
 
 /** The placement of all replicas during a plan. Replicas are added and removed instantly, and every step is counted. */
-export class Layout {
+export class ReplicaLayout {
   readonly reasons = new Map<MoveReason, number>();
   /** The replicas that must be placed, keyed by the zones of the stores that could take them. */
   readonly demands = new Map<string, PlacementDemand>();
@@ -90,7 +90,7 @@ export class Layout {
       (waits(each) - waits(best) || each.score - best.score) < 0 ? each : best,
     );
     const zones = zonesAmong(choices);
-    const leader = leaderOf(placed);
+    const leader = leaderStoreOfRegion(placed);
     if (leader.zone !== site.zone && leader.zone !== '' && site.zone !== '') this.likelyCrossZoneMib += mib;
     // Any voter may be the leader by the time of the move, and send the snapshot.
     const mayCross = ({ site: sender, role: own }: PlannedReplica): boolean =>
@@ -111,14 +111,14 @@ export class Layout {
     const others = placed.copies.filter((each) => each !== old);
     // PD may just as well pick an equally good store in another zone, so record the risk of those choices too.
     for (const other of zones)
-      if (other.zone !== site.zone) recordCriticalZones(placed, [...others, { ...copy, site: other }]);
+      if (other.zone !== site.zone) recordZoneLossRisks(placed, [...others, { ...copy, site: other }]);
     this.set(placed, [...others, copy]);
   }
 
   drop(placed: PlannedRegion, old: PlannedReplica): void {
     this.dropped++;
     for (const orphan of this.fitOf(placed).orphans)
-      recordCriticalZones(
+      recordZoneLossRisks(
         placed,
         placed.copies.filter((each) => each !== orphan),
       );
@@ -137,7 +137,7 @@ export class Layout {
       : copies.find(({ role, staysSilent }) => role === 'follower' && !staysSilent);
     placed.copies = copies.map((copy) => (copy === heir ? { ...copy, role: 'leader' } : copy));
     placed.fit = null;
-    recordCriticalZones(placed, placed.copies);
+    recordZoneLossRisks(placed, placed.copies);
   }
 
   private demand(choices: readonly PlannedStore[], zones: readonly PlannedStore[], mib: number): void {
@@ -147,7 +147,7 @@ export class Layout {
       .join('\n');
     const demand = this.demands.get(key) ?? { sites: new Set(), cost: 0, mib: 0 };
     for (const site of choices) demand.sites.add(site);
-    demand.cost += costOf(mib);
+    demand.cost += storeLimitCostOfMove(mib);
     demand.mib += mib;
     this.demands.set(key, demand);
   }
@@ -157,7 +157,7 @@ export function hasPlannedLeader({ copies }: PlannedRegion): boolean {
   return copies.some(({ role }) => role === 'leader');
 }
 
-export function leaderOf({ copies }: PlannedRegion): PlannedStore {
+export function leaderStoreOfRegion({ copies }: PlannedRegion): PlannedStore {
   return must(
     copies.find(({ role }) => role === 'leader'),
     'the leader that sends the snapshot',
@@ -167,7 +167,7 @@ export function leaderOf({ copies }: PlannedRegion): PlannedStore {
 const NONE: readonly string[] = [];
 
 /** Returns the zones whose loss would leave these replicas without a majority of voters. */
-export function criticalZones(
+export function zonesNeededForMajority(
   copies: readonly PlannedReplica[],
   silence: 'isSilent' | 'staysSilent',
 ): readonly string[] {
@@ -185,7 +185,9 @@ function zonesAmong(sites: readonly PlannedStore[]): PlannedStore[] {
 }
 
 /** Records which zones' loss would stop the Region if it passed through the placement `copies`. */
-export function recordCriticalZones(placed: PlannedRegion, copies: readonly PlannedReplica[]): void {
-  const more = criticalZones(copies, 'isSilent').filter((zone) => !placed.stoppedEver.includes(zone));
+export function recordZoneLossRisks(placed: PlannedRegion, copies: readonly PlannedReplica[]): void {
+  const more = zonesNeededForMajority(copies, 'isSilent').filter(
+    (zone) => !placed.stoppedEver.includes(zone),
+  );
   if (more.length > 0) placed.stoppedEver = [...placed.stoppedEver, ...more];
 }

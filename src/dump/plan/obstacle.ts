@@ -1,19 +1,23 @@
 import { storesToAdd, storesToReplace } from '../../model/placement/choose.ts';
-import { isRuleSatisfied, isSatisfied } from '../../model/placement/fit.ts';
+import { isRuleSatisfied, areAllRulesSatisfied } from '../../model/placement/fit.ts';
 import { meetsConstraints } from '../../model/placement/labels.ts';
 import { idsOf } from '../lists.ts';
-import { type RepairKind, type ImportedSettings, settingThatBlocks } from '../settings.ts';
+import { type RepairKind, type ImportedSettings, settingThatBlocksRepair } from '../settings.ts';
 import type { Sentence } from '../words/index.ts';
-import { hasPlannedLeader, type Layout, type PlannedRegion } from './layout.ts';
+import { hasPlannedLeader, type ReplicaLayout, type PlannedRegion } from './layout.ts';
 import { replicasToReplace, repairKindOf } from './repair.ts';
 
 /** True if a Region still has a replica on a store that is being emptied, or does not satisfy its placement rules. */
-export function isStuck(layout: Layout, placed: PlannedRegion): boolean {
-  return placed.copies.some(({ site }) => site.isLost) || !isSatisfied(layout.fitOf(placed));
+export function isRegionMisplaced(layout: ReplicaLayout, placed: PlannedRegion): boolean {
+  return placed.copies.some(({ site }) => site.isLost) || !areAllRulesSatisfied(layout.fitOf(placed));
 }
 
 /** Why PD can do no more for a Region that is stuck. */
-export function obstacleOf(layout: Layout, placed: PlannedRegion, settings: ImportedSettings): Sentence {
+export function whyRegionIsStuck(
+  layout: ReplicaLayout,
+  placed: PlannedRegion,
+  settings: ImportedSettings,
+): Sentence {
   const { region, copies, works } = placed;
   const { id } = region;
   if (!hasPlannedLeader(placed)) return [works ? 'plan.no-leader' : 'plan.no-majority', id];
@@ -22,7 +26,7 @@ export function obstacleOf(layout: Layout, placed: PlannedRegion, settings: Impo
     .fits.find((own) => !isRuleSatisfied(own) || own.replicas.some(({ site }) => site.isLost));
   const [lost] = short === undefined ? [] : replicasToReplace(short, settings);
   const wanted: RepairKind = short === undefined ? 'surplus' : 'missing';
-  const setting = settingThatBlocks(lost === undefined ? wanted : repairKindOf(lost.site), settings);
+  const setting = settingThatBlocksRepair(lost === undefined ? wanted : repairKindOf(lost.site), settings);
   if (setting !== null)
     return setting[0] === 'replica-schedule-limit' ? ['plan.no-limit'] : ['plan.switched-off', ...setting];
   const silent = idsOf(copies.filter(({ staysSilent }) => staysSilent).map(({ site }) => site));

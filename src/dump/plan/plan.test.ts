@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { formatStatement } from '../../model/words/statement.ts';
-import { pdCtlOutput, regionText, rowKey, type ClusterSketch, storeText } from '../compose.ts';
-import { simulationOf } from '../document/index.ts';
-import { importedFrom } from '../testing.ts';
+import {
+  pdCtlOutput,
+  pdCtlRegionOutput,
+  encodedTidbRowKey,
+  type ClusterSketch,
+  pdCtlStoreOutput,
+} from '../compose.ts';
+import { scenarioOfImportedCluster } from '../document/index.ts';
+import { clusterFromTexts } from '../testing.ts';
 import { english } from '../words/index.ts';
 import { parseChange } from './change.ts';
 import { configShowText, planForTest } from './testing.ts';
@@ -23,7 +29,7 @@ function cluster(each: number, count: number, status: object = {}): ClusterSketc
       const voters = ZONES.map((__, z) => z * each + 1 + (i % each));
       return {
         id: 100 + i,
-        start: i === 0 ? '' : rowKey(100 + i),
+        start: i === 0 ? '' : encodedTidbRowKey(100 + i),
         voters,
         leader: voters[Math.floor(i / each) % 3] ?? 0,
         mib: 200,
@@ -139,7 +145,7 @@ describe('a plan', () => {
 
 describe('the text of a change', () => {
   const sketch = cluster(2, 6);
-  const imported = importedFrom(storeText(sketch), regionText(sketch));
+  const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
   const read = (text: string) => {
     const change = parseChange(text, imported);
     if (!change.ok) return formatStatement(change.error, english);
@@ -191,7 +197,7 @@ test('a rehearsal of any size fits into a run, and carries no name, address or l
     'remove 1; add 1 zone=atlantis tenant=initech',
     pdCtlOutput('config placement-rules show', [rule]),
   );
-  const { scenario } = simulationOf(plan.imported, { plan });
+  const { scenario } = scenarioOfImportedCluster(plan.imported, { plan });
   expect(plan.least.ms).toBeGreaterThan(3_600_000);
   expect((scenario?.rehearsal?.leastS ?? 0) / (scenario?.rehearsal?.speedup ?? 0)).toBeLessThan(300);
   expect(scenario?.cluster.placement?.rules).toHaveLength(1);

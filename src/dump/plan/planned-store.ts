@@ -1,11 +1,11 @@
-import { isSpecialUse, type Labelled, type Labels } from '../../model/placement/labels.ts';
+import { isSpecialUseStore, type Labelled, type Labels } from '../../model/placement/labels.ts';
 import { type Disk, regionScore, type ScoredStore } from '../../model/placement/score.ts';
-import { type ImportedCluster, isDead, isDown, zoneOf } from '../cluster.ts';
+import { type ImportedCluster, isStoreDead, isStoreDown, zoneOfStore } from '../cluster.ts';
 import { labelledStore } from '../fit.ts';
 import { isLowOnSpace, mayReceiveReplicas } from '../room.ts';
 import type { ImportedSettings } from '../settings.ts';
-import { costOf, LIFTED_STORE_LIMIT, removalCostOf } from '../store-limit.ts';
-import { diskAtSize, type StoreUsage } from './disks.ts';
+import { storeLimitCostOfMove, LIFTED_STORE_LIMIT, storeLimitCostOfRemoval } from '../store-limit.ts';
+import { diskWithDataSize, type StoreUsage } from './disks.ts';
 
 export interface MoveTotals {
   replicas: number;
@@ -50,14 +50,14 @@ export class PlannedStore implements Labelled {
     const store = imported.stores.get(id);
     const limits = imported.settings.usesStoreLimits ? imported.storeLimits.get(id) : undefined;
     this.labels = labelledStore(id, imported).labels;
-    this.zone = zoneOf(id, imported);
+    this.zone = zoneOfStore(id, imported);
     this.isLost = store?.state !== 'Up';
-    this.isDead = isDead(id, imported);
-    this.isReserved = isSpecialUse(this);
+    this.isDead = isStoreDead(id, imported);
+    this.isReserved = isSpecialUseStore(this);
     this.addLimit = limits?.addPeer ?? LIFTED_STORE_LIMIT;
     this.removeLimit = limits?.removePeer ?? LIFTED_STORE_LIMIT;
     this.isTarget = store !== undefined && mayReceiveReplicas(store, imported);
-    this.isDown = store !== undefined && isDown(store, imported);
+    this.isDown = store !== undefined && isStoreDown(store, imported);
     this.weight = store?.regionWeight ?? 1;
     this.settings = imported.settings;
     this.mib = first.mib;
@@ -66,7 +66,7 @@ export class PlannedStore implements Labelled {
   }
 
   get disk(): Disk | null {
-    return diskAtSize(this.first, this.mib);
+    return diskWithDataSize(this.first, this.mib);
   }
 
   get takesReplicas(): boolean {
@@ -93,11 +93,11 @@ export class PlannedStore implements Labelled {
   }
 
   get(mib: number): void {
-    this.count(this.gets, mib, 1, costOf(mib));
+    this.count(this.gets, mib, 1, storeLimitCostOfMove(mib));
   }
 
   give(mib: number): void {
-    this.count(this.gives, mib, -1, removalCostOf(mib, this.isDown));
+    this.count(this.gives, mib, -1, storeLimitCostOfRemoval(mib, this.isDown));
   }
 
   private count(flow: MoveTotals, mib: number, sign: 1 | -1, cost: number): void {
@@ -121,7 +121,7 @@ export class PlannedStore implements Labelled {
     return {
       regionMib,
       weight: this.weight,
-      disk: this.scoresDisks ? diskAtSize(this.first, regionMib) : null,
+      disk: this.scoresDisks ? diskWithDataSize(this.first, regionMib) : null,
     };
   }
 }

@@ -2,11 +2,11 @@ import { Rng } from '../../base/rng.ts';
 import {
   pdCtlOutput,
   type RegionSketch,
-  regionText,
-  rowKey,
+  pdCtlRegionOutput,
+  encodedTidbRowKey,
   type ClusterSketch,
   type StoreSketch,
-  storeText,
+  pdCtlStoreOutput,
 } from '../compose.ts';
 import { sum } from '../lists.ts';
 
@@ -15,7 +15,7 @@ import { sum } from '../lists.ts';
  * simulations. Zones differ in size, stores in load, and Regions in size. Some clusters have TiFlash, a dead store or misplaced replicas.
  * With `isUneven`, the cluster also has lagging or down replicas, and unequal disks, weights and limits.
  */
-export function randomChange(
+export function randomClusterAndChange(
   regionCount: number,
   seed: number,
   isUneven = false,
@@ -63,7 +63,7 @@ export function randomChange(
         ),
       },
       learners: tiflash.length > 0 && i >= regionCount / 2 ? [any(tiflash, 0)] : [],
-      start: i === 0 ? '' : rowKey(100 + i),
+      start: i === 0 ? '' : encodedTidbRowKey(100 + i),
       mib: rng.chance(1, 8) ? 1 : rng.between(2, largest),
       written: rng.below(50_000),
     };
@@ -102,7 +102,7 @@ export function randomChange(
   const sketch = isUneven
     ? withUnequalDisks(withLaggingPeers({ stores, regions }, rng), isTight, rng)
     : { stores, regions };
-  const text = storeText(sketch) + regionText(sketch) + pdCtlOutput('config show', config);
+  const text = pdCtlStoreOutput(sketch) + pdCtlRegionOutput(sketch) + pdCtlOutput('config show', config);
   return { text, plan };
 }
 

@@ -13,7 +13,7 @@ export interface RefusedRemoval {
  * Returns the removals that PD refuses once the other steps are done; null if it accepts all. PD counts every store that was not deleted,
  * including dead ones and TiFlash (pd: server/cluster/cluster.go, checkReplicaBeforeOfflineStore).
  */
-export function refusalOf(
+export function removalsRefusedByPd(
   { stores, settings, evicted }: ImportedCluster,
   { remove, add, replicas }: ClusterChange,
 ): RefusedRemoval | null {

@@ -2,15 +2,15 @@ import { storesToAdd, storesToImprove, storesToReplace } from '../../model/place
 import { isRuleSatisfied, type RuleFit } from '../../model/placement/fit.ts';
 import { isolationScore, labelOf } from '../../model/placement/labels.ts';
 import { allowsLeader, type PlacementRule } from '../../model/placement/rules.ts';
-import { type RepairKind, type ImportedSettings, settingThatBlocks } from '../settings.ts';
-import { type PlannedReplica, hasPlannedLeader, type Layout, type PlannedRegion } from './layout.ts';
+import { type RepairKind, type ImportedSettings, settingThatBlocksRepair } from '../settings.ts';
+import { type PlannedReplica, hasPlannedLeader, type ReplicaLayout, type PlannedRegion } from './layout.ts';
 import type { PlannedStore } from './planned-store.ts';
 
 /** The most repair steps for one Region. No Region needs this many; the cap stops rules that undo each other's work. */
 const STEPS_MAX = 40;
 
 /** Repairs each Region as PD's rule checker would, until no step is left (pd: pkg/schedule/checker/rule_checker.go). */
-export function repair(layout: Layout, settings: ImportedSettings): void {
+export function repairRegionPlacement(layout: ReplicaLayout, settings: ImportedSettings): void {
   if (settings.isHalted || settings.replicaLimit === 0) return;
   const isolated = new Map<PlacementRule, Set<string>>();
 
@@ -28,12 +28,12 @@ export const repairKindOf = ({ isDown }: PlannedStore): RepairKind => (isDown ? 
 
 /** Makes one repair step on a Region. Returns false if there is nothing to do, or nothing can be done. */
 function step(
-  layout: Layout,
+  layout: ReplicaLayout,
   placed: PlannedRegion,
   isolated: Map<PlacementRule, Set<string>>,
   settings: ImportedSettings,
 ): boolean {
-  const may = (kind: RepairKind): boolean => settingThatBlocks(kind, settings) === null;
+  const may = (kind: RepairKind): boolean => settingThatBlocksRepair(kind, settings) === null;
   const { fits, orphans } = layout.fitOf(placed);
   const spare = orphans.at(-1);
   const isWell = (own: RuleFit<PlannedReplica>): boolean =>
@@ -67,13 +67,13 @@ export function replicasToReplace(
 }
 
 function replaceLost(
-  layout: Layout,
+  layout: ReplicaLayout,
   placed: PlannedRegion,
   own: RuleFit<PlannedReplica>,
   settings: ImportedSettings,
 ): boolean {
   return replicasToReplace(own, settings).some((old) => {
-    if (settingThatBlocks(repairKindOf(old.site), settings) !== null) return false;
+    if (settingThatBlocksRepair(repairKindOf(old.site), settings) !== null) return false;
     const choices = storesToReplace(own, old, layout.openTo(placed));
     if (choices.length > 0) layout.copy(placed, choices, old.role, old.site.isDead ? 'down' : 'leaving', old);
     return choices.length > 0;
@@ -81,7 +81,7 @@ function replaceLost(
 }
 
 function addMissing(
-  layout: Layout,
+  layout: ReplicaLayout,
   placed: PlannedRegion,
   { rule, replicas }: RuleFit<PlannedReplica>,
 ): boolean {
@@ -93,7 +93,7 @@ function addMissing(
 
 /** Corrects the role of one replica. That moves no data, but decides who sends the snapshots and who counts in a majority. */
 function changeRole(
-  layout: Layout,
+  layout: ReplicaLayout,
   placed: PlannedRegion,
   { rule, wrongRole: [wrong] }: RuleFit<PlannedReplica>,
 ): boolean {
@@ -130,7 +130,7 @@ function changeRole(
  * all stores for all Regions would take minutes.
  */
 function isolate(
-  layout: Layout,
+  layout: ReplicaLayout,
   placed: PlannedRegion,
   own: RuleFit<PlannedReplica>,
   isolated: Map<PlacementRule, Set<string>>,

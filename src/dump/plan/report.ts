@@ -1,15 +1,15 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { PlanFigures } from './figures.ts';
-import type { Plan } from './index.ts';
+import type { ClusterChangePlan } from './index.ts';
 
 export type PlanReport = ReturnType<typeof planReportOf>;
 
 /** Returns a plan's results as shown to users and in JSON. A value that the texts leave uncertain is null. */
-export function planReportOf(plan: Plan, usdPerGb: number) {
+export function planReportOf(plan: ClusterChangePlan, usdPerGb: number) {
   const { range, crossZoneMib, least, leastIfLarge, restart, refusal, guessed, otherwise } = plan;
   const agreed = <T>(of: (figures: PlanFigures) => T): T | null =>
-    otherwise === null || samePlain(of(plan), of(otherwise)) ? of(plan) : null;
+    otherwise === null || isDeepEqual(of(plan), of(otherwise)) ? of(plan) : null;
   const ends = refusal === null && plan.stuck.length === 0;
   // If the size on disk is unknown and no store limit slows the change, its snapshots could take any time.
   const isTimed = ends && (least.ms > 0 || leastIfLarge.ms === 0);
@@ -20,7 +20,7 @@ export function planReportOf(plan: Plan, usdPerGb: number) {
     reasons: agreed(({ reasons }) => reasons),
     ...{ range, crossZoneMib, restart },
     likelyCrossZoneMib: agreed(({ likelyCrossZoneMib }) => likelyCrossZoneMib),
-    usd: usdOf(crossZoneMib, usdPerGb),
+    usd: trafficCostUsd(crossZoneMib, usdPerGb),
     least: { ...least, ms: isTimed ? least.ms : null },
     stuck: agreed(({ stuck }) => stuck),
     refused: refusal?.stores ?? [],
@@ -45,6 +45,6 @@ export function planReportOf(plan: Plan, usdPerGb: number) {
   };
 }
 
-export function usdOf(mib: number, usdPerGb: number): number {
+export function trafficCostUsd(mib: number, usdPerGb: number): number {
   return ((mib * MIB) / 1e9) * usdPerGb;
 }

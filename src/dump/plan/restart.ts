@@ -1,9 +1,9 @@
-import { type ImportedCluster, zoneOf } from '../cluster.ts';
+import { type ImportedCluster, zoneOfStore } from '../cluster.ts';
 import { addCount, sortedUnique, maxBy, idsOf, unique } from '../lists.ts';
 import {
   storesNeededToCommit,
   hasMajority,
-  isServing,
+  isRegionServing,
   replicaHealthOf,
   storesNeededForMajority,
   votersOf,
@@ -26,7 +26,7 @@ export interface RestartRisks {
 export function restartRisks(today: ImportedCluster): RestartRisks {
   const causes = today.regions
     .map((region) => {
-      const serves = isServing(region, today);
+      const serves = isRegionServing(region, today);
       return {
         id: region.id,
         serves,
@@ -45,7 +45,7 @@ export function restartRisks(today: ImportedCluster): RestartRisks {
 }
 
 function worstLoss(today: ImportedCluster): RestartRisks['worst'] {
-  const zones = new Map([...today.stores.keys()].map((id) => [id, zoneOf(id, today)]));
+  const zones = new Map([...today.stores.keys()].map((id) => [id, zoneOfStore(id, today)]));
   const stops = new Map<number, Map<string, number>>();
   for (const region of today.regions.filter((each) => hasMajority(each, today))) {
     const living = votersOf(region).filter((id) => replicaHealthOf(id, region, today) !== 'silent');

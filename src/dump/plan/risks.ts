@@ -1,10 +1,16 @@
 import { idsOf } from '../lists.ts';
 import { adjustForDrAutoSync } from '../questions/dr-auto-sync.ts';
-import { type Fact, fact, withoutFalse, type ListWithFalse, FACT_STATES } from '../questions/fact.ts';
+import {
+  type ClusterFact,
+  makeFact,
+  withoutFalse,
+  type ListWithFalse,
+  FACT_STATES,
+} from '../questions/fact.ts';
 import type { Sentence } from '../words/index.ts';
 import { hasMajority } from '../voting.ts';
-import { RESTART_MS } from './change.ts';
-import type { Plan } from './index.ts';
+import { ASSUMED_RESTART_MS } from './change.ts';
+import type { ClusterChangePlan } from './index.ts';
 import type { PlanReport } from './report.ts';
 import type { RestartRisks } from './restart.ts';
 
@@ -16,26 +22,28 @@ const ABOUT_ZONES: ReadonlySet<Sentence[0]> = new Set(['dr.zone', 'dr.unknown', 
  * Returns facts on what the loss of a zone would do during and after a plan. `losses` has the facts about losses today, which cover more
  * than majorities: PD's members, lagging replicas and DR auto-sync.
  */
-export function zoneFacts(
-  { zones, stores, imported }: Plan,
+export function planZoneLossFacts(
+  { zones, stores, imported }: ClusterChangePlan,
   figures: PlanReport,
-  losses: readonly Fact[],
-): ListWithFalse<Fact> {
+  losses: readonly ClusterFact[],
+): ListWithFalse<ClusterFact> {
   if (zones.length < 2) return [];
   const stopped = imported.regions.filter((region) => !hasMajority(region, imported)).length;
   const besides: Sentence | false = stopped > 0 && ['loss.besides', stopped];
   const full = idsOf(stores.filter(({ is, fills }) => is !== 'leaving' && fills));
-  const endangered = zones.flatMap(({ zone, before, meanwhile, after, regions }, i): Fact[] => {
+  const endangered = zones.flatMap(({ zone, before, meanwhile, after, regions }, i): ClusterFact[] => {
     const about = { regions, stores: idsOf(stores.filter((store) => store.zone === zone)) };
     if (figures.zones[i]?.meanwhile === null || figures.zones[i]?.after === null)
-      return [fact(before > 0 ? 'risk' : 'unknown', ['plan.zone-open', zone, before], [besides], about)];
+      return [makeFact(before > 0 ? 'risk' : 'unknown', ['plan.zone-open', zone, before], [besides], about)];
     const more: ListWithFalse<Sentence> = [
       besides,
       meanwhile > before && after <= before && ['plan.passing'],
       after > before && ['plan.less-isolated'],
       after > before && full.length > 0 && ['plan.full', full],
     ];
-    return meanwhile === 0 ? [] : [fact('risk', ['plan.zone', zone, before, meanwhile, after], more, about)];
+    return meanwhile === 0
+      ? []
+      : [makeFact('risk', ['plan.zone', zone, before, meanwhile, after], more, about)];
   });
   if (endangered.length > 0) return endangered;
   const [worst] = losses
@@ -46,40 +54,42 @@ export function zoneFacts(
     .sort((a, b) => FACT_STATES.indexOf(a.state) - FACT_STATES.indexOf(b.state));
   if (worst !== undefined)
     return [
-      fact(worst.state, ['plan.zones-as-today'], [worst.says, ...worst.more], {
+      makeFact(worst.state, ['plan.zones-as-today'], [worst.says, ...worst.more], {
         regions: worst.regions,
         stores: worst.stores,
       }),
     ];
-  return [fact(besides === false ? 'fine' : 'note', ['plan.zones-safe'], [besides])];
+  return [makeFact(besides === false ? 'fine' : 'note', ['plan.zones-safe'], [besides])];
 }
 
-export function restartFacts(
-  { least, change, imported }: Plan,
+export function rollingRestartFacts(
+  { least, change, imported }: ClusterChangePlan,
   { regions, stores, stopped, lagging, worst }: RestartRisks,
-): ListWithFalse<Fact> {
+): ListWithFalse<ClusterFact> {
   const ms = change.restartMs ?? 0;
   const led = imported.regions.filter(({ leader }) => leader !== 0).length;
   const others = new Set([...stopped, ...lagging]);
   const stopping = regions.filter((id) => !others.has(id));
-  const [anyStore] = withoutFalse(adjustForDrAutoSync([fact('fine', ['all.any-store'])], imported));
+  const [anyStore] = withoutFalse(adjustForDrAutoSync([makeFact('fine', ['all.any-store'])], imported));
   return [
-    stopped.length > 0 && fact('broken', ['plan.restart-stopped', stopped], [], { regions: stopped }),
+    stopped.length > 0 && makeFact('broken', ['plan.restart-stopped', stopped], [], { regions: stopped }),
     stopping.length > 0 &&
-      fact('broken', ['plan.restart-stops', stopping, stores], [], { regions: stopping, stores }),
-    lagging.length > 0 && fact('risk', ['plan.restart-waits', lagging], [], { regions: lagging, stores }),
+      makeFact('broken', ['plan.restart-stops', stopping, stores], [], { regions: stopping, stores }),
+    lagging.length > 0 && makeFact('risk', ['plan.restart-waits', lagging], [], { regions: lagging, stores }),
     regions.length === 0 &&
       anyStore !== undefined &&
-      (anyStore.state === 'fine' ? fact('fine', ['plan.restart-safe']) : anyStore),
+      (anyStore.state === 'fine' ? makeFact('fine', ['plan.restart-safe']) : anyStore),
     ms >= imported.settings.storeDownMs
-      ? fact('risk', ['plan.restart-too-long', imported.settings.storeDownMs])
-      : fact('note', ['plan.restart-moves', led]),
-    fact(
+      ? makeFact('risk', ['plan.restart-too-long', imported.settings.storeDownMs])
+      : makeFact('note', ['plan.restart-moves', led]),
+    makeFact(
       'note',
       ['plan.least', least.ms],
-      [['plan.restart-time', least.stores.length, ms], ms === RESTART_MS && ['plan.restart-assumed']],
+      [['plan.restart-time', least.stores.length, ms], ms === ASSUMED_RESTART_MS && ['plan.restart-assumed']],
     ),
     worst !== null &&
-      fact('risk', ['plan.restart-zone', worst.zone, worst.store, worst.stop], [], { stores: [worst.store] }),
+      makeFact('risk', ['plan.restart-zone', worst.zone, worst.store, worst.stop], [], {
+        stores: [worst.store],
+      }),
   ];
 }

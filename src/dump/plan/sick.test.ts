@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { pdCtlOutput, type RegionSketch, rowKey, type ClusterSketch, type StoreSketch } from '../compose.ts';
-import { simulationOf } from '../document/index.ts';
-import { findingsOf } from '../questions/index.ts';
+import {
+  pdCtlOutput,
+  type RegionSketch,
+  encodedTidbRowKey,
+  type ClusterSketch,
+  type StoreSketch,
+} from '../compose.ts';
+import { scenarioOfImportedCluster } from '../document/index.ts';
+import { diagnoseCluster } from '../questions/index.ts';
 import { MINUTE } from '../time.ts';
 import { configShowText, planForTest } from './testing.ts';
 
@@ -45,7 +51,7 @@ function cluster({ each = 2, count = 60, mib = 96, gib = 500, all, own = {}, fiv
     const leader = voters.find((id) => !/Down|Disconnected/.test(ownOf(id).state ?? '')) ?? 0;
     return {
       id: 1_000 + i,
-      start: i === 0 ? '' : rowKey(i),
+      start: i === 0 ? '' : encodedTidbRowKey(i),
       voters,
       leader,
       mib,
@@ -104,7 +110,7 @@ describe('what is wrong already', () => {
 
   test('replicas that lag keep the facts from saying that any store may die', () => {
     const losses = (shape: Shape) =>
-      findingsOf(plan(shape, 'restart').imported, 0, ['loss']).sections[0]?.facts ?? [];
+      diagnoseCluster(plan(shape, 'restart').imported, 0, ['loss']).sections[0]?.facts ?? [];
     expect(losses({}).map(({ state }) => state)).not.toContain('risk');
     expect(
       losses(LAGGING)
@@ -186,7 +192,7 @@ describe('what PD will not do', () => {
     const refused = plan({ each: 1 }, 'remove 1');
     expect(refused.words).toMatch(/^broken: PD refuses this/);
     expect(refused.json).toMatchObject({ refused: [1], replicas: 0, least: { ms: null } });
-    expect(simulationOf(refused.imported, { plan: refused })).toMatchObject({ scenario: null });
+    expect(scenarioOfImportedCluster(refused.imported, { plan: refused })).toMatchObject({ scenario: null });
   });
 
   test('steps are one change in any order, and the answer says which comes first', () => {

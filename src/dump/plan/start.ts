@@ -1,11 +1,11 @@
-import { type ImportedCluster, replicasOf } from '../cluster.ts';
-import { roleOf } from '../fit.ts';
+import { type ImportedCluster, replicaStoresOf } from '../cluster.ts';
+import { replicaRoleOnStore } from '../fit.ts';
 import { unique } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
-import { simulatedRules } from '../simulated-rules.ts';
-import { hasMajority, isServing, replicaHealthOf, votersOf } from '../voting.ts';
+import { assumedPlacementRules } from '../simulated-rules.ts';
+import { hasMajority, isRegionServing, replicaHealthOf, votersOf } from '../voting.ts';
 import type { ClusterUsage } from './disks.ts';
-import { type PlannedReplica, recordCriticalZones, Layout, type PlannedRegion } from './layout.ts';
+import { type PlannedReplica, recordZoneLossRisks, ReplicaLayout, type PlannedRegion } from './layout.ts';
 import { PlannedStore } from './planned-store.ts';
 
 /**
@@ -16,23 +16,31 @@ export function initialLayout(
   today: ImportedCluster,
   changed: ImportedCluster,
   { byStore }: ClusterUsage,
-): Layout {
+): ReplicaLayout {
   const scoresDisks = [...byStore].every(
     ([id, { disk }]) => disk !== null || changed.stores.get(id)?.state !== 'Up',
   );
   const sites = new Map(
     [...byStore].map(([id, first]) => [id, new PlannedStore(id, first, changed, scoresDisks)]),
   );
-  const rulesOf = simulatedRules(changed);
+  const rulesOf = assumedPlacementRules(changed);
   const regions = changed.regions.map((region, i): PlannedRegion => {
     const now = today.regions[i] ?? region;
-    const leader = isServing(now, today) ? leaderOf(now, today) : undefined;
-    const copies = replicasOf(region).flatMap((id): PlannedReplica[] => {
+    const leader = isRegionServing(now, today) ? leaderOf(now, today) : undefined;
+    const copies = replicaStoresOf(region).flatMap((id): PlannedReplica[] => {
       const site = sites.get(id);
       if (site === undefined) return [];
       const isSilent = replicaHealthOf(id, now, today) === 'silent';
       const staysSilent = isSilent && replicaHealthOf(id, region, changed) === 'silent';
-      return [{ site, labels: site.labels, role: roleOf(id, leader, region.voters), isSilent, staysSilent }];
+      return [
+        {
+          site,
+          labels: site.labels,
+          role: replicaRoleOnStore(id, leader, region.voters),
+          isSilent,
+          staysSilent,
+        },
+      ];
     });
     const works = hasMajority(now, today);
     const stopped = works ? zonesThatStopToday(now, today, sites) : NONE;
@@ -46,10 +54,10 @@ export function initialLayout(
       stoppedEver: stopped,
     };
     // PD first completes a pending joint change, so the Region passes through its incoming configuration.
-    if (works && region.outgoing.length > 0) recordCriticalZones(placed, copies);
+    if (works && region.outgoing.length > 0) recordZoneLossRisks(placed, copies);
     return placed;
   });
-  return new Layout([...sites.values()], regions);
+  return new ReplicaLayout([...sites.values()], regions);
 }
 
 /** Returns a Region's leader. PD may still name a leader that has died, and then the first responding voter is taken as elected. */

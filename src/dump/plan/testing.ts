@@ -1,14 +1,17 @@
 import { formatStatement } from '../../model/words/statement.ts';
-import { pdCtlOutput, regionText, type ClusterSketch, storeText } from '../compose.ts';
-import { importedFrom } from '../testing.ts';
+import { pdCtlOutput, pdCtlRegionOutput, type ClusterSketch, pdCtlStoreOutput } from '../compose.ts';
+import { clusterFromTexts } from '../testing.ts';
 import { english } from '../words/index.ts';
 import { planFacts } from './facts.ts';
-import { planOf } from './index.ts';
+import { planClusterChange } from './index.ts';
 import { planReportOf } from './report.ts';
 
 /** Returns the plan for an invented cluster, with its facts, their English text and the values of `--json`. For tests only. */
 export function planForTest(sketch: ClusterSketch, text: string, ...more: string[]) {
-  const plan = planOf(importedFrom(storeText(sketch), regionText(sketch), ...more), text);
+  const plan = planClusterChange(
+    clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch), ...more),
+    text,
+  );
   if (!plan.ok) throw new Error(formatStatement(plan.error, english));
   const facts = planFacts(plan.value, 0.02);
   const words = facts

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { type RegionSketch, rowKey, type ClusterSketch } from '../compose.ts';
-import { findingsOf } from '../questions/index.ts';
+import { type RegionSketch, encodedTidbRowKey, type ClusterSketch } from '../compose.ts';
+import { diagnoseCluster } from '../questions/index.ts';
 import { configShowText, planForTest } from './testing.ts';
 
 /** Tests plans for random unhealthy and unequal clusters against a second calculation that shares no code with the planner. */
@@ -37,7 +37,7 @@ function draw(seed: number): { stores: Store[]; regions: RegionSketch[]; removed
     const former = ids.find((zone) => zone.includes(odd))?.find((each) => each !== odd) ?? 0;
     const leader = voters.find((each) => stateOf[each - 1] === 'Up' && !down.includes(each)) ?? 0;
     return {
-      ...{ id: 100 + i, start: i === 0 ? '' : rowKey(i), mib: MIB, voters, down },
+      ...{ id: 100 + i, start: i === 0 ? '' : encodedTidbRowKey(i), mib: MIB, voters, down },
       leader: is('no leader') ? 0 : leader,
       pending: is('pending') && odd !== leader ? [odd] : [],
       outgoing: is('joint') ? voters.map((each) => (each === odd ? former : each)) : [],
@@ -114,7 +114,7 @@ test('a scale-in agrees about what stops and what fits, and is no calmer than th
     const cluster = draw(seed);
     const { stores, regions, removed } = cluster;
     const { json, facts, imported } = planForTest(sketchOf(cluster), `remove ${removed}`, BY_ZONE);
-    const losses = findingsOf(imported, 0, ['loss']).sections[0]?.facts ?? [];
+    const losses = diagnoseCluster(imported, 0, ['loss']).sections[0]?.facts ?? [];
     const joint = regions.filter(({ outgoing }) => outgoing?.length !== 0).length;
     const zones = ZONES.map((zone, z) => {
       const own = stores.filter((store) => store.zone === zone);

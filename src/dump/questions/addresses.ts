@@ -1,10 +1,10 @@
 import type { ImportedCluster } from '../cluster.ts';
-import type { Fact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 
 const NAMED_MAX = 3;
 
 /** Adds the addresses of the stores that a finding names if their ids were made up, since such an id means nothing to the user. */
-export function withAddresses(about: Fact, imported: ImportedCluster): Fact {
+export function addStoreAddressesToFact(about: ClusterFact, imported: ImportedCluster): ClusterFact {
   const numbered = about.stores
     .flatMap((id) => imported.stores.get(id) ?? [])
     .filter(({ lacks }) => lacks?.id);

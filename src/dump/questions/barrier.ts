@@ -2,8 +2,8 @@ import type { ImportedCluster } from '../cluster.ts';
 import { sortedUnique, idsOf, unique } from '../lists.ts';
 import type { StreamActor } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact } from './fact.ts';
-import type { Fact } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 
 /** Matches the await-tree spans in which an actor only waits for another actor: for input, or for room in its output. */
 const WAITS_FOR_OTHERS = /Input|Output|^Merge|^Receiver|^dispatch|receive_barrier|^Epoch|^Subtask/;
@@ -16,12 +16,12 @@ const TIE = 0.02;
  * Finds the actor that holds up the barrier: of the actors that are busy themselves, the one in the oldest epoch. In an await-tree, a line
  * waits for the lines below it.
  */
-export function barrierFacts({ actors }: ImportedCluster): Fact[] {
+export function stuckBarrierFacts({ actors }: ImportedCluster): ClusterFact[] {
   if (actors.length === 0) return [];
   const busy = actors
     .flatMap((actor) => workOf(actor) ?? [])
     .sort((a, b) => a.epoch - b.epoch || b.ms - a.ms);
-  if (busy[0] === undefined) return [fact('unknown', ['barrier.elsewhere'], [], { symptom: 'barrier' })];
+  if (busy[0] === undefined) return [makeFact('unknown', ['barrier.elsewhere'], [], { symptom: 'barrier' })];
   const { id, ms, executor, call } = busy[0];
   const { epoch } = busy[0];
   const tied = busy.filter((each) => each.epoch === epoch && each.ms >= ms * (1 - TIE));
@@ -30,11 +30,11 @@ export function barrierFacts({ actors }: ImportedCluster): Fact[] {
       ? ['barrier.shared', tied.length, ms]
       : ['barrier.several', sortedUnique(idsOf(tied)), ms];
     const calls: Sentence = ['barrier.calls', unique(tied.map((each) => each.call)).join(', ')];
-    return [fact('risk', says, [calls, ['barrier.among', actors.length]], { symptom: 'barrier' })];
+    return [makeFact('risk', says, [calls, ['barrier.among', actors.length]], { symptom: 'barrier' })];
   }
   const isShared = busy.length > 1 && busy.every((each) => STATE_STORE.test(each.call));
   return [
-    fact(
+    makeFact(
       'risk',
       ['barrier.actor', id, ms, executor],
       [

@@ -1,20 +1,20 @@
 import { MIB } from '../../model/settings/setting.ts';
 import { missingRulesWarning } from '../missing-rules.ts';
-import { isDead, logLinesByRegion } from '../cluster.ts';
+import { isStoreDead, logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { rulesOfRegion } from '../fit.ts';
 import { sortedUnique, groupBy, maxBy, sum, idsOf } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge } from './log-age.ts';
-import { fact, withoutFalse } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
-import { isFull } from '../room.ts';
-import { canCommit, hasMajority, silentStoresOf, replicaHealthOf } from '../voting.ts';
+import { adjustFactForLogAge } from './log-age.ts';
+import { makeFact, withoutFalse } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
+import { isStoreFull } from '../room.ts';
+import { canRegionCommit, hasMajority, unresponsiveStoresOf, replicaHealthOf } from '../voting.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /** Returns findings on the health of stores and Regions at the time when the pasted texts were captured. */
-export function healthFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function healthFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const { regions, whole } = imported;
   const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
   const ofRegions = withoutFalse(brokenRegions(imported));
@@ -29,16 +29,16 @@ export function healthFacts(imported: ImportedCluster): ListWithFalse<Fact> {
     allUp &&
       regions.every(({ leader }) => leader !== 0) &&
       lacksManyLeaders(imported) &&
-      fact('risk', ['pd.few-leaders'], [['pd.restarted']]),
+      makeFact('risk', ['pd.few-leaders'], [['pd.restarted']]),
     leaderless(imported),
-    imported.settings.isHalted && fact('risk', ['all.halted']),
-    allUp && fact('fine', ['store.up', stores.length], [], { stores: idsOf(stores) }),
+    imported.settings.isHalted && makeFact('risk', ['all.halted']),
+    allUp && makeFact('fine', ['store.up', stores.length], [], { stores: idsOf(stores) }),
     whole.has('region') &&
       ofRegions.length === 0 &&
       regions.every(({ lacks }) => !lacks?.leader && !lacks?.health) &&
-      fact('fine', ['all.healthy', regions.length], [], { regions: idsOf(regions) }),
+      makeFact('fine', ['all.healthy', regions.length], [], { regions: idsOf(regions) }),
     ...imported.checks.map(({ what, found }) =>
-      fact(
+      makeFact(
         found === 0 ? 'fine' : 'note',
         ['region.check', what, found],
         [what === 'down-peer' && ['region.check-late']],
@@ -47,18 +47,18 @@ export function healthFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   ];
 }
 
-function leaderless(imported: ImportedCluster): Fact | false {
+function leaderless(imported: ImportedCluster): ClusterFact | false {
   const lines = logLinesByRegion('leaderless', imported);
   const regions = sortedUnique([...lines.keys()]);
   const atMs = maxBy([...lines.values()], (line) => line.atMs ?? 0)?.atMs ?? null;
-  const found = fact('risk', ['log.leaderless', regions], [['log.leaderless-why']], {
+  const found = makeFact('risk', ['log.leaderless', regions], [['log.leaderless-why']], {
     regions,
     symptom: 'down',
   });
-  return regions.length > 0 && adjustForAge(found, atMs, imported);
+  return regions.length > 0 && adjustFactForLogAge(found, atMs, imported);
 }
 
-function brokenRegions(imported: ImportedCluster): ListWithFalse<Fact> {
+function brokenRegions(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const { storeDownMs } = imported.settings;
   const lost = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
   const others = imported.regions.filter((region) => hasMajority(region, imported));
@@ -71,17 +71,20 @@ function brokenRegions(imported: ImportedCluster): ListWithFalse<Fact> {
     regions: idsOf(others.filter((region) => of(region).length > 0)),
     stores: sortedUnique(others.flatMap(of)),
   });
-  const down = having((region) => silentStoresOf(region, imported));
+  const down = having((region) => unresponsiveStoresOf(region, imported));
   const pending = having((region) =>
     region.pending.filter((store) => replicaHealthOf(store, region, imported) === 'lags'),
   );
-  const waiting = idsOf(others.filter((region) => !canCommit(region, imported)));
+  const waiting = idsOf(others.filter((region) => !canRegionCommit(region, imported)));
   const downMs = maxBy(others, (region) => region.downMs)?.downMs ?? 0;
   return [
     lost.length > 0 &&
-      fact('broken', ['region.no-majority', lost], [['region.recover']], { regions: lost, symptom: 'down' }),
+      makeFact('broken', ['region.no-majority', lost], [['region.recover']], {
+        regions: lost,
+        symptom: 'down',
+      }),
     unled.length > 0 &&
-      fact(
+      makeFact(
         isEveryStoreUp(imported) ? 'risk' : 'broken',
         ['region.no-leader', unled],
         [mayBeUnreported && ['pd.restarted']],
@@ -89,22 +92,22 @@ function brokenRegions(imported: ImportedCluster): ListWithFalse<Fact> {
           regions: unled,
         },
       ),
-    waiting.length > 0 && fact('risk', ['region.waits', waiting], [], { regions: waiting }),
-    holes.length > 0 && fact('risk', ['all.holes', holes], [], { regions: holes }),
+    waiting.length > 0 && makeFact('risk', ['region.waits', waiting], [], { regions: waiting }),
+    holes.length > 0 && makeFact('risk', ['all.holes', holes], [], { regions: holes }),
     ...fewVoters(others, imported),
     down.regions.length > 0 &&
-      fact(
+      makeFact(
         'risk',
         ['region.down', down.regions, down.stores],
         [downMs > 0 && ['store.silent', downMs], ['store.replaced', storeDownMs]],
         down,
       ),
     pending.regions.length > 0 &&
-      fact('risk', ['region.pending', pending.regions, pending.stores], [], pending),
+      makeFact('risk', ['region.pending', pending.regions, pending.stores], [], pending),
   ];
 }
 
-function fewVoters(all: readonly Region[], imported: ImportedCluster): Fact[] {
+function fewVoters(all: readonly Region[], imported: ImportedCluster): ClusterFact[] {
   const wantedOf = (region: Region): number =>
     sum(rulesOfRegion(region, imported), ({ role, count }) => (role === 'learner' ? 0 : count));
   const doubt = missingRulesWarning(imported);
@@ -112,32 +115,32 @@ function fewVoters(all: readonly Region[], imported: ImportedCluster): Fact[] {
   return [...groupBy(few, wantedOf)].map(([wanted, group]) => {
     const regions = idsOf(group);
     return doubt === false
-      ? fact('risk', ['region.few-voters', regions, wanted], [], { regions })
-      : fact('unknown', ['region.counted', regions], [doubt], { regions });
+      ? makeFact('risk', ['region.few-voters', regions, wanted], [], { regions })
+      : makeFact('unknown', ['region.counted', regions], [doubt], { regions });
   });
 }
 
-function brokenStore(store: Store, imported: ImportedCluster): Fact | false {
+function brokenStore(store: Store, imported: ImportedCluster): ClusterFact | false {
   const { id, state, silentMs } = store;
   const { storeDownMs, lowSpaceRatio } = imported.settings;
   const says: Sentence = ['store.state', id, state, store.replicas, store.leaders];
   const stores = [id];
-  if (isDead(id, imported)) {
+  if (isStoreDead(id, imported)) {
     const next: Sentence =
       state === 'Disconnected' ? ['store.replaced', storeDownMs] : ['store.being-replaced'];
     const silence: Sentence = silentMs === Infinity ? ['store.no-heartbeat'] : ['store.silent', silentMs];
-    return fact('broken', says, [silentMs > 0 && silence, next], {
+    return makeFact('broken', says, [silentMs > 0 && silence, next], {
       stores,
       symptom: 'down',
     });
   }
   if (state !== 'Up') return false;
-  if (isFull(store, imported))
-    return fact(
+  if (isStoreFull(store, imported))
+    return makeFact(
       'broken',
       ['store.full', id, store.available / MIB, store.capacity / MIB, lowSpaceRatio],
       [],
       { stores },
     );
-  return imported.stores.size === 1 && !store.lacks?.state && fact('fine', says, [], { stores });
+  return imported.stores.size === 1 && !store.lacks?.state && makeFact('fine', says, [], { stores });
 }

@@ -1,20 +1,20 @@
-import { isDead } from '../cluster.ts';
+import { isStoreDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { idsOf, unique } from '../lists.ts';
 import type { DrAutoSync } from '../placement.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 
 /** Facts about DR auto-sync. While the two sites are in sync, a write needs a voter in each site as well as a majority. */
 
-export function drAutoSyncFact({ replicationMode: mode }: ImportedCluster): Fact | false {
+export function drAutoSyncFact({ replicationMode: mode }: ImportedCluster): ClusterFact | false {
   if (mode === null) return false;
   const { primary, dr, state, waitStoreMs } = mode;
-  if (state !== '' && state !== 'sync') return fact('risk', ['dr.behind', state]);
+  if (state !== '' && state !== 'sync') return makeFact('risk', ['dr.behind', state]);
   return primary === '' || dr === ''
-    ? fact('unknown', ['dr.sites'])
-    : fact('note', ['dr.mode', primary, dr], [['dr.waits', waitStoreMs]]);
+    ? makeFact('unknown', ['dr.sites'])
+    : makeFact('note', ['dr.mode', primary, dr], [['dr.waits', waitStoreMs]]);
 }
 
 /** The message ids of findings about losing any store or any pair of stores, with how many stores fail in each. */
@@ -28,9 +28,9 @@ const ANY_STORES = new Map<Sentence[0], number>([
  * wait.
  */
 export function adjustForDrAutoSync(
-  losses: ListWithFalse<Fact>,
+  losses: ListWithFalse<ClusterFact>,
   imported: ImportedCluster,
-): ListWithFalse<Fact> {
+): ListWithFalse<ClusterFact> {
   const mode = imported.replicationMode;
   if (mode === null || mode.state === 'async') return losses;
   const sites = sitesOf(mode, imported);
@@ -55,14 +55,16 @@ export function adjustForDrAutoSync(
     const says: Sentence =
       zone === undefined ? ['dr.stores', stores, mode.waitStoreMs] : ['dr.zone', zone, mode.waitStoreMs];
     // Offer no outage to simulate: the simulation models only majorities, and would not show writes waiting for the lost DR site.
-    return fact('risk', says, [['dr.then']], { stores });
+    return makeFact('risk', says, [['dr.then']], { stores });
   });
 }
 
 /** Returns the live stores of each DR site; empty if the texts do not distinguish the sites. */
 function sitesOf({ labelKey, primary, dr }: DrAutoSync, imported: ImportedCluster): number[][] {
   const sites = [primary, dr].map((name) =>
-    idsOf(imported.tikv.filter(({ id, labels }) => labels.get(labelKey) === name && !isDead(id, imported))),
+    idsOf(
+      imported.tikv.filter(({ id, labels }) => labels.get(labelKey) === name && !isStoreDead(id, imported)),
+    ),
   );
   return sites.every(({ length }) => length === 0) ? [] : sites.filter(({ length }) => length > 0);
 }

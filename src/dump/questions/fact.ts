@@ -11,7 +11,7 @@ export interface Outage {
 }
 
 /** Maps each symptom that operators see to the example scenarios that show it. */
-export const SYMPTOMS = {
+export const STORIES_BY_SYMPTOM = {
   unresolved: ['stuck-lock', 'one-lock-holds-all', 'stuck-quorum'],
   ddl: ['ddl-job-lock', 'ddl-index-stops-checkpoint'],
   sink: ['slow-sink-backpressure', 'many-changefeeds'],
@@ -27,9 +27,9 @@ export const SYMPTOMS = {
   barrier: ['ckpt-slow-view'],
 } as const;
 
-export type Symptom = keyof typeof SYMPTOMS;
+export type Symptom = keyof typeof STORIES_BY_SYMPTOM;
 
-export interface Fact {
+export interface ClusterFact {
   readonly state: (typeof FACT_STATES)[number];
   readonly says: Sentence;
   /** Further sentences of a finding, such as its cause and what to do. */
@@ -49,11 +49,11 @@ export type ListWithFalse<T> = readonly (T | false)[];
 export const withoutFalse = <T>(list: ListWithFalse<T>): T[] =>
   list.filter((each): each is T => each !== false);
 
-export function fact(
-  state: Fact['state'],
+export function makeFact(
+  state: ClusterFact['state'],
   says: Sentence,
   more: ListWithFalse<Sentence> = [],
-  about: Partial<Omit<Fact, 'state' | 'says' | 'more'>> = {},
-): Fact {
+  about: Partial<Omit<ClusterFact, 'state' | 'says' | 'more'>> = {},
+): ClusterFact {
   return { state, says, more: withoutFalse(more), regions: [], stores: [], ...about };
 }

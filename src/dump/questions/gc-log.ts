@@ -2,12 +2,12 @@ import { logLinesOf, newestLogLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxBy } from '../lists.ts';
 import type { LogLine } from '../read/reading.ts';
-import { MINUTE, parseTimeMs, tsoMs } from '../time.ts';
+import { MINUTE, parseTimeMs, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge, adjustForCheckpoints } from './log-age.ts';
+import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';
 import type { NewerEvidence } from './log-age.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 
 /** TiDB's own entry among the safe points of services. */
 export const TIDB_GC_SERVICE = 'gc_worker';
@@ -17,17 +17,24 @@ const ROUNDS_MS = 21 * MINUTE;
 export const OLD_SAFE_POINT_MS = 60 * MINUTE;
 
 /** Returns facts from the log lines of TiDB's GC worker about its rounds, and from those of TiCDC about data lost to GC. */
-export function gcLogFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function gcLogFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const round = logLinesOf('gc-round', imported).at(-1);
-  const roundMs = tsoMs(round?.fields['safepoint']);
-  const collectedMs = Math.max(roundMs ?? 0, tsoMs(imported.gcSafePoint) ?? 0);
+  const roundMs = tsoPhysicalMs(round?.fields['safepoint']);
+  const collectedMs = Math.max(roundMs ?? 0, tsoPhysicalMs(imported.gcSafePoint) ?? 0);
   const tell = (
     line: LogLine,
     says: Sentence,
     more: ListWithFalse<Sentence>,
     evidence: NewerEvidence,
-    state: Fact['state'],
-  ) => adjustForAge(fact(state, says, more, { symptom: 'gc' }), line.atMs, imported, evidence, ROUNDS_MS);
+    state: ClusterFact['state'],
+  ) =>
+    adjustFactForLogAge(
+      makeFact(state, says, more, { symptom: 'gc' }),
+      line.atMs,
+      imported,
+      evidence,
+      ROUNDS_MS,
+    );
   const untilRound = ({ atMs }: LogLine): NewerEvidence =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
   const ofBlocker = (heldMs: number, isSession: boolean): NewerEvidence => {
@@ -36,14 +43,14 @@ export function gcLogFacts(imported: ImportedCluster): ListWithFalse<Fact> {
       ? (imported.safePoints.find(({ service }) => service === TIDB_GC_SERVICE)?.atMs ?? 0)
       : 0;
     if (Math.max(ownMs, collectedMs) > heldMs) return 'over';
-    return Math.max(ownMs, tsoMs(imported.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
+    return Math.max(ownMs, tsoPhysicalMs(imported.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
   };
   const last = (kind: LogLine['kind']): LogLine[] => logLinesOf(kind, imported).slice(-1);
 
   const blocked = (['gc-session', 'gc-service', 'gc-blocked'] as const).flatMap(last).map((line) => {
     const { globalminstartts, minsafepoint, newtxnsafepoint, blockerdesc = '' } = line.fields;
     const tso = globalminstartts ?? minsafepoint ?? newtxnsafepoint ?? '';
-    const ms = tsoMs(tso) ?? 0;
+    const ms = tsoPhysicalMs(tso) ?? 0;
     const ageMs = Math.max(0, (line.atMs ?? ms) - ms);
     const isSession = line.kind === 'gc-session' || blockerdesc.includes('MinStartTS');
     const evidence = ofBlocker(ms, isSession);
@@ -78,7 +85,7 @@ export function gcLogFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   return [
     ...troubles,
     round !== undefined &&
-      fact(
+      makeFact(
         'note',
         ['gc.round', round.atMs ?? 0, roundMs ?? 0],
         [ageMs > OLD_SAFE_POINT_MS && troubles.length === 0 && ['gc.old', ageMs]],
@@ -91,23 +98,23 @@ export function gcLogFacts(imported: ImportedCluster): ListWithFalse<Fact> {
  * Returns the finding for a changefeed whose data was garbage collected. Its log line never becomes outdated by age alone, only once the
  * checkpoint has advanced.
  */
-function lost(line: LogLine, imported: ImportedCluster): Fact | false {
+function lost(line: LogLine, imported: ImportedCluster): ClusterFact | false {
   const code = /Err(?:GCTTLExceeded|SnapshotLostByGC|StartTsBeforeGC)/.exec(line.message)?.[0] ?? '';
   const id = line.fields['changefeed'] ?? /changefeed\(([\w/-]+)\)/.exec(line.message)?.[1] ?? '?';
-  const found = lostChangefeedFact(
+  const found = changefeedLostToGcFact(
     id,
     code,
-    tsoMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]),
+    tsoPhysicalMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]),
   );
   const changefeed = imported.changefeeds.find((each) => each.id === id);
   if (changefeed?.error.includes(code) === true) return false;
   return (changefeed?.checkpointMs ?? 0) >= (line.atMs ?? Infinity)
-    ? adjustForCheckpoints(found, { ...line, fields: { changefeed: id } }, imported)
-    : adjustForAge(found, line.atMs, imported, 'lasts');
+    ? adjustFactForCheckpoints(found, { ...line, fields: { changefeed: id } }, imported)
+    : adjustFactForLogAge(found, line.atMs, imported, 'lasts');
 }
 
-export function lostChangefeedFact(id: string, code: string, checkpointMs: number | null): Fact {
-  return fact(
+export function changefeedLostToGcFact(id: string, code: string, checkpointMs: number | null): ClusterFact {
+  return makeFact(
     'broken',
     [code.includes('TTL') ? 'gc.feed-expired' : 'gc.feed-lost', id],
     [checkpointMs !== null && ['gc.needs', checkpointMs], ['gc.anew']],

@@ -2,12 +2,12 @@ import { logLinesOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { compareText, groupBy } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
-import { DAY, MINUTE, plausibleTimeOrNull, SECOND, tsoMs } from '../time.ts';
+import { DAY, MINUTE, plausibleTimeOrNull, SECOND, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact, withoutFalse } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
-import { gcLogFacts, lostChangefeedFact, TIDB_GC_SERVICE, OLD_SAFE_POINT_MS } from './gc-log.ts';
-import { hasRecovered } from './lag.ts';
+import { makeFact, withoutFalse } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
+import { gcLogFacts, changefeedLostToGcFact, TIDB_GC_SERVICE, OLD_SAFE_POINT_MS } from './gc-log.ts';
+import { hasChangefeedRecovered } from './lag.ts';
 
 /** Defaults of TiCDC's gc-ttl and of tidb_gc_life_time. */
 const TTL_MS = DAY;
@@ -15,7 +15,7 @@ const LIFE_TIME_MS = 10 * MINUTE;
 const LAPSES_MAX = 3;
 
 /** Returns facts on who keeps old versions from being garbage collected, and until when. */
-export function gcFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function gcFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const logged = groupBy(logLinesOf('safe-point', imported), ({ fields }) => fields['serviceid'] ?? '?');
   const ofLog = withoutFalse(gcLogFacts(imported));
   return [
@@ -38,9 +38,9 @@ const expiry = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] :
 function safePoints(
   { safePoints: all, gcSafePoint, latestMs, whole }: ImportedCluster,
   isExplained: boolean,
-): ListWithFalse<Fact> {
+): ListWithFalse<ClusterFact> {
   if (!whole.has('service-gc-safepoint'))
-    return all.map(({ service, atMs }) => fact('unknown', ['gc.point', service, atMs], [['gc.part']]));
+    return all.map(({ service, atMs }) => makeFact('unknown', ['gc.point', service, atMs], [['gc.part']]));
   const expired = all.filter(({ expiresMs }) => (expiresMs ?? Infinity) < (latestMs ?? 0));
   const points = all
     .filter((point) => !expired.includes(point))
@@ -52,13 +52,13 @@ function safePoints(
   const ageMs = (latestMs ?? 0) - (lowestMs || Infinity);
   return [
     ...holders.map(({ service, atMs, expiresMs }) =>
-      fact('risk', ['gc.holder', service, atMs], [expiry(expiresMs)], { symptom: 'gc' }),
+      makeFact('risk', ['gc.holder', service, atMs], [expiry(expiresMs)], { symptom: 'gc' }),
     ),
     lowest === undefined
-      ? fact('fine', ['gc.nobody'])
+      ? makeFact('fine', ['gc.nobody'])
       : holders.length === 0 &&
         !isExplained &&
-        fact(
+        makeFact(
           ageMs > OLD_SAFE_POINT_MS ? 'unknown' : 'fine',
           ['gc.tidb', lowest.atMs],
           [
@@ -69,14 +69,16 @@ function safePoints(
     ...points
       .filter(({ tso }) => tso !== lowest?.tso)
       .map(({ service, atMs, expiresMs }) =>
-        fact('fine', lowestMs === 0 ? ['gc.point', service, atMs] : ['gc.later', service, atMs - lowestMs], [
-          service !== TIDB_GC_SERVICE && expiry(expiresMs),
-        ]),
+        makeFact(
+          'fine',
+          lowestMs === 0 ? ['gc.point', service, atMs] : ['gc.later', service, atMs - lowestMs],
+          [service !== TIDB_GC_SERVICE && expiry(expiresMs)],
+        ),
       ),
-    ...expired.map(({ service, expiresMs }) => fact('note', ['gc.expired', service, expiresMs ?? 0])),
+    ...expired.map(({ service, expiresMs }) => makeFact('note', ['gc.expired', service, expiresMs ?? 0])),
     Number(gcSafePoint) !== 0 &&
-      tsoMs(gcSafePoint) === null &&
-      fact('unknown', ['gc.no-timestamp', gcSafePoint]),
+      tsoPhysicalMs(gcSafePoint) === null &&
+      makeFact('unknown', ['gc.no-timestamp', gcSafePoint]),
   ];
 }
 
@@ -84,34 +86,35 @@ function safePoints(
  * Returns the fact on how a changefeed holds GC back. A failed changefeed does so too, unless GC made it fail (tiflow:
  * cdc/model/changefeed.go, NeedBlockGC).
  */
-function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Fact | false {
+function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): ClusterFact | false {
   const { id, state, checkpointMs, error } = changefeed;
   if (state === 'finished' || state === 'removed') return false;
   const nowMs = imported.latestMs ?? 0;
-  const runs = state === 'normal' || hasRecovered(changefeed);
-  const collectedMs = tsoMs(imported.gcSafePoint);
+  const runs = state === 'normal' || hasChangefeedRecovered(changefeed);
+  const collectedMs = tsoPhysicalMs(imported.gcSafePoint);
   if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error))
-    return lostChangefeedFact(id, error, checkpointMs);
+    return changefeedLostToGcFact(id, error, checkpointMs);
   // A running changefeed behind the GC safe point is not reported as lost: its status may simply be the older paste.
-  if (!runs && (collectedMs ?? 0) > checkpointMs) return lostChangefeedFact(id, '', checkpointMs);
+  if (!runs && (collectedMs ?? 0) > checkpointMs) return changefeedLostToGcFact(id, '', checkpointMs);
   const holds = runs
     ? nowMs - checkpointMs > LIFE_TIME_MS
     : ['stopped', 'warning', 'pending', 'error', 'failed'].includes(state);
   if (!holds) return false;
   const untilMs = checkpointMs + TTL_MS;
   const more: ListWithFalse<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
-  if (nowMs <= untilMs) return fact('risk', ['gc.feed', id, checkpointMs, untilMs], more, { symptom: 'gc' });
+  if (nowMs <= untilMs)
+    return makeFact('risk', ['gc.feed', id, checkpointMs, untilMs], more, { symptom: 'gc' });
   const isKept = collectedMs !== null && collectedMs <= checkpointMs;
-  return fact('broken', ['gc.feed-late', id, untilMs], [isKept && ['gc.not-yet', collectedMs], ...more], {
+  return makeFact('broken', ['gc.feed-late', id, untilMs], [isKept && ['gc.not-yet', collectedMs], ...more], {
     symptom: 'gc',
   });
 }
 
 /** Returns the fact on a service's safe point and its lapses, from the lines in which PD logs each renewal. */
-function renewals(service: string, lines: readonly LogLine[]): Fact | false {
+function renewals(service: string, lines: readonly LogLine[]): ClusterFact | false {
   const endOf = (line?: LogLine): number | null =>
     plausibleTimeOrNull(Number(line?.fields['expireat']) * SECOND);
-  const atMs = tsoMs(lines.at(-1)?.fields['safepoint']);
+  const atMs = tsoPhysicalMs(lines.at(-1)?.fields['safepoint']);
   if (atMs === null) return false;
   const lapses = lines.flatMap((line, i): Sentence[] => {
     const endMs = endOf(lines[i - 1]);
@@ -119,8 +122,8 @@ function renewals(service: string, lines: readonly LogLine[]): Fact | false {
   });
   const point: Sentence = ['gc.point', service, atMs];
   return lapses.length === 0
-    ? fact('note', point, [expiry(endOf(lines.at(-1)))], { symptom: 'gc' })
-    : fact('risk', ['gc.lapses', service, lapses.length], [...lapses.slice(0, LAPSES_MAX), point], {
+    ? makeFact('note', point, [expiry(endOf(lines.at(-1)))], { symptom: 'gc' })
+    : makeFact('risk', ['gc.lapses', service, lapses.length], [...lapses.slice(0, LAPSES_MAX), point], {
         symptom: 'gc',
       });
 }

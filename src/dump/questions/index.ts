@@ -1,31 +1,31 @@
 import { missingZonesNote } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { unique } from '../lists.ts';
-import type { ContentKind } from '../read/reading.ts';
+import type { PastedContentKind } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { withAddresses } from './addresses.ts';
-import { barrierFacts } from './barrier.ts';
+import { addStoreAddressesToFact } from './addresses.ts';
+import { stuckBarrierFacts } from './barrier.ts';
 import { healthFacts } from './broken.ts';
 import { adjustForDrAutoSync } from './dr-auto-sync.ts';
-import { fact, withoutFalse, FACT_STATES } from './fact.ts';
-import type { Fact } from './fact.ts';
+import { makeFact, withoutFalse, FACT_STATES } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 import { gcFacts } from './gc.ts';
 import { hotSpotFacts } from './hot.ts';
-import { instanceFacts } from './instances.ts';
+import { tiupInstanceFacts } from './instances.ts';
 import { lagFacts } from './lag.ts';
-import { layoutFacts } from './layout.ts';
+import { topologyFileFacts } from './layout.ts';
 import { leaderFacts } from './leaders.ts';
-import { assumptions, listedRegionFacts, listedStoresFact } from './listed.ts';
+import { describeImportAssumptions, partialRegionListFacts, partialStoreListFact } from './listed.ts';
 import { pdMemberFacts } from './loss-members.ts';
-import { lossFacts } from './loss.ts';
-import { mergeFacts } from './merges.ts';
+import { storeAndZoneLossFacts } from './loss.ts';
+import { regionMergeFacts } from './merges.ts';
 import { offlineStoreFacts } from './offline.ts';
-import { operatorFacts } from './operators.ts';
+import { pdOperatorFacts } from './operators.ts';
 import { placementFacts } from './placement.ts';
 import { restartScanFacts } from './restart.ts';
 import { slowStoreFacts } from './slow.ts';
 import { trafficFacts, USD_PER_GB } from './traffic.ts';
-import { downgradeUnproven } from './unproven.ts';
+import { downgradeUnprovenFacts } from './unproven.ts';
 import { logWarningFacts } from './warnings.ts';
 
 /**
@@ -39,27 +39,27 @@ interface Asking {
 
 /** The functions that compute the findings about an imported cluster, by topic, the most important first. */
 const TOPICS = {
-  layout: layoutFacts,
+  layout: topologyFileFacts,
   broken: (imported: ImportedCluster) => [
     ...healthFacts(imported),
     ...pdMemberFacts(imported),
-    ...instanceFacts(imported),
-    listedStoresFact(imported),
+    ...tiupInstanceFacts(imported),
+    partialStoreListFact(imported),
   ],
   offline: offlineStoreFacts,
   loss: (imported: ImportedCluster, { isTroubleOnly }: Asking) =>
-    adjustForDrAutoSync(lossFacts(imported, isTroubleOnly), imported),
+    adjustForDrAutoSync(storeAndZoneLossFacts(imported, isTroubleOnly), imported),
   placement: placementFacts,
-  listed: listedRegionFacts,
+  listed: partialRegionListFacts,
   lag: lagFacts,
   gc: gcFacts,
-  barrier: barrierFacts,
+  barrier: stuckBarrierFacts,
   slow: slowStoreFacts,
   restart: restartScanFacts,
   leaders: leaderFacts,
   hot: hotSpotFacts,
-  operators: operatorFacts,
-  merges: (imported: ImportedCluster, { isTroubleOnly }: Asking) => mergeFacts(imported, isTroubleOnly),
+  operators: pdOperatorFacts,
+  merges: (imported: ImportedCluster, { isTroubleOnly }: Asking) => regionMergeFacts(imported, isTroubleOnly),
   traffic: (imported: ImportedCluster, { usdPerGb, isTroubleOnly }: Asking) =>
     isTroubleOnly ? [] : trafficFacts(imported, usdPerGb),
   warnings: logWarningFacts,
@@ -73,26 +73,30 @@ const OF_LAYOUT: readonly string[] = ['layout', 'loss', 'placement'];
 /** The most findings shown for one topic. A day's log can give thousands of one kind. */
 const FACTS_MAX = 24;
 
-export interface Section {
+export interface FindingsSection {
   readonly topic: keyof typeof TOPICS | 'missing' | 'plan';
-  readonly facts: readonly Fact[];
+  readonly facts: readonly ClusterFact[];
 }
 
-export interface Findings {
+export interface ClusterFindings {
   /** Sentences that summarize the cluster that the texts describe. */
   readonly summary: readonly Sentence[];
   /** Sentences on the parts of the texts that could not be parsed. */
   readonly problems: readonly Sentence[];
-  readonly sections: readonly Section[];
+  readonly sections: readonly FindingsSection[];
 }
 
 /** Returns all facts that follow from the texts without a simulation. Topics in which something is broken come first. */
-export function findingsOf(imported: ImportedCluster, usdPerGb = USD_PER_GB, topics = ALL_TOPICS): Findings {
+export function diagnoseCluster(
+  imported: ImportedCluster,
+  usdPerGb = USD_PER_GB,
+  topics = ALL_TOPICS,
+): ClusterFindings {
   return answers(imported, topics, { usdPerGb, isTroubleOnly: false });
 }
 
 /** Returns only the findings that are broken or a risk, and the undecided ones about health and about store or zone failures. */
-export function troubleFindingsOf(imported: ImportedCluster): Findings {
+export function diagnoseProblemsOnly(imported: ImportedCluster): ClusterFindings {
   const all = answers(imported, ALL_TOPICS, { usdPerGb: 0, isTroubleOnly: true });
   const sections = all.sections.flatMap(({ topic, facts }) => {
     const kept = facts.filter(
@@ -106,21 +110,21 @@ export function troubleFindingsOf(imported: ImportedCluster): Findings {
   return { ...all, sections };
 }
 
-function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: Asking): Findings {
+function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: Asking): ClusterFindings {
   const { version, nowMs, stores, zones, zoneLabel, regions, whole } = imported;
-  const isBroken = ({ facts }: Section): number => Number(facts[0]?.state === 'broken');
+  const isBroken = ({ facts }: FindingsSection): number => Number(facts[0]?.state === 'broken');
   const sections = topics
     .filter((topic) => !imported.isInvented || OF_LAYOUT.includes(topic))
-    .map((topic): Section => ({
+    .map((topic): FindingsSection => ({
       topic,
       facts: mostUrgent(
-        downgradeUnproven(withoutFalse(TOPICS[topic](imported, asking)), topic, imported),
-      ).map((each) => withAddresses(each, imported)),
+        downgradeUnprovenFacts(withoutFalse(TOPICS[topic](imported, asking)), topic, imported),
+      ).map((each) => addStoreAddressesToFact(each, imported)),
     }))
     .filter(({ facts }) => facts.length > 0)
     .sort((a, b) => isBroken(b) - isBroken(a));
-  const facts = [...assumptions(imported), ...missing(imported, sections.length > 0)].map((says) =>
-    fact('unknown', says),
+  const facts = [...describeImportAssumptions(imported), ...missing(imported, sections.length > 0)].map(
+    (says) => makeFact('unknown', says),
   );
   return {
     summary: withoutFalse<Sentence>([
@@ -139,23 +143,23 @@ function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: A
   };
 }
 
-function mostUrgent(facts: Fact[]): Fact[] {
+function mostUrgent(facts: ClusterFact[]): ClusterFact[] {
   const rest = facts
     .sort((a, b) => FACT_STATES.indexOf(a.state) - FACT_STATES.indexOf(b.state))
     .splice(FACTS_MAX);
   if (rest[0] === undefined) return facts;
   const regions = unique(rest.flatMap((each) => each.regions));
   const stores = unique(rest.flatMap((each) => each.stores));
-  return [...facts, fact(rest[0].state, ['more', rest.length], [], { regions, stores })];
+  return [...facts, makeFact(rest[0].state, ['more', rest.length], [], { regions, stores })];
 }
 
-const OF_CLUSTER: readonly ContentKind[] = ['store', 'region', 'servers'];
+const OF_CLUSTER: readonly PastedContentKind[] = ['store', 'region', 'servers'];
 
 function missing(imported: ImportedCluster, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = imported;
   if (imported.isInvented) return withoutFalse([missingZonesNote(imported)]);
   // Ask for a missing list only if it would improve the answers about a text that was pasted.
-  const lacks = (kind: ContentKind, wantedBy: readonly ContentKind[]): boolean =>
+  const lacks = (kind: PastedContentKind, wantedBy: readonly PastedContentKind[]): boolean =>
     !whole.has(kind) && wantedBy.some((each) => kinds.has(each));
   return withoutFalse<Sentence>([
     !isAnswered && kinds.has('log') && imported.logs.length === 0 && ['log.quiet'],

@@ -1,10 +1,10 @@
-import { isDead } from '../cluster.ts';
+import { isStoreDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { isAtServerAddress } from '../join.ts';
 import { maxByPerKey, groupBy, idsOf } from '../lists.ts';
 import type { TiupInstance, Store } from '../read/reading.ts';
-import { fact } from './fact.ts';
-import type { Fact } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 
 /** Reports the rows of `tiup cluster display` that are not Up, whatever their role. */
 
@@ -39,16 +39,16 @@ export function unmatchedDownInstances(imported: ImportedCluster): TiupInstance[
 function isNamed(row: TiupInstance, imported: ImportedCluster): boolean {
   if (row.role === 'pd')
     return imported.members.some((each) => isAtServerAddress(each, row) && each.state !== 'Up');
-  return storesAt(row, imported).some(({ id, state }) => state !== 'Tombstone' && isDead(id, imported));
+  return storesAt(row, imported).some(({ id, state }) => state !== 'Tombstone' && isStoreDead(id, imported));
 }
 
-function stateOf({ role, state }: TiupInstance, isAll: boolean): Fact['state'] {
+function stateOf({ role, state }: TiupInstance, isAll: boolean): ClusterFact['state'] {
   if (MONITORS.includes(role) || state === 'Offline' || state === 'Tombstone') return 'note';
   if (state === null) return 'risk';
   return role === 'tikv' || role === 'tiflash' || (isAll && SERVICES.includes(role)) ? 'broken' : 'risk';
 }
 
-export function instanceFacts(imported: ImportedCluster): Fact[] {
+export function tiupInstanceFacts(imported: ImportedCluster): ClusterFact[] {
   const all = instancesOf(imported);
   const unwell = all.filter((row) => row.state !== 'Up' && !isNamed(row, imported));
   const isPdLost = all.some(({ role, state }) => role === 'pd' && state !== 'Up') && !all.some(isLivingPd);
@@ -57,7 +57,7 @@ export function instanceFacts(imported: ImportedCluster): Fact[] {
     const ofRole = all.filter((row) => row.role === role);
     const isUnknownStore = state === null && (role === 'tikv' || role === 'tiflash');
     const isAll = ofRole.every((row) => row.state === 'Down' && row.isOfAll);
-    return fact(
+    return makeFact(
       stateOf(rows[0], isAll),
       [
         'tiup.status',

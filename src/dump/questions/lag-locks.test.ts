@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findingsText, importedFrom, logLine, NOW_S, slowTableLine, tso } from '../testing.ts';
+import { findingsText, clusterFromTexts, logLine, NOW_S, slowTableLine, tsoSecondsAgo } from '../testing.ts';
 
-const TS = tso(600, 1);
+const TS = tsoSecondsAgo(600, 1);
 const KEY = '7480000000000000685F728000000000000457';
 const ENCODED = '7480000000000000FF685F728000000000FF0004570000000000FA';
 const attempt = (reason: string, key = `Some(${KEY})`) =>
@@ -53,7 +53,7 @@ test.each([
 });
 
 test.each([
-  ['the count is a later transaction’s', { min_lock: txnLocks(tso(1)) }, 'It holds'],
+  ['the count is a later transaction’s', { min_lock: txnLocks(tsoSecondsAgo(1)) }, 'It holds'],
   ['the count is of two transactions', { min_lock: `Some((TimeStamp(${TS}), ${KEY}))` }, 'It holds'],
   ['the attempt reached PD’s timestamp', { last_resolve_attempt: attempt('pd_tso', 'None') }, 'stopped at'],
   [
@@ -79,13 +79,13 @@ test.each([
     logLine('update service GC safe point', {
       'service-id': 'br',
       'expire-at': NOW_S + 60,
-      safepoint: tso(60),
+      safepoint: tsoSecondsAgo(60),
     }),
   ],
 ])('a line of %s from TiDB Dashboard reads like the line in its file', (server, line) => {
   for (const between of ['', ' ', '\t', '\n', '\r\n']) {
     const columns = ['2025-03-04 05:00:00 (UTC-05:00)', server, line.slice(line.indexOf('[file.go'))];
     expect(findingsText(columns.join(between))).toBe(findingsText(line));
-    expect(importedFrom(columns.join(between)).latestMs).toBe(NOW_S * 1_000);
+    expect(clusterFromTexts(columns.join(between)).latestMs).toBe(NOW_S * 1_000);
   }
 });

@@ -1,6 +1,6 @@
 import { describeKey } from '../keys.ts';
 import type { LogLine } from '../read/reading.ts';
-import { tsoMs } from '../time.ts';
+import { tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import type { ListWithFalse } from './fact.ts';
 
@@ -8,7 +8,7 @@ import type { ListWithFalse } from './fact.ts';
  * Describes the locks in a leader's log line `the max gap of`. A follower's line has none (tikv: components/resolved_ts/src/endpoint.rs,
  * resolver.rs).
  */
-export function describeGapLocks({ fields }: LogLine): ListWithFalse<Sentence> {
+export function describeResolvedTsLocks({ fields }: LogLine): ListWithFalse<Sentence> {
   const { lastresolveattempt: attempt = '', minlock = '', minmemorylock = '', locknum } = fields;
   const reason = /reason(?:=|: \W*)(\w+)\W/.exec(attempt)?.[1];
   const stopped = lockIn(attempt);
@@ -47,6 +47,6 @@ function lockIn(text: string): Lock {
 }
 
 function startOf({ ts = '' }: Lock): Sentence | false {
-  const ms = tsoMs(ts);
+  const ms = tsoPhysicalMs(ts);
   return ms !== null && ['lag.lock-ts', ts, ms];
 }

@@ -2,23 +2,23 @@ import { logLinesOf, newestLogLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxBy } from '../lists.ts';
 import type { LogLine } from '../read/reading.ts';
-import { ageOf, SECOND } from '../time.ts';
+import { tsoAgeMs, SECOND } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge, adjustForCheckpoints } from './log-age.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 
 /** The lag from which TiCDC considers a table slow. */
 export const SLOW_TABLE_MS = 30 * SECOND;
 
-export const changefeedSentence = ({ fields: { changefeed } }: LogLine): Sentence | false =>
+export const sentenceNamingChangefeed = ({ fields: { changefeed } }: LogLine): Sentence | false =>
   changefeed !== undefined && ['lag.of', changefeed];
 
 /**
  * Returns a function that finds the table of a log line. TiCDC's new architecture names the table only in the lines of its event store, so
  * other lines are joined to those by subscription id.
  */
-export function tableFinder(imported: ImportedCluster): (line: LogLine) => string | undefined {
+export function logLineTableFinder(imported: ImportedCluster): (line: LogLine) => string | undefined {
   const tables = new Map(
     logLinesOf('late-table', imported).map(({ fields }) => [fields['subid'], fields['tableid']]),
   );
@@ -26,41 +26,50 @@ export function tableFinder(imported: ImportedCluster): (line: LogLine) => strin
 }
 
 /** Returns facts on what TiCDC's log says it is waiting for, other than a Region. */
-export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<Fact> {
-  const tableOf = tableFinder(imported);
-  const each = (kind: LogLine['kind'], keys: readonly string[], say: (line: LogLine) => Fact | false) =>
-    newestLogLines(kind, keys, imported).map((line) => adjustForCheckpoints(say(line), line, imported));
+export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+  const tableOf = logLineTableFinder(imported);
+  const each = (
+    kind: LogLine['kind'],
+    keys: readonly string[],
+    say: (line: LogLine) => ClusterFact | false,
+  ) =>
+    newestLogLines(kind, keys, imported).map((line) => adjustFactForCheckpoints(say(line), line, imported));
   const named = new Set(logLinesOf('unresolved', imported).map(({ fields }) => fields['subid']));
   const held = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
-    const ms = ageOf(line.fields['checkpointts'], line.atMs);
-    return fact('risk', says(line), [ms !== null && ['wait.behind', ms], changefeedSentence(line)]);
+    const ms = tsoAgeMs(line.fields['checkpointts'], line.atMs);
+    return makeFact('risk', says(line), [ms !== null && ['wait.behind', ms], sentenceNamingChangefeed(line)]);
   };
   const memory = logLinesOf('memory', imported).at(-1);
   return [
     ...each('dispatcher', ['changefeed', 'tableid'], dispatcher),
     ...each('late-table', ['subid', 'tableid'], ({ fields, atMs }) => {
-      const ms = ageOf(fields['resolvedts'], atMs) ?? 0;
+      const ms = tsoAgeMs(fields['resolvedts'], atMs) ?? 0;
       const says: Sentence = ['wait.table', fields['tableid'] ?? '?', ms];
       const more: Sentence | false = !named.has(fields['subid']) && ['lag.puller'];
-      return ms >= SLOW_TABLE_MS && fact('broken', says, [more], { symptom: 'unresolved' });
+      return ms >= SLOW_TABLE_MS && makeFact('broken', says, [more], { symptom: 'unresolved' });
     }),
     ...each('subscriptions', [], ({ fields }) => {
       const count = Number(fields['uninitializedcount']);
-      return count > 0 && fact('note', ['wait.scans', count], [], { symptom: 'scans' });
+      return count > 0 && makeFact('note', ['wait.scans', count], [], { symptom: 'scans' });
     }),
     ...each('ddl-wait', ['changefeed'], (line) => {
-      const ms = ageOf(line.fields['resolvedts'], line.atMs);
-      const more: ListWithFalse<Sentence> = [['wait.ddl-why'], changefeedSentence(line)];
+      const ms = tsoAgeMs(line.fields['resolvedts'], line.atMs);
+      const more: ListWithFalse<Sentence> = [['wait.ddl-why'], sentenceNamingChangefeed(line)];
       return (
         ms !== null &&
-        fact(ms > SLOW_TABLE_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
+        makeFact(ms > SLOW_TABLE_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
       );
     }),
     ...each('barrier', ['changefeed'], barrier),
     ...each('holes', ['changefeed', 'subid', 'tableid'], (line) =>
-      fact('risk', ['wait.holes', tableOf(line) ?? ''], [['wait.holes-why'], changefeedSentence(line)], {
-        symptom: 'scans',
-      }),
+      makeFact(
+        'risk',
+        ['wait.holes', tableOf(line) ?? ''],
+        [['wait.holes-why'], sentenceNamingChangefeed(line)],
+        {
+          symptom: 'scans',
+        },
+      ),
     ),
     ...each(
       'unscheduled',
@@ -78,8 +87,8 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<Fact> {
       held(() => ['wait.bootstrap']),
     ),
     memory !== undefined &&
-      adjustForAge(
-        fact(memory.message.includes('pause') ? 'risk' : 'note', [
+      adjustFactForLogAge(
+        makeFact(memory.message.includes('pause') ? 'risk' : 'note', [
           'wait.memory',
           memory.message.includes('pause'),
         ]),
@@ -93,34 +102,34 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<Fact> {
  * Returns the fact on which stage delays a slow dispatcher. Changes pass from the log puller through the event service to the dispatcher,
  * which writes them.
  */
-function dispatcher(line: LogLine): Fact | false {
+function dispatcher(line: LogLine): ClusterFact | false {
   const { fields, atMs } = line;
   const [ms = null, sent = null, received = null] = [
     'checkpointts',
     'sentresolvedts',
     'receivedresolvedts',
-  ].map((name) => ageOf(fields[name], atMs));
+  ].map((name) => tsoAgeMs(fields[name], atMs));
   if (ms === null || sent === null || received === null) return false;
   const adds = { puller: received, 'event service': sent - received, sink: ms - sent };
   const stage = maxBy(['puller', 'event service', 'sink'] as const, (each) => adds[each]) ?? 'sink';
-  return fact(
+  return makeFact(
     'broken',
     ['lag.stage', fields['tableid'] ?? '?', ms, stage, adds[stage]],
-    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedSentence(line)],
+    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], sentenceNamingChangefeed(line)],
     { symptom: stage === 'puller' ? 'unresolved' : 'sink' },
   );
 }
 
 /** Returns the fact on a pending DDL or syncpoint. One dispatcher writes it, once all affected dispatchers have reached it. */
-function barrier(line: LogLine): Fact | false {
+function barrier(line: LogLine): ClusterFact | false {
   const { fields, atMs } = line;
-  const ms = ageOf(fields['committs'], atMs);
+  const ms = tsoAgeMs(fields['committs'], atMs);
   if (ms === null) return false;
   const step = barrierStep(line);
-  return fact(
+  return makeFact(
     ms > SLOW_TABLE_MS ? 'broken' : 'note',
     ['wait.barrier', fields['issyncpoint'] === 'true', ms],
-    [step !== null && [`wait.${step}`], changefeedSentence(line)],
+    [step !== null && [`wait.${step}`], sentenceNamingChangefeed(line)],
     { symptom: 'ddl' },
   );
 }

@@ -1,9 +1,9 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 
 /** Returns facts on the mistakes in a topology that is not deployed yet. */
-export function layoutFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function topologyFileFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   if (!imported.isInvented) return [];
   const { regions, tikv, settings, zones, zoneLabel, hasRules } = imported;
   const { maxReplicas, locationLabels } = settings;
@@ -12,13 +12,13 @@ export function layoutFacts(imported: ImportedCluster): ListWithFalse<Fact> {
     (label) => label !== '' && tikv.every(({ labels }) => !labels.has(label)),
   );
   return [
-    regions.length > 0 && fact('note', ['layout.invented', regions.length]),
-    !hasRules && voters < maxReplicas && fact('risk', ['layout.few', maxReplicas, voters]),
+    regions.length > 0 && makeFact('note', ['layout.invented', regions.length]),
+    !hasRules && voters < maxReplicas && makeFact('risk', ['layout.few', maxReplicas, voters]),
     !hasRules &&
       zoneLabel !== null &&
       zones.size > 1 &&
       !locationLabels.includes(zoneLabel) &&
-      fact(tikv.length > maxReplicas ? 'risk' : 'note', ['layout.unused', zoneLabel]),
-    unlabelled.length > 0 && fact('note', ['layout.unlabelled', unlabelled.join(', ')]),
+      makeFact(tikv.length > maxReplicas ? 'risk' : 'note', ['layout.unused', zoneLabel]),
+    unlabelled.length > 0 && makeFact('note', ['layout.unlabelled', unlabelled.join(', ')]),
   ];
 }

@@ -1,14 +1,14 @@
 import { allowsLeader } from '../../model/placement/rules.ts';
 import { missingRulesWarning } from '../missing-rules.ts';
-import { runsScheduler, zoneOf } from '../cluster.ts';
+import { runsScheduler, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { labelledStore, ruleSetsOf } from '../fit.ts';
+import { labelledStore, distinctPlacementRuleSets } from '../fit.ts';
 import { groupBy, maxBy, idsOf, withKnownFields, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact, withoutFalse } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact, withoutFalse } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 import { SLOW_SCORE } from './slow.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
@@ -20,35 +20,35 @@ const SIZE_TOLERANCE = 0.005;
 const YOUNG_MS = 30 * MINUTE;
 
 /** Returns facts on whether PD would balance the leaders, and on what prevents it. */
-export function leaderFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function leaderFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const ordered = withoutFalse(orders(imported));
   return [
     ...ordered,
     ...(lacksManyLeaders(imported)
-      ? [fact('unknown', ['leaders.unreported'])]
+      ? [makeFact('unknown', ['leaders.unreported'])]
       : [...byRules(imported), largeRegions(imported)]),
-    imported.whole.has('scheduler') && ordered.length === 0 && fact('fine', ['leaders.schedulers']),
+    imported.whole.has('scheduler') && ordered.length === 0 && makeFact('fine', ['leaders.schedulers']),
   ];
 }
 
 /** Returns facts on the schedulers and limits with which operators have restricted PD. */
-function orders(imported: ImportedCluster): ListWithFalse<Fact> {
+function orders(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const { evicted, granted, paused, settings } = imported;
   return [
     evicted[0] === undefined
-      ? imported.schedulers.includes('evict-leader-scheduler') && fact('risk', ['leaders.evicted-where'])
-      : fact(
+      ? imported.schedulers.includes('evict-leader-scheduler') && makeFact('risk', ['leaders.evicted-where'])
+      : makeFact(
           'risk',
           ['leaders.evicted', evicted],
           [evicted.length >= settings.maxReplicas && ['leaders.no-heir'], ['leaders.remove', evicted[0]]],
           { stores: evicted },
         ),
-    granted.length > 0 && fact('risk', ['leaders.granted', granted], [], { stores: granted }),
-    settings.leaderLimit === 0 && fact('risk', ['leaders.no-limit']),
+    granted.length > 0 && makeFact('risk', ['leaders.granted', granted], [], { stores: granted }),
+    settings.leaderLimit === 0 && makeFact('risk', ['leaders.no-limit']),
     ...unique([BALANCE_LEADER, 'balance-region-scheduler', ...paused]).map(
       (name) =>
         !runsScheduler(name, imported) &&
-        fact('risk', [paused.includes(name) ? 'leaders.paused' : 'leaders.no-scheduler', name]),
+        makeFact('risk', [paused.includes(name) ? 'leaders.paused' : 'leaders.no-scheduler', name]),
     ),
   ];
 }
@@ -57,10 +57,10 @@ function orders(imported: ImportedCluster): ListWithFalse<Fact> {
  * Checks the balance of leaders within each group of stores that the placement rules allow to lead the same ranges. Other stores cannot be
  * compared.
  */
-function byRules(imported: ImportedCluster): ListWithFalse<Fact> {
+function byRules(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   if (!imported.hasRules || missingRulesWarning(imported) !== false)
     return [balance(imported.tikv, imported)];
-  const sets = ruleSetsOf(imported).map((rules) => {
+  const sets = distinctPlacementRuleSets(imported).map((rules) => {
     const leading = rules.filter(({ role }) => role === 'leader');
     return leading.length > 0 ? leading : rules;
   });
@@ -70,7 +70,7 @@ function byRules(imported: ImportedCluster): ListWithFalse<Fact> {
   return [...groups].map(([leads, stores]) =>
     leads.includes('1')
       ? balance(stores, imported)
-      : fact('note', ['leaders.by-rule', idsOf(stores)], [], { stores: idsOf(stores) }),
+      : makeFact('note', ['leaders.by-rule', idsOf(stores)], [], { stores: idsOf(stores) }),
   );
 }
 
@@ -79,7 +79,7 @@ function byRules(imported: ImportedCluster): ListWithFalse<Fact> {
  * rule, unless the zone is one store whose leaders a scheduler may be evicting.
  */
 function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false {
-  const zone = zoneOf(id, imported);
+  const zone = zoneOfStore(id, imported);
   const members = (zone === '' ? undefined : imported.zones.get(zone)) ?? [];
   const isEvicting =
     !imported.whole.has('scheduler') || imported.schedulers.some((name) => name.startsWith('evict-leader'));
@@ -90,7 +90,7 @@ function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false 
   );
 }
 
-function balance(among: readonly Store[], imported: ImportedCluster): Fact | false {
+function balance(among: readonly Store[], imported: ImportedCluster): ClusterFact | false {
   const { settings } = imported;
   const stores = withKnownFields(among, 'leaders').filter(
     ({ id, state, slowScore, replicas, leaderWeight }) =>
@@ -122,13 +122,13 @@ function balance(among: readonly Store[], imported: ImportedCluster): Fact | fal
   ];
   const about = { stores: idsOf(among), symptom: 'leaders' } as const;
   if (difference <= tolerance)
-    return imported.whole.has('store') && fact('fine', ['leaders.rests', ...ends], rule, about);
+    return imported.whole.has('store') && makeFact('fine', ['leaders.rests', ...ends], rule, about);
   const uptimeMs = least.uptimeMs ?? Infinity;
   const doubt = uptimeMs >= YOUNG_MS && doubtAbout(least, imported);
-  if (doubt !== false) return fact('unknown', ['leaders.unknown', ...ends], [doubt], about);
+  if (doubt !== false) return makeFact('unknown', ['leaders.unknown', ...ends], [doubt], about);
   const cause: Sentence =
     uptimeMs < YOUNG_MS ? ['leaders.young', least.id, uptimeMs] : ['leaders.kept-away', least.id];
-  return fact(
+  return makeFact(
     'risk',
     ['leaders.uneven', ...ends],
     [...rule, runsScheduler(BALANCE_LEADER, imported) && settings.leaderLimit > 0 && cause],
@@ -150,13 +150,13 @@ function toleranceOf(
 }
 
 /** Warns if one store leads nearly all data, in Regions above the split size. The counts of leaders may be even all the same. */
-function largeRegions({ tikv, whole, settings }: ImportedCluster): Fact | false {
+function largeRegions({ tikv, whole, settings }: ImportedCluster): ClusterFact | false {
   const sized = withKnownFields(tikv, 'leaders', 'leaderMib');
   const store = maxBy(sized, ({ leaderMib }) => leaderMib);
   if (store === undefined || !whole.has('store') || sized.length < Math.max(2, tikv.length)) return false;
   const all = sum(sized, ({ leaderMib }) => leaderMib);
   return (
     store.leaderMib > Math.max(0.8 * all, store.leaders * settings.splitMib) &&
-    fact('risk', ['leaders.data', store.id, store.leaderMib, all], [], { stores: [store.id] })
+    makeFact('risk', ['leaders.data', store.id, store.leaderMib, all], [], { stores: [store.id] })
   );
 }

@@ -1,16 +1,16 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { decodeHexKey, tableKey } from '../keys.ts';
+import { decodeHexKey, parseTableKey } from '../keys.ts';
 import { sortedUnique, groupBy, maxBy, idsOf, sum } from '../lists.ts';
 import type { Region, RegionDetail } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact, withoutFalse } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact, withoutFalse } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 
 /** If at most this many Regions were pasted, the operator is taken to have asked for each, and each gets its own facts. */
 export const DESCRIBED_REGIONS_MAX = 3;
 
 /** Returns facts on Regions that were pasted without the rest of the cluster: single Regions, and Regions without their replicas. */
-export function listedRegionFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function partialRegionListFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const known = new Set(idsOf(imported.regions));
   const alone = [...imported.details.values()].filter(({ id }) => !known.has(id));
   const { regions, whole } = imported;
@@ -24,23 +24,25 @@ export function listedRegionFacts(imported: ImportedCluster): ListWithFalse<Fact
 }
 
 /** Returns a note that all pasted stores are Up, if they are only some of the cluster's stores. */
-export function listedStoresFact({ stores, whole }: ImportedCluster): Fact | false {
+export function partialStoreListFact({ stores, whole }: ImportedCluster): ClusterFact | false {
   const all = [...stores.values()];
   const areUp = all.length > 1 && all.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
   return (
-    !whole.has('store') && areUp && fact('note', ['listed.stores', all.length], [], { stores: idsOf(all) })
+    !whole.has('store') &&
+    areUp &&
+    makeFact('note', ['listed.stores', all.length], [], { stores: idsOf(all) })
   );
 }
 
 function described(
   { id, start, end, mib, keys, table, voters, learners }: Region,
   { settings }: ImportedCluster,
-): Fact {
-  const [first, last] = [start, end].map((key) => tableKey(decodeHexKey(key ?? '')));
+): ClusterFact {
+  const [first, last] = [start, end].map((key) => parseTableKey(decodeHexKey(key ?? '')));
   // A Region that ends where a table begins holds no data of that table.
   const through = last && first ? last.table - Number(last.rest === '') : null;
   const isLarge = mib > 4 * settings.splitMib;
-  return fact(
+  return makeFact(
     isLarge ? 'risk' : 'note',
     ['region.lies', id, voters, learners],
     [
@@ -54,14 +56,14 @@ function described(
   );
 }
 
-function summed(details: readonly RegionDetail[], says: Sentence): Fact {
+function summed(details: readonly RegionDetail[], says: Sentence): ClusterFact {
   const sized = details.filter(({ mib = 0 }) => mib > 0);
   const largest = maxBy(sized, ({ mib = 0 }) => mib);
   const empty = sized.filter(({ mib }) => mib === 1).length;
   const led = details.filter(({ leader = 0, lacks }) => leader > 0 && !lacks?.leader);
   const [store, most] =
     maxBy([...groupBy(led, ({ leader = 0 }) => leader)], ([, { length }]) => length) ?? [];
-  return fact('note', says, [
+  return makeFact('note', says, [
     largest !== undefined && [
       'listed.sizes',
       sum(sized, ({ mib = 0 }) => mib),
@@ -73,22 +75,22 @@ function summed(details: readonly RegionDetail[], says: Sentence): Fact {
   ]);
 }
 
-function withoutReplicas(details: readonly RegionDetail[]): ListWithFalse<Fact> {
+function withoutReplicas(details: readonly RegionDetail[]): ListWithFalse<ClusterFact> {
   if (details.length === 0) return [];
   const unwell = (['down', 'pending'] as const).map((state) => {
     const regions = idsOf(details.filter((each) => each[state]?.length));
     const stores = sortedUnique(details.flatMap((each) => each[state] ?? []));
-    return regions.length > 0 && fact('risk', [`region.${state}`, regions, stores]);
+    return regions.length > 0 && makeFact('risk', [`region.${state}`, regions, stores]);
   });
   return [
     ...unwell,
     summed(details, ['listed.regions', details.length]),
-    fact('unknown', ['listed.replicas']),
+    makeFact('unknown', ['listed.replicas']),
   ];
 }
 
 /** Returns a sentence for each thing that the analysis assumes because the pasted texts leave it out. */
-export function assumptions(imported: ImportedCluster): Sentence[] {
+export function describeImportAssumptions(imported: ImportedCluster): Sentence[] {
   const stores = [...imported.stores.values()];
   const lacking = (what: 'leader' | 'roles' | 'health'): boolean =>
     imported.regions.some(({ lacks }) => lacks?.[what]);

@@ -1,7 +1,7 @@
 import type { ImportedCluster } from '../cluster.ts';
 import type { LogLine } from '../read/reading.ts';
-import { MINUTE, tsoMs } from '../time.ts';
-import type { Fact } from './fact.ts';
+import { MINUTE, tsoPhysicalMs } from '../time.ts';
+import type { ClusterFact } from './fact.ts';
 
 /**
  * A log line older than this no longer describes the present. A lasting problem is logged at least every five minutes, and two repeats may
@@ -13,13 +13,13 @@ const REPEAT_MS = 11 * MINUTE;
 export type NewerEvidence = 'over' | 'lasts' | null;
 
 /** Adjusts a finding for the age of its log line. A finding from an old line becomes a mere note, unless newer data confirms the problem. */
-export function adjustForAge(
-  found: Fact | false,
+export function adjustFactForLogAge(
+  found: ClusterFact | false,
   atMs: number | null,
   { latestMs }: ImportedCluster,
   evidence: NewerEvidence = null,
   repeatMs = REPEAT_MS,
-): Fact | false {
+): ClusterFact | false {
   if (found === false || atMs === null) return found;
   const ms = (latestMs ?? atMs) - atMs;
   if (evidence === 'over' || (evidence === null && ms > repeatMs)) {
@@ -30,22 +30,22 @@ export function adjustForAge(
 }
 
 /**
- * Like `adjustForAge`, for a log line on what holds a checkpoint back. If the line names no changefeed, its problem is over once all running
+ * Like `adjustFactForLogAge`, for a log line on what holds a checkpoint back. If the line names no changefeed, its problem is over once all running
  * changefeeds have passed its time.
  */
-export function adjustForCheckpoints(
-  found: Fact | false,
+export function adjustFactForCheckpoints(
+  found: ClusterFact | false,
   { atMs, fields }: LogLine,
   imported: ImportedCluster,
-): Fact | false {
+): ClusterFact | false {
   const { changefeed, checkpointts, committs, resolvedts } = fields;
   const changefeeds = imported.changefeeds.filter(({ id, state }) =>
     changefeed === undefined ? state === 'normal' || state === 'warning' : id === changefeed,
   );
-  const stuckMs = tsoMs(checkpointts ?? committs ?? resolvedts) ?? 0;
+  const stuckMs = tsoPhysicalMs(checkpointts ?? committs ?? resolvedts) ?? 0;
   const isOver =
     changefeeds.length > 0 && changefeeds.every(({ checkpointMs }) => checkpointMs >= (atMs ?? Infinity));
-  if (isOver) return adjustForAge(found, atMs, imported, 'over');
+  if (isOver) return adjustFactForLogAge(found, atMs, imported, 'over');
   const lasts = changefeed !== undefined && changefeeds.some(({ checkpointMs }) => checkpointMs <= stuckMs);
-  return adjustForAge(found, atMs, imported, lasts ? 'lasts' : null);
+  return adjustFactForLogAge(found, atMs, imported, lasts ? 'lasts' : null);
 }

@@ -1,20 +1,25 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { pdCtlOutput } from '../compose.ts';
-import { simulationOf } from '../document/index.ts';
-import { exampleText } from '../example.ts';
-import { findingsText, importedFrom, logLine, safePointText, tso } from '../testing.ts';
-import { findingsOf } from './index.ts';
+import { scenarioOfImportedCluster } from '../document/index.ts';
+import { examplePdCtlOutput } from '../example.ts';
+import { findingsText, clusterFromTexts, logLine, safePointText, tsoSecondsAgo } from '../testing.ts';
+import { diagnoseCluster } from './index.ts';
 
 const slowRegion = (agoS: number, Initialized = true): string =>
-  `{"RegionID":7788,"ResolvedTs":${tso(agoS)},"Initialized":${Initialized},"Created":"2025-03-04T09:40:00Z"}`;
+  `{"RegionID":7788,"ResolvedTs":${tsoSecondsAgo(agoS)},"Initialized":${Initialized},"Created":"2025-03-04T09:40:00Z"}`;
 const SLOW_REGION = logLine('event feed finds a initialized slow region', {
   ...{ changefeed: 'orders', tableID: 210, slowRegion: slowRegion(3_600) },
 });
 /** A log line from eight hours before `NOW`. */
 const MORNING = logLine(
   'schedulerv3: slow table',
-  { changefeed: 'orders', tableID: 210, checkpointTs: tso(28_845), resolvedTs: tso(28_801) },
+  {
+    changefeed: 'orders',
+    tableID: 210,
+    checkpointTs: tsoSecondsAgo(28_845),
+    resolvedTs: tsoSecondsAgo(28_801),
+  },
   '10:00:00',
 );
 const NOW = logLine('started', {}).replace('WARN', 'INFO');
@@ -24,13 +29,13 @@ const changefeed = (state: string, agoS: number, code = '', time = '10:00'): str
       id: 'orders',
       summary: {
         state,
-        tso: tso(agoS),
+        tso: tsoSecondsAgo(agoS),
         error: code === '' ? null : { code, time: `2025-03-04T${time}:00Z` },
       },
     },
   ]);
 const SESSION = (time?: string): string =>
-  logLine('gc safepoint blocked by a running session', { globalMinStartTS: tso(72_000) }, time);
+  logLine('gc safepoint blocked by a running session', { globalMinStartTS: tsoSecondsAgo(72_000) }, time);
 const TIMEOUT = (steps: string, time?: string, end = 'timeout'): string =>
   logLine(
     `operator ${end}`,
@@ -73,7 +78,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
       logLine('resolved ts lag is too large for initialized subscription', {
         subID: 5,
         tableID: 112,
-        resolvedTs: tso(900),
+        resolvedTs: tsoSecondsAgo(900),
       }),
     'broken broken',
     'Region 7788 is 15 min old. It holds table 112 back.',
@@ -85,7 +90,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
       slowestInitializedSubscriptions: JSON.stringify(
         [120, 1].map((agoS, i) => ({
           subID: i,
-          resolvedTs: tso(agoS),
+          resolvedTs: tsoSecondsAgo(agoS),
           tableSpan: `tableID: ${7 + i}, startKey: 74`,
         })),
       ),
@@ -102,14 +107,14 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
   ],
   [
     'the schema store',
-    logLine('wait resolved ts slow', { resolvedTS: tso(900) }),
+    logLine('wait resolved ts slow', { resolvedTS: tsoSecondsAgo(900) }),
     'broken',
     'only up to 15 min ago',
   ],
   [
     'a DDL that is being written',
     logLine('barrier event is not resolved', {
-      commitTs: tso(300),
+      commitTs: tsoSecondsAgo(300),
       selected: 'true',
       writerDispatcherAdvanced: 'false',
     }),
@@ -120,7 +125,11 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'a slow dispatcher',
     logLine('slow dispatcher by checkpointTs', {
       ...{ changefeedID: 'default/orders', tableID: 9 },
-      ...{ checkpointTs: tso(600), sentResolvedTs: tso(590), receivedResolvedTs: tso(2) },
+      ...{
+        checkpointTs: tsoSecondsAgo(600),
+        sentResolvedTs: tsoSecondsAgo(590),
+        receivedResolvedTs: tsoSecondsAgo(2),
+      },
     }),
     'broken',
     'The event service adds 9 min 48 s.',
@@ -147,7 +156,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
   [
     'gc-ttl exceeded',
     logLine('an error occurred in Owner', {
-      error: `[CDC:ErrGCTTLExceeded]the checkpoint-ts(${tso(90_000)}) lag of the changefeed(orders) has`,
+      error: `[CDC:ErrGCTTLExceeded]the checkpoint-ts(${tsoSecondsAgo(90_000)}) lag of the changefeed(orders) has`,
     }).slice(0, -3),
     'broken',
     'Changefeed orders has failed: it fell further behind than gc-ttl. It needs the versions from 2025-03-03 09:00:00 UTC',
@@ -184,26 +193,26 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
   ],
   [
     'a long transaction',
-    SESSION() + safePointText(['gc_worker', tso(72_000)]),
+    SESSION() + safePointText(['gc_worker', tsoSecondsAgo(72_000)]),
     'risk',
-    `It has run for 20 h. Look for the start ts ${tso(72_000)}`,
+    `It has run for 20 h. Look for the start ts ${tsoSecondsAgo(72_000)}`,
   ],
   [
     'one that has ended',
-    SESSION('17:50:00') + safePointText(['gc_worker', tso(600)]),
+    SESSION('17:50:00') + safePointText(['gc_worker', tsoSecondsAgo(600)]),
     'note fine',
     'This is over',
   ],
   [
     'an old safe point without a reason',
-    NOW + safePointText(['gc_worker', tso(72_000)]),
+    NOW + safePointText(['gc_worker', tsoSecondsAgo(72_000)]),
     'unknown',
     'That is 20 h back.',
   ],
   [
     'a service in the way of GC',
     logLine("[gc worker] there's another service in the cluster requires an earlier safe point. gc will", {
-      minSafePoint: tso(7_200),
+      minSafePoint: tsoSecondsAgo(7_200),
     }),
     'risk',
     'holds garbage collection at 2025-03-04 08:00:00 UTC',
@@ -258,7 +267,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
 ];
 
 test.each(CASES)('%s', (_, text, states, ...says) => {
-  const { sections } = findingsOf(importedFrom(text));
+  const { sections } = diagnoseCluster(clusterFromTexts(text));
   const facts = sections.filter(({ topic }) => topic !== 'missing').flatMap((section) => section.facts);
   for (const each of says) expect(findingsText(text)).toContain(each);
   expect(facts.map(({ state }) => state).join(' ')).toBe(states);
@@ -278,7 +287,7 @@ test('a log that is pasted twice counts once', () => {
 
 test('a scenario carries nothing of the logs', () => {
   const scenarioOf = (...texts: string[]) =>
-    must(simulationOf(importedFrom(exampleText(), ...texts)).scenario, 'a scenario');
+    must(scenarioOfImportedCluster(clusterFromTexts(examplePdCtlOutput(), ...texts)).scenario, 'a scenario');
   expect(scenarioOf(...CASES.map(([, text]) => text))).toEqual(scenarioOf());
 });
 
@@ -303,14 +312,16 @@ test.each([
   ['gc_worker', 'gc_worker has not set a safe point yet.'],
   ['br', 'br holds all garbage collection back'],
 ])('a safe point of 0 has no date or distance: %s', (service, words) => {
-  const text = safePointText([service, '0'], ['ticdc', tso(60)]);
+  const text = safePointText([service, '0'], ['ticdc', tsoSecondsAgo(60)]);
   expect(findingsText(text)).toContain(words);
   expect(findingsText(text)).toContain('ticdc has a safe point at 2025-03-04 09:59:00 UTC.');
   expect(findingsText(text) + findingsText(text.replace(']}', ''))).not.toMatch(/1970|ahead/);
 });
 
 test('a failed changefeed is reported although its checkpoint is 0', () => {
-  expect(findingsText(changefeed('failed', 0, 'CDC:ErrSinkURIInvalid').replace(tso(0), '0'))).toContain(
+  expect(
+    findingsText(changefeed('failed', 0, 'CDC:ErrSinkURIInvalid').replace(tsoSecondsAgo(0), '0')),
+  ).toContain(
     'Changefeed orders is in the state failed, and has no checkpoint yet. Its last error is CDC:ErrSinkURIInvalid.',
   );
 });
@@ -321,7 +332,7 @@ test.each([
 ])('a changefeed without a name, with the code %s, reports %s', (code, cause) => {
   const error = { code, message: '[CDC:ErrReachMaxTry]gave up: [CDC:ErrPDEtcdAPIError]no answer' };
   const answer = findingsText(
-    JSON.stringify({ info: { state: 'error', error }, status: { 'checkpoint-ts': tso(9) } }),
+    JSON.stringify({ info: { state: 'error', error }, status: { 'checkpoint-ts': tsoSecondsAgo(9) } }),
   );
   expect(answer).toContain('The changefeed is in the state error');
   expect(answer).toContain(`Its last error is ${cause}.`);

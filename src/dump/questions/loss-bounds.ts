@@ -1,12 +1,12 @@
 import { missingRulesWarning } from '../missing-rules.ts';
-import { isDead } from '../cluster.ts';
+import { isStoreDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { ruleSetsOf } from '../fit.ts';
+import { distinctPlacementRuleSets } from '../fit.ts';
 import { idsOf, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact } from './fact.ts';
-import type { Fact } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 
 /**
  * How many of `all` Regions a loss stops, at least and at most. If the stores have no replica counts, `all` is 1, and the bounds mean none,
@@ -27,7 +27,7 @@ const holdersOf = ({ tikv }: ImportedCluster): Store[] => tikv.filter(({ replica
  * Returns a function that bounds how many Regions stop when given stores fail, from the list of all stores alone. Null if that list is not
  * enough.
  */
-export function lossEstimator(
+export function stoppedRegionEstimator(
   imported: ImportedCluster,
 ): ((dying: readonly Store[]) => StoppedRegionBounds) | null {
   const replicas = votersOfAll(imported);
@@ -37,7 +37,7 @@ export function lossEstimator(
   const all = isCounted ? Math.round(sum(holders, (store) => store.replicas ?? 0) / replicas) : 1;
   const fatal = Math.ceil(replicas / 2);
   return (dying) => {
-    const gone = holders.filter((store) => dying.includes(store) || isDead(store.id, imported));
+    const gone = holders.filter((store) => dying.includes(store) || isStoreDead(store.id, imported));
     const lost = sum(gone, (store) => store.replicas ?? 0);
     // Each Region loses between `low` and `high` replicas, since a store holds at most one replica of a Region.
     const low = Math.max(0, replicas - (holders.length - gone.length));
@@ -54,32 +54,32 @@ export function lossEstimator(
 }
 
 /** Returns the severity of a failure, given the fewest and the most Regions that it stops. */
-function stateOf(least: number, most: number): Fact['state'] {
+function stateOf(least: number, most: number): ClusterFact['state'] {
   if (least > 0) return 'risk';
   return most > 0 ? 'unknown' : 'fine';
 }
 
 /** Estimates the effect of store and zone failures from the replica counts of all stores, for when the Regions were not pasted. */
-export function lossBounds(imported: ImportedCluster): Fact[] {
+export function estimatedStoreLossFacts(imported: ImportedCluster): ClusterFact[] {
   const replicas = votersOfAll(imported);
   const holders = holdersOf(imported);
   if (!imported.whole.has('store') || holders.length === 0) return [];
-  if (replicas === null) return [fact('unknown', ['loss.unknown'])];
-  const boundsOf = lossEstimator(imported);
+  if (replicas === null) return [makeFact('unknown', ['loss.unknown'])];
+  const boundsOf = stoppedRegionEstimator(imported);
   if (boundsOf === null) return [];
 
   const estimate = (
     dying: readonly Store[],
     says: (...figures: [least: number, most: number, all: number]) => Sentence,
     zone?: string,
-  ): Fact => {
+  ): ClusterFact => {
     const { least, most, all, even, isCounted } = boundsOf(dying);
     const stores = idsOf(dying);
     const blind: Sentence =
       zone === undefined
         ? ['loss.stores-uncounted', stores, least, most]
         : ['loss.zone-uncounted', zone, least, most];
-    return fact(
+    return makeFact(
       stateOf(least, most),
       isCounted ? says(least, most, all) : blind,
       isCounted
@@ -90,7 +90,7 @@ export function lossBounds(imported: ImportedCluster): Fact[] {
   };
 
   const living = holders
-    .filter(({ id }) => !isDead(id, imported))
+    .filter(({ id }) => !isStoreDead(id, imported))
     .sort((a, b) => (b.replicas ?? 0) - (a.replicas ?? 0));
   const zones = [...imported.zones]
     .filter(([zone, stores]) => zone !== '' && stores.length > 1)
@@ -105,7 +105,7 @@ export function lossBounds(imported: ImportedCluster): Fact[] {
   // The loss of the fullest stores stops the most Regions.
   const fullest = [1, 2]
     .filter((count) => count <= living.length)
-    .map((count): Fact => {
+    .map((count): ClusterFact => {
       const worst = estimate(living.slice(0, count), (...figures) => ['loss.any-bounds', count, ...figures]);
       const { least, most, isCounted } = boundsOf(living.slice(0, count));
       const says: Sentence = isCounted ? worst.says : ['loss.any-uncounted', count, least, most];
@@ -116,7 +116,9 @@ export function lossBounds(imported: ImportedCluster): Fact[] {
 
 /** Returns the number of voters of every Region. Null unless all replicas on TiKV are voters, and all Regions have equally many. */
 function votersOfAll(imported: ImportedCluster): number | null {
-  const sets = ruleSetsOf(imported).map((rules) => rules.filter(({ group }) => group !== 'tiflash'));
+  const sets = distinctPlacementRuleSets(imported).map((rules) =>
+    rules.filter(({ group }) => group !== 'tiflash'),
+  );
   const [voters = null, ...others] = unique(sets.map((rules) => sum(rules, ({ count }) => count)));
   const hasLearners = sets.flat().some(({ role }) => role === 'learner');
   return missingRulesWarning(imported) !== false || hasLearners || others.length > 0 ? null : voters;

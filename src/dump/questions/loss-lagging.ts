@@ -1,26 +1,26 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { machineOf } from '../join.ts';
+import { hostOfAddress } from '../join.ts';
 import { sortedUnique, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { storesNeededToCommit, votersOf, needsLaggingReplica } from '../voting.ts';
-import { fact } from './fact.ts';
-import type { Fact } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 
 /**
  * Corrects the findings about failures that leave a majority only with a lagging replica. Such a Region recovers, but its writes wait until
  * then.
  */
 export function adjustForLaggingPeers(
-  losses: readonly Fact[],
+  losses: readonly ClusterFact[],
   working: readonly Region[],
   imported: ImportedCluster,
-): readonly Fact[] {
+): readonly ClusterFact[] {
   const lagging = working.filter(({ pending }) => pending.length > 0);
   if (lagging.length === 0) return losses;
   const weak = lagging.filter((region) => storesNeededToCommit(region, imported).length > 0);
   const regions = idsOf(weak);
   const stores = sortedUnique(weak.flatMap((region) => storesNeededToCommit(region, imported)));
-  const corrected = losses.flatMap((loss): Fact[] => {
+  const corrected = losses.flatMap((loss): ClusterFact[] => {
     if (loss.says[0] === 'all.any-store') return weak.length > 0 ? [] : [loss];
     const waiting = lagging.filter((region) =>
       outagesOf(loss, region, imported).some((dying) =>
@@ -34,12 +34,12 @@ export function adjustForLaggingPeers(
   });
   return weak.length === 0
     ? corrected
-    : [...corrected, fact('risk', ['loss.lagging', regions, stores], [], { regions, stores })];
+    : [...corrected, makeFact('risk', ['loss.lagging', regions, stores], [], { regions, stores })];
 }
 
 /** Returns the sets of failing stores that a finding is about, as far as they concern this Region. */
 function outagesOf(
-  { says: [id], stores }: Fact,
+  { says: [id], stores }: ClusterFact,
   region: Region,
   imported: ImportedCluster,
 ): (readonly number[])[] {
@@ -48,6 +48,6 @@ function outagesOf(
   if (id === 'all.any-pair') return voters.flatMap((a) => voters.map((b) => [a, b]));
   if (id !== 'all.any-machine') return [];
   const machine = (voter: number): string =>
-    machineOf(imported.stores.get(voter) ?? { address: String(voter) });
+    hostOfAddress(imported.stores.get(voter) ?? { address: String(voter) });
   return voters.map((a) => voters.filter((b) => machine(a) === machine(b)));
 }

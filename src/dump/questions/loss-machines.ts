@@ -1,17 +1,20 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { machineOf } from '../join.ts';
+import { hostOfAddress } from '../join.ts';
 import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
-import { lossEstimator } from './loss-bounds.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
+import { stoppedRegionEstimator } from './loss-bounds.ts';
 import { hasMajority, votersOf } from '../voting.ts';
 
 /** Returns facts on the loss of a machine. Stores whose addresses differ only in the port fail together, but PD knows that only from labels. */
-export function machineLosses(working: readonly Region[], imported: ImportedCluster): ListWithFalse<Fact> {
+export function machineLossFacts(
+  working: readonly Region[],
+  imported: ImportedCluster,
+): ListWithFalse<ClusterFact> {
   // Skip masked addresses. Two stores with the same host and port are one sign of masking.
-  const shared = [...groupBy(imported.tikv, machineOf)].filter(
+  const shared = [...groupBy(imported.tikv, hostOfAddress)].filter(
     ([machine, stores]) =>
       stores.length > 1 &&
       machine !== '' &&
@@ -20,18 +23,18 @@ export function machineLosses(working: readonly Region[], imported: ImportedClus
   );
   if (shared.length === 0) return [];
   const isWhole = imported.whole.has('region');
-  const boundsOf = lossEstimator(imported);
+  const boundsOf = stoppedRegionEstimator(imported);
   const stopped = stoppedByMachine(
     new Map(shared.flatMap(([machine, own]) => own.map(({ id }) => [id, machine]))),
     working,
     imported,
   );
-  const facts = shared.map(([machine, own]): Fact | false => {
+  const facts = shared.map(([machine, own]): ClusterFact | false => {
     const stores = idsOf(own);
     const regions = stopped.get(machine) ?? [];
     const cause = causeOf(own, imported);
     if (regions.length > 0)
-      return fact('risk', ['loss.machine', machine, stores, regions.length, isWhole], [cause], {
+      return makeFact('risk', ['loss.machine', machine, stores, regions.length, isWhole], [cause], {
         ...{ regions, stores },
         ...(isWhole ? { outage: { stores } } : {}),
       });
@@ -40,7 +43,7 @@ export function machineLosses(working: readonly Region[], imported: ImportedClus
     const isKept = cause === false && imported.config.has('location-labels');
     return (
       (least > 0 || (most > 0 && !isKept)) &&
-      fact(
+      makeFact(
         least > 0 || cause !== false ? 'risk' : 'unknown',
         ['loss.machine-bounds', machine, stores, least > 0, least === all],
         [cause],
@@ -49,7 +52,7 @@ export function machineLosses(working: readonly Region[], imported: ImportedClus
     );
   });
   return isWhole && facts.every((each) => each === false)
-    ? [fact('fine', ['all.any-machine'], [], {})]
+    ? [makeFact('fine', ['all.any-machine'], [], {})]
     : facts;
 }
 

@@ -1,34 +1,37 @@
-import { isDead } from '../cluster.ts';
+import { isStoreDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { addCount, sortedUnique, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
-import { fact, withoutFalse } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact, withoutFalse } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 import { DESCRIBED_REGIONS_MAX } from './listed.ts';
-import { lossBounds } from './loss-bounds.ts';
+import { estimatedStoreLossFacts } from './loss-bounds.ts';
 import { adjustForLaggingPeers } from './loss-lagging.ts';
-import { machineLosses } from './loss-machines.ts';
-import { adjustForPdMembers } from './loss-members.ts';
-import { hasMajority, silentStoresOf, storesNeededForMajority, votersOf } from '../voting.ts';
+import { machineLossFacts } from './loss-machines.ts';
+import { addPdQuorumLossFacts } from './loss-members.ts';
+import { hasMajority, unresponsiveStoresOf, storesNeededForMajority, votersOf } from '../voting.ts';
 
 const PAIRS_MAX = 100;
 
 /** Returns facts on which Regions stop and which leaders move when stores fail, from each Region's own voters. */
-export function lossFacts(imported: ImportedCluster, isTroubleOnly = false): ListWithFalse<Fact> {
+export function storeAndZoneLossFacts(
+  imported: ImportedCluster,
+  isTroubleOnly = false,
+): ListWithFalse<ClusterFact> {
   const working = imported.regions.filter((region) => hasMajority(region, imported));
   const isWhole = imported.whole.has('region');
-  if (isWhole && working.length === 0) return adjustForPdMembers([], imported);
+  if (isWhole && working.length === 0) return addPdQuorumLossFacts([], imported);
   const weak = working.filter((region) => storesNeededForMajority(region, imported).length > 0);
   const regions = idsOf(weak);
   const stores = sortedUnique(weak.flatMap((region) => storesNeededForMajority(region, imported)));
   const fragile =
-    regions.length > 0 && fact('risk', ['loss.fragile', regions, stores], [], { regions, stores });
+    regions.length > 0 && makeFact('risk', ['loss.fragile', regions, stores], [], { regions, stores });
   const zones = [...imported.zones].map(
     ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, imported),
   );
-  const machines = withoutFalse(machineLosses(working, imported));
+  const machines = withoutFalse(machineLossFacts(working, imported));
   // Do not report that any one store may fail if the loss of a machine with several stores is a risk.
-  const anyStore = machines.every(({ state }) => state === 'fine') && fact('fine', ['all.any-store']);
+  const anyStore = machines.every(({ state }) => state === 'fine') && makeFact('fine', ['all.any-store']);
   const few = imported.regions.length <= DESCRIBED_REGIONS_MAX ? working : [];
   const facts = isWhole
     ? [...zones, ...machines, fragile || anyStore, !isTroubleOnly && pairLoss(working, imported)]
@@ -36,19 +39,19 @@ export function lossFacts(imported: ImportedCluster, isTroubleOnly = false): Lis
         ...zones,
         ...machines,
         fragile,
-        ...lossBounds(imported),
+        ...estimatedStoreLossFacts(imported),
         ...few.map((region) => answers(region, imported)),
       ];
-  return adjustForPdMembers(adjustForLaggingPeers(withoutFalse(facts), working, imported), imported);
+  return addPdQuorumLossFacts(adjustForLaggingPeers(withoutFalse(facts), working, imported), imported);
 }
 
-function answers(region: Region, imported: ImportedCluster): Fact | false {
+function answers(region: Region, imported: ImportedCluster): ClusterFact | false {
   const { id, voters, leader } = region;
-  const living = voters.filter((store) => !silentStoresOf(region, imported).includes(store));
+  const living = voters.filter((store) => !unresponsiveStoresOf(region, imported).includes(store));
   return (
     living.includes(leader) &&
     !region.lacks?.leader &&
-    fact('fine', ['region.answers', id, living.length, voters.length, leader], [], { regions: [id] })
+    makeFact('fine', ['region.answers', id, living.length, voters.length, leader], [], { regions: [id] })
   );
 }
 
@@ -57,19 +60,21 @@ function zoneLoss(
   stores: readonly number[],
   working: readonly Region[],
   imported: ImportedCluster,
-): Fact | false {
+): ClusterFact | false {
   const dying = new Set(stores);
   const dies = (store: number): boolean => dying.has(store);
   const regions = idsOf(
     working.filter((region) => votersOf(region).some(dies) && !hasMajority(region, imported, dies)),
   );
   if (!imported.whole.has('region') || !imported.whole.has('store'))
-    return regions.length > 0 && fact('risk', ['loss.zone', zone, regions.length], [], { regions, stores });
+    return (
+      regions.length > 0 && makeFact('risk', ['loss.zone', zone, regions.length], [], { regions, stores })
+    );
   const moving = working.filter((region) => dies(region.leader) && hasMajority(region, imported, dies));
   const isAssumed = working.some(({ lacks }) => lacks?.leader);
   const isUnknown = working.some(({ leader, voters }) => leader === 0 && voters.some(dies));
   const stopped = imported.regions.length - working.length;
-  return fact(
+  return makeFact(
     regions.length > 0 ? 'risk' : 'fine',
     ['all.zone', zone, regions.length, isAssumed || isUnknown ? null : moving.length],
     [stopped > 0 && ['loss.besides', stopped], isUnknown && ['loss.moves-unknown']],
@@ -85,7 +90,7 @@ function zoneLoss(
  * Finds the pairs of stores whose loss stops the most Regions, in one pass over the Regions. A pair stops what either store stops alone,
  * corrected for the Regions that are on both.
  */
-function pairLoss(working: readonly Region[], imported: ImportedCluster): Fact | false {
+function pairLoss(working: readonly Region[], imported: ImportedCluster): ClusterFact | false {
   const alone = new Map<number, number>(imported.tikv.map(({ id }) => [id, 0]));
   const both = new Map<string, number>();
   for (const region of working) {
@@ -99,8 +104,8 @@ function pairLoss(working: readonly Region[], imported: ImportedCluster): Fact |
       }
     }
   }
-  const living = [...alone].filter(([store]) => !isDead(store, imported)).sort(([a], [b]) => a - b);
-  let pairs: NonNullable<Fact['pairs']> = [];
+  const living = [...alone].filter(([store]) => !isStoreDead(store, imported)).sort(([a], [b]) => a - b);
+  let pairs: NonNullable<ClusterFact['pairs']> = [];
   let least = Infinity;
   for (const [i, [a, ofA]] of living.entries()) {
     const withA = living
@@ -111,11 +116,11 @@ function pairLoss(working: readonly Region[], imported: ImportedCluster): Fact |
   }
   if (pairs[0] === undefined) return false;
   const { stores, stop } = pairs[0];
-  if (stop === 0) return fact('fine', ['all.any-pair']);
+  if (stop === 0) return makeFact('fine', ['all.any-pair']);
   const regions = idsOf(
     working.filter((region) => !hasMajority(region, imported, (store) => stores.includes(store))),
   );
-  return fact('note', ['all.pairs', ...stores, stop, least], [], {
+  return makeFact('note', ['all.pairs', ...stores, stop, least], [], {
     regions,
     stores,
     pairs,

@@ -1,15 +1,15 @@
-import { isSatisfied } from '../../model/placement/fit.ts';
+import { areAllRulesSatisfied } from '../../model/placement/fit.ts';
 import { ruleBoundsIn } from '../../model/placement/rules.ts';
 import { missingRulesWarning } from '../missing-rules.ts';
-import { isTiflash, replicasOf } from '../cluster.ts';
+import { isTiflash, replicaStoresOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { regionFitter } from '../fit.ts';
-import { decodeHexKey, tableKey, tableOf } from '../keys.ts';
+import { placementRuleFitter } from '../fit.ts';
+import { decodeHexKey, parseTableKey, tableOfEncodedKey } from '../keys.ts';
 import { maxBy, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { KEYS_PER_MIB } from '../settings.ts';
 import type { ImportedSettings } from '../settings.ts';
-import { silentStoresOf } from '../voting.ts';
+import { unresponsiveStoresOf } from '../voting.ts';
 
 /**
  * Why PD does not merge a Region. The simulated PD uses the same names, except the last three, since it always knows the neighbours and the
@@ -50,12 +50,12 @@ const TARGET_MAX_REGIONS = 4;
 export function mergeVerdicts(imported: ImportedCluster): MergeVerdict[] {
   const { regions, settings } = imported;
   const hot = new Set(imported.heat.flatMap((each) => idsOf(each.regions ?? [])));
-  const fitOf = regionFitter(imported);
+  const fitOf = placementRuleFitter(imported);
   const whyNot = (region: Region): Reason | null =>
     whyUnfit(region, fitOf, imported) ?? (hot.has(region.id) ? 'hot' : null);
   return regions.map((region, i): MergeVerdict => {
     if (region.leader === 0) return { region, why: 'no-leader' };
-    const why = isSmall(region, settings) ? whyNot(region) : 'too-large';
+    const why = isSmallEnoughToMerge(region, settings) ? whyNot(region) : 'too-large';
     if (why !== null) return { region, why };
     const { start, end } = region;
     if (start === null || end === null) return { region, why: 'unknown' };
@@ -78,37 +78,45 @@ export function mergeVerdicts(imported: ImportedCluster): MergeVerdict[] {
   });
 }
 
-export const isSmall = ({ mib, keys }: Region, { mergeMib, mergeKeys }: ImportedSettings): boolean =>
-  mib <= mergeMib && keys <= mergeKeys;
+export const isSmallEnoughToMerge = (
+  { mib, keys }: Region,
+  { mergeMib, mergeKeys }: ImportedSettings,
+): boolean => mib <= mergeMib && keys <= mergeKeys;
 const sizeOf = ({ mib }: Region): number => Math.max(1, mib);
 
 function whyUnfit(
   region: Region,
-  fitOf: ReturnType<typeof regionFitter>,
+  fitOf: ReturnType<typeof placementRuleFitter>,
   imported: ImportedCluster,
 ): Reason | null {
   if (region.outgoing.length > 0) return 'joint-state';
   if (region.leader === 0) return 'no-leader';
-  if (region.pending.length > 0 || silentStoresOf(region, imported).length > 0) return 'unhealthy';
+  if (region.pending.length > 0 || unresponsiveStoresOf(region, imported).length > 0) return 'unhealthy';
   // A learner on a store that is not listed is most likely TiFlash's.
   const isListed = imported.hasRules || region.learners.every((store) => imported.stores.has(store));
   const fit = fitOf(isListed ? region : { ...region, learners: [] });
-  if (fit !== null && isSatisfied(fit)) return null;
+  if (fit !== null && areAllRulesSatisfied(fit)) return null;
   return fit === null || missingRulesWarning(imported) !== false ? 'rules' : 'replicas';
 }
 
 /** Infers from a Region's keys why it is not merged, for when its neighbours were not pasted. */
 function whyByKeys(start: string, end: string, { whole, settings }: ImportedCluster): Reason {
-  const isTable = tableKey(decodeHexKey(start))?.rest === '' && tableOf(start) !== tableOf(end);
+  const isTable =
+    parseTableKey(decodeHexKey(start))?.rest === '' && tableOfEncodedKey(start) !== tableOfEncodedKey(end);
   return isTable && !(whole.has('config') && settings.crossTableMerge) ? 'whole-table' : 'unknown';
 }
 
 function whyApart(region: Region, neighbour: Region, imported: ImportedCluster): Reason | null {
-  if (!imported.settings.crossTableMerge && tableOf(region.start ?? '') !== tableOf(neighbour.start ?? ''))
+  if (
+    !imported.settings.crossTableMerge &&
+    tableOfEncodedKey(region.start ?? '') !== tableOfEncodedKey(neighbour.start ?? '')
+  )
     return 'other-table';
   if (isRuleBetween(region, neighbour, imported)) return 'other-rule';
   const isLeaving = (store: number): boolean => imported.stores.get(store)?.state === 'Offline';
-  return replicasOf(neighbour).some((store) => isLeaving(store) && !replicasOf(region).includes(store))
+  return replicaStoresOf(neighbour).some(
+    (store) => isLeaving(store) && !replicaStoresOf(region).includes(store),
+  )
     ? 'offline-peer'
     : null;
 }
@@ -123,7 +131,8 @@ function isRuleBetween(a: Region, b: Region, imported: ImportedCluster): boolean
   );
   return (
     !imported.hasRules &&
-    (here !== there || (here === true && tableOf(a.start ?? '') !== tableOf(b.start ?? '')))
+    (here !== there ||
+      (here === true && tableOfEncodedKey(a.start ?? '') !== tableOfEncodedKey(b.start ?? '')))
   );
 }
 

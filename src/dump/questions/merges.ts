@@ -3,10 +3,10 @@ import type { ImportedCluster } from '../cluster.ts';
 import { groupBy, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge } from './log-age.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
-import { isSmall, mergeVerdicts } from './merge-checker.ts';
+import { adjustFactForLogAge } from './log-age.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
+import { isSmallEnoughToMerge, mergeVerdicts } from './merge-checker.ts';
 
 /** PD reports 1 MiB for an empty Region, and 0 for one that it has not heard from. */
 const isEmpty = ({ mib }: Region): boolean => mib === 1;
@@ -18,11 +18,14 @@ function switchedOffBy({ mergeLimit, mergeMib }: ImportedCluster['settings']): s
 }
 
 /** Returns facts on why small Regions have not been merged. */
-export function mergeFacts(imported: ImportedCluster, isTroubleOnly = false): ListWithFalse<Fact> {
+export function regionMergeFacts(
+  imported: ImportedCluster,
+  isTroubleOnly = false,
+): ListWithFalse<ClusterFact> {
   const { settings, whole } = imported;
   const off = switchedOffBy(settings);
   const small = (isTroubleOnly ? [] : mergeVerdicts(imported)).filter(
-    ({ region }) => isEmpty(region) || (region.mib > 0 && isSmall(region, settings)),
+    ({ region }) => isEmpty(region) || (region.mib > 0 && isSmallEnoughToMerge(region, settings)),
   );
   const empty = idsOf(imported.regions.filter(isEmpty));
   const groups = groupBy(
@@ -31,10 +34,10 @@ export function mergeFacts(imported: ImportedCluster, isTroubleOnly = false): Li
   );
   const waits: Sentence = ['merge.interval', settings.splitMergeMs];
   return [
-    off !== null && fact('risk', ['merge.off', off]),
+    off !== null && makeFact('risk', ['merge.off', off]),
     whole.has('region') &&
       imported.regions.some(({ mib }) => mib > 0) &&
-      fact(
+      makeFact(
         small.length > 0 ? 'note' : 'fine',
         ['all.empty', empty.length, small.length - empty.length, imported.regions.length],
         [],
@@ -46,8 +49,8 @@ export function mergeFacts(imported: ImportedCluster, isTroubleOnly = false): Li
         const [{ region, why, ofNeighbour = false, target = 0 }] = group;
         const regions = group.map((each) => each.region.id);
         return why === null
-          ? fact('fine', ['merge.may', regions], [['merge.into', region.id, target], waits], { regions })
-          : fact(
+          ? makeFact('fine', ['merge.may', regions], [['merge.into', region.id, target], waits], { regions })
+          : makeFact(
               why === 'unknown' || why === 'rules' ? 'unknown' : 'note',
               ['merge.stays', regions, isEmpty(region)],
               [ofNeighbour && ['merge.neighbour'], [`why.${why}`]],
@@ -57,20 +60,20 @@ export function mergeFacts(imported: ImportedCluster, isTroubleOnly = false): Li
     off === null &&
       whole.has('config') &&
       !whole.has('region') &&
-      fact(
+      makeFact(
         settings.crossTableMerge ? 'fine' : 'note',
         ['merge.settings', settings.mergeMib, settings.mergeKeys, settings.crossTableMerge],
         [waits],
       ),
     ...[...logLinesByRegion('merge-gap', imported)].map(([region, { message, atMs }]) => {
       const found = /matched: (\d+).*last index: (\d+)/.exec(message);
-      const putOff = fact(
+      const putOff = makeFact(
         'risk',
         ['merge.log-gap', region],
         [found !== null && ['merge.matched', Number(found[1]), Number(found[2])]],
         { regions: [region], symptom: 'merges' },
       );
-      return adjustForAge(putOff, atMs, imported);
+      return adjustFactForLogAge(putOff, atMs, imported);
     }),
   ];
 }

@@ -2,13 +2,13 @@ import { placeRegion, storesToReplace } from '../../model/placement/choose.ts';
 import { ruleFitOf } from '../../model/placement/fit.ts';
 import { labelOf, meetsConstraints } from '../../model/placement/labels.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
-import { isDead, isTiflash, replicasOf } from '../cluster.ts';
+import { isStoreDead, isTiflash, replicaStoresOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { regionFitter, labelledStore, ruleSetsOf, tiflashRule } from '../fit.ts';
+import { placementRuleFitter, labelledStore, distinctPlacementRuleSets, tiflashRule } from '../fit.ts';
 import { sortedUnique, groupBy, idsOf, sum, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
-import { costOf, minMsUnderLimits } from '../store-limit.ts';
-import { isFull, mayReceiveReplicas } from '../room.ts';
+import { storeLimitCostOfMove, minMoveMsUnderStoreLimits } from '../store-limit.ts';
+import { isStoreFull, mayReceiveReplicas } from '../room.ts';
 
 /** Works out where the replicas of an Offline store can go, and how fast. */
 
@@ -23,19 +23,19 @@ const staying = (imported: ImportedCluster): Store[] =>
   [...imported.stores.values()].filter((store) => mayReceiveReplicas(store, imported));
 const withRoom = (imported: ImportedCluster) =>
   staying(imported)
-    .filter((store) => !isFull(store, imported))
+    .filter((store) => !isStoreFull(store, imported))
     .map(({ id }) => labelledStore(id, imported));
 
 /**
  * Returns the moves of the replicas on store `from`. Leaves out Regions whose rules are unknown, and Regions that already have the
  * replacement.
  */
-export function movesOf(
+export function replicaMovesOffStore(
   from: number,
   held: readonly Region[],
   imported: ImportedCluster,
 ): (ReplicaMove & { region: number })[] {
-  const fitOf = regionFitter(imported);
+  const fitOf = placementRuleFitter(imported);
   const stores = withRoom(imported);
   const known = new Map<unknown, number[]>();
   return held.flatMap((region) => {
@@ -44,13 +44,15 @@ export function movesOf(
     const own = fit && replica && ruleFitOf(fit, replica);
     if (
       !own ||
-      fit.orphans.some((each) => !isDead(each.id, imported) && meetsConstraints(each, own.rule.constraints))
+      fit.orphans.some(
+        (each) => !isStoreDead(each.id, imported) && meetsConstraints(each, own.rule.constraints),
+      )
     )
       return [];
-    const free = (): typeof stores => stores.filter(({ id }) => !replicasOf(region).includes(id));
+    const free = (): typeof stores => stores.filter(({ id }) => !replicaStoresOf(region).includes(id));
     const targets = known.get(fit) ?? idsOf(storesToReplace(own, replica, free()));
     known.set(fit, targets);
-    return [{ region: region.id, targets, cost: costOf(region.mib) }];
+    return [{ region: region.id, targets, cost: storeLimitCostOfMove(region.mib) }];
   });
 }
 
@@ -60,7 +62,8 @@ export function movesOf(
  */
 function ruleSetsFor(store: Store, imported: ImportedCluster): (readonly PlacementRule[])[] {
   const own = labelledStore(store.id, imported);
-  const sets = isTiflash(store) && !imported.hasRules ? [[tiflashRule(1)]] : ruleSetsOf(imported);
+  const sets =
+    isTiflash(store) && !imported.hasRules ? [[tiflashRule(1)]] : distinctPlacementRuleSets(imported);
   return sets.filter((rules) => rules.some(({ constraints }) => meetsConstraints(own, constraints)));
 }
 
@@ -86,7 +89,7 @@ export function ruleThatNeedsStore(
  * Returns every store that may take one of this store's replicas, for when the Regions were not pasted. With as many zones as replicas, a
  * replica stays in its zone.
  */
-export function likelyTargets(store: Store, imported: ImportedCluster): number[] {
+export function likelyTargetStores(store: Store, imported: ImportedCluster): number[] {
   const own = labelledStore(store.id, imported);
   const rules = ruleSetsFor(store, imported)
     .flat()
@@ -124,7 +127,7 @@ export function minDrainTime(moves: readonly ReplicaMove[], imported: ImportedCl
         group.targets.every((id) => stores.includes(id)) ? group.cost : 0,
       );
       const limits = stores.flatMap((id) => imported.storeLimits.get(id)?.addPeer ?? []);
-      return { stores, perMinute: sum(limits, Number), ms: minMsUnderLimits(cost, limits) };
+      return { stores, perMinute: sum(limits, Number), ms: minMoveMsUnderStoreLimits(cost, limits) };
     })
     .reduce((slowest, each) => (each.ms > slowest.ms ? each : slowest));
 }

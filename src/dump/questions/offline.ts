@@ -1,22 +1,32 @@
 import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
 import { missingRulesWarning, MOVING_REGIONS_SHARE } from '../missing-rules.ts';
-import { isDead, isDown, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
+import { isStoreDead, isStoreDown, isTiflash, replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxBy, idsOf, withKnownFields, sum } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { costOf, LIFTED_STORE_LIMIT, minMsUnderLimits, removalCostOf } from '../store-limit.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
-import { minDrainTime, likelyTargets, movesOf, ruleThatNeedsStore } from './offline-targets.ts';
+import {
+  storeLimitCostOfMove,
+  LIFTED_STORE_LIMIT,
+  minMoveMsUnderStoreLimits,
+  storeLimitCostOfRemoval,
+} from '../store-limit.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
+import {
+  minDrainTime,
+  likelyTargetStores,
+  replicaMovesOffStore,
+  ruleThatNeedsStore,
+} from './offline-targets.ts';
 import type { ReplicaMove } from './offline-targets.ts';
-import { hasMajority, isServing } from '../voting.ts';
-import { settingThatBlocks } from '../settings.ts';
+import { hasMajority, isRegionServing } from '../voting.ts';
+import { settingThatBlocksRepair } from '../settings.ts';
 import { mayReceiveReplicas } from '../room.ts';
 
 /** Returns a fact on why each Offline store is still Offline. PD makes a store a tombstone only when its last replica has left. */
-export function offlineStoreFacts(imported: ImportedCluster): Fact[] {
+export function offlineStoreFacts(imported: ImportedCluster): ClusterFact[] {
   return [...imported.stores.values()]
     .filter(({ state }) => state === 'Offline')
     .map((store) => departureOf(store, imported))
@@ -31,21 +41,21 @@ interface Departure {
   readonly replicas: number;
   /** True if the pasted stores and rules determine where a replica can go. Otherwise `moves` is empty. */
   readonly knowsTargets: boolean;
-  readonly moves: ReturnType<typeof movesOf>;
+  readonly moves: ReturnType<typeof replicaMovesOffStore>;
   /** Regions whose replica no store can take. */
   readonly stuck: readonly number[];
   /** True for a TiFlash store if no rules were pasted: a learner that was just added then looks like one more that TiDB has asked for. */
   readonly isGuessed: boolean;
   /** A warning about placement rules that the texts leave unknown; false if there is none. */
   readonly open: Sentence | false;
-  readonly about: Pick<Fact, 'stores' | 'regions' | 'symptom'>;
+  readonly about: Pick<ClusterFact, 'stores' | 'regions' | 'symptom'>;
 }
 
 function departureOf(store: Store, imported: ImportedCluster): Departure {
-  const held = imported.regions.filter((region) => replicasOf(region).includes(store.id));
+  const held = imported.regions.filter((region) => replicaStoresOf(region).includes(store.id));
   const doubt = isTiflash(store) && !imported.kinds.has('rules') ? false : missingRulesWarning(imported);
   const knowsTargets = imported.whole.has('store') && doubt === false;
-  const moves = knowsTargets ? movesOf(store.id, held, imported) : [];
+  const moves = knowsTargets ? replicaMovesOffStore(store.id, held, imported) : [];
   const stuck = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
   const isGuessed = isTiflash(store) && !imported.hasRules;
   return {
@@ -62,13 +72,13 @@ function departureOf(store: Store, imported: ImportedCluster): Departure {
 }
 
 /** Returns a fact on what keeps an Offline store from ever becoming empty; null if no obstacle is known. */
-function blockage(departure: Departure, imported: ImportedCluster): Fact | null {
+function blockage(departure: Departure, imported: ImportedCluster): ClusterFact | null {
   const { store, held, replicas, knowsTargets, moves, stuck, isGuessed, about } = departure;
   const { id } = store;
-  const unled = idsOf(held.filter((region) => !isServing(region, imported)));
+  const unled = idsOf(held.filter((region) => !isRegionServing(region, imported)));
   const canElect = held.every((region) => hasMajority(region, imported));
   if (unled.length > 0)
-    return fact(
+    return makeFact(
       'broken',
       ['offline.no-leader', id, unled],
       [canElect && ['pd.restarted'], (!canElect || !imported.whole.has('store')) && ['region.recover']],
@@ -78,47 +88,47 @@ function blockage(departure: Departure, imported: ImportedCluster): Fact | null 
       },
     );
   const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, imported);
-  if (obstacle !== false) return fact('broken', obstacle, [], about);
+  if (obstacle !== false) return makeFact('broken', obstacle, [], about);
   if (stuck.length > (isGuessed ? MOVING_REGIONS_SHARE * moves.length : 0)) {
     const says: Sentence = isTiflash(store) ? ['offline.tiflash', id] : ['offline.no-target', id, stuck];
-    return fact('broken', says, [], { ...about, regions: stuck });
+    return makeFact('broken', says, [], { ...about, regions: stuck });
   }
-  const setting = settingThatBlocks('leaving', imported.settings);
+  const setting = settingThatBlocksRepair('leaving', imported.settings);
   if (setting === null) return null;
   const says: Sentence =
     setting[0] === 'replica-schedule-limit'
       ? ['offline.no-limit', id]
       : ['offline.switched-off', id, ...setting];
-  return fact('broken', says, [], about);
+  return makeFact('broken', says, [], about);
 }
 
 /** Returns a fact on what is left to move off an Offline store, and how long that takes. */
 function progress(
   { store, held, replicas, knowsTargets, moves, open, about }: Departure,
   imported: ImportedCluster,
-): Fact {
+): ClusterFact {
   const { id } = store;
   if (replicas === 0 && store.replicas === null && !imported.whole.has('region'))
-    return fact('unknown', ['offline.uncounted', id], [], about);
-  if (replicas === 0) return fact('note', ['offline.empty', id], [], about);
+    return makeFact('unknown', ['offline.uncounted', id], [], about);
+  if (replicas === 0) return makeFact('note', ['offline.empty', id], [], about);
 
   const pace = paceOf(store, imported);
   if (open !== false && pace[0] === 'offline.again')
-    return fact('unknown', ['offline.unknown', id], [open, pace], about);
+    return makeFact('unknown', ['offline.unknown', id], [open, pace], about);
   const isCounted = !imported.whole.has('region') && held.length < replicas;
-  const targets = knowsTargets && isCounted ? likelyTargets(store, imported) : null;
+  const targets = knowsTargets && isCounted ? likelyTargetStores(store, imported) : null;
   if (targets?.length === 0 && pace[0] !== 'offline.rate')
-    return fact('broken', ['offline.full', id], [], about);
+    return makeFact('broken', ['offline.full', id], [], about);
   const meanMib = (store.replicaMib ?? Infinity) / replicas;
-  const all = targets === null ? moves : [{ targets, cost: replicas * costOf(meanMib) }];
+  const all = targets === null ? moves : [{ targets, cost: replicas * storeLimitCostOfMove(meanMib) }];
   const removals = isCounted
-    ? replicas * removalCostOf(meanMib, isDown(store, imported))
-    : sum(held, ({ mib }) => removalCostOf(mib, isDown(store, imported)));
-  return fact(
+    ? replicas * storeLimitCostOfRemoval(meanMib, isStoreDown(store, imported))
+    : sum(held, ({ mib }) => storeLimitCostOfRemoval(mib, isStoreDown(store, imported)));
+  return makeFact(
     pace[0] === 'offline.still' ? 'risk' : 'note',
     ['offline.left', id, replicas, store.replicaMib, store.leaders],
     [
-      !isDead(id, imported) && ['offline.keep-running'],
+      !isStoreDead(id, imported) && ['offline.keep-running'],
       ...timeLeft(store, all, removals, isCounted, imported),
       exampleMove(id, moves, imported),
       store.sendingSnapshots > 0 && ['offline.sending', store.sendingSnapshots],
@@ -132,7 +142,7 @@ function progress(
 function exampleMove(from: number, moves: Departure['moves'], imported: ImportedCluster): Sentence | false {
   const first = moves.find(({ targets }) => targets.length > 0);
   if (first === undefined) return false;
-  const near = first.targets.find((target) => zoneOf(target, imported) === zoneOf(from, imported));
+  const near = first.targets.find((target) => zoneOfStore(target, imported) === zoneOfStore(from, imported));
   return ['offline.target', first.region, near ?? first.targets[0] ?? 0];
 }
 
@@ -148,7 +158,7 @@ function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
   const up = imported.tikv.filter((each) => mayReceiveReplicas(each, imported)).length;
   if (up < rule.count) return ['offline.few-stores', id, up, rule.count];
   // If the store's Regions were pasted, they give a more exact reason.
-  const isListed = imported.regions.some((region) => replicasOf(region).includes(id));
+  const isListed = imported.regions.some((region) => replicaStoresOf(region).includes(id));
   return !isListed && ['offline.isolation', id, rule.isolationLevel ?? ''];
 }
 
@@ -166,7 +176,7 @@ function timeLeft(
   const { storeLimits, settings } = imported;
   const { ms, stores, perMinute } = minDrainTime(moves, imported);
   const { removePeer = LIFTED_STORE_LIMIT } = storeLimits.get(id) ?? {};
-  const ownMs = minMsUnderLimits(removals, [removePeer]);
+  const ownMs = minMoveMsUnderStoreLimits(removals, [removePeer]);
   if (Math.max(ms, ownMs) === 0 || !settings.usesStoreLimits) return [];
   return [
     ownMs > ms ? ['offline.own-limit', ownMs, id, removePeer] : ['offline.least', ms, stores, perMinute],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { importedFrom, logLine } from '../testing.ts';
+import { clusterFromTexts, logLine } from '../testing.ts';
 import { withoutFalse } from './fact.ts';
-import { operatorFacts } from './operators.ts';
+import { pdOperatorFacts } from './operators.ts';
 
 const lineOf =
   (step: string, region: number) =>
@@ -39,7 +39,7 @@ test.each([
 ])('%s, pasted in either order', (_, texts, said) => {
   for (const pasted of [texts, texts.toReversed()])
     expect(
-      withoutFalse(operatorFacts(importedFrom(...pasted)))
+      withoutFalse(pdOperatorFacts(clusterFromTexts(...pasted)))
         .map(({ says }) => says[0])
         .sort(),
     ).toEqual(said);

@@ -1,21 +1,21 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { sortedUnique, maxByPerKey, groupBy, maxBy, unique } from '../lists.ts';
-import type { Operator } from '../read/reading.ts';
-import { adjustForAge } from './log-age.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import type { PdOperator } from '../read/reading.ts';
+import { adjustFactForLogAge } from './log-age.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 
 const STATE = { timeout: 'broken', 'given-up': 'note', running: 'note', finished: 'fine' } as const;
 
 /** Returns facts on PD's operators, grouped by what they do and the step that they have reached. */
-export function operatorFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function pdOperatorFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const all = withMergesPaired(lastAttempts(imported.operators));
-  const isMerging = (each: Operator): boolean =>
+  const isMerging = (each: PdOperator): boolean =>
     isMerge(each) && (each.end === 'running' || mayHaveMerged(each));
   const finished = new Map(
     all.filter(({ end }) => end === 'finished').map(({ name, region, atMs }) => [`${name} ${region}`, atMs]),
   );
-  const isRedone = ({ name, region, atMs }: Operator): boolean =>
+  const isRedone = ({ name, region, atMs }: PdOperator): boolean =>
     (finished.get(`${name} ${region}`) ?? 0) > (atMs ?? Infinity);
   const groups = groupBy(
     all.filter((each) => !isMerging(each)),
@@ -35,16 +35,16 @@ export function operatorFacts(imported: ImportedCluster): ListWithFalse<Fact> {
         const found = ofGroup(group);
         return group[0].end === 'finished'
           ? found
-          : adjustForAge(found, atMs, imported, group.every(isRedone) ? 'over' : null);
+          : adjustFactForLogAge(found, atMs, imported, group.every(isRedone) ? 'over' : null);
       }),
-    ...merges.map((each) => adjustForAge(ofMerge(each), each.atMs, imported)),
-    all.length === 0 && imported.whole.has('operator') && fact('fine', ['operator.none']),
+    ...merges.map((each) => adjustFactForLogAge(ofMerge(each), each.atMs, imported)),
+    all.length === 0 && imported.whole.has('operator') && makeFact('fine', ['operator.none']),
   ];
 }
 
 /** Returns the newest line of each operator, since a log reports an operator when it begins and again when it ends. */
-function lastAttempts(lines: readonly Operator[]): Operator[] {
-  const newest = (some: readonly Operator[]) =>
+function lastAttempts(lines: readonly PdOperator[]): PdOperator[] {
+  const newest = (some: readonly PdOperator[]) =>
     maxByPerKey(some, ({ region, steps }) => `${region} ${steps.join()}`, timeOf);
   // PD retries at once after a timeout, which must not hide that the operator keeps failing.
   const timeouts = newest(lines.filter(({ end }) => end !== 'running')).filter(
@@ -54,11 +54,11 @@ function lastAttempts(lines: readonly Operator[]): Operator[] {
 }
 
 /** The sort key of an operator's line. Without times, an operator's end is assumed to follow its start. */
-const timeOf = ({ end, atMs }: Operator): number => atMs ?? Number(end !== 'running');
+const timeOf = ({ end, atMs }: PdOperator): number => atMs ?? Number(end !== 'running');
 
-const isMerge = (operator: Operator): boolean => stepOf(operator, -1).startsWith('merge region');
+const isMerge = (operator: PdOperator): boolean => stepOf(operator, -1).startsWith('merge region');
 
-function mergedRegions(operator: Operator): { source: number; target: number } {
+function mergedRegions(operator: PdOperator): { source: number; target: number } {
   const [source = 0, target = 0] = stepOf(operator, -1).match(/\d+/g)?.map(Number) ?? [];
   return { source, target };
 }
@@ -67,7 +67,7 @@ function mergedRegions(operator: Operator): { source: number; target: number } {
  * True if a cancelled operator may belong to a successful merge. Only the target's operator can finish, so PD cancels the source's in every
  * successful merge (pd: pkg/schedule/operator/step.go, MergeRegion.IsFinish).
  */
-function mayHaveMerged(operator: Operator): boolean {
+function mayHaveMerged(operator: PdOperator): boolean {
   const { end, region, step, steps, cancelReason } = operator;
   return (
     end === 'given-up' &&
@@ -78,7 +78,7 @@ function mayHaveMerged(operator: Operator): boolean {
 }
 
 /** Of the operators of each merge, keeps only those that show the merge's current state. */
-function withMergesPaired(all: readonly Operator[]): Operator[] {
+function withMergesPaired(all: readonly PdOperator[]): PdOperator[] {
   const merges = [...groupBy(all.filter(isMerge), (each) => stepOf(each, -1)).values()].flatMap((group) => {
     const ended = group.filter(({ end }) => end !== 'running');
     const running = group.filter(
@@ -94,13 +94,13 @@ function withMergesPaired(all: readonly Operator[]): Operator[] {
 }
 
 /** Returns the text of an operator's step without its peer ids, which differ between any two operators. */
-function stepOf({ steps, step }: Operator, index = step): string {
+function stepOf({ steps, step }: PdOperator, index = step): string {
   return (steps.at(index) ?? steps.at(-1) ?? '').replaceAll(/peer \d+/g, 'peer');
 }
 
 const storeIn = (step: string): number => Number(/store (\d+)\D*$/.exec(step)?.[1] ?? 0);
 
-function ofGroup(group: readonly [Operator, ...Operator[]]): Fact {
+function ofGroup(group: readonly [PdOperator, ...PdOperator[]]): ClusterFact {
   const [first] = group;
   const { name, end } = first;
   const step = stepOf(first);
@@ -109,7 +109,7 @@ function ofGroup(group: readonly [Operator, ...Operator[]]): Fact {
   const takesMs = maxBy(group, (each) => each.takesMs ?? 0)?.takesMs ?? null;
   const last = stepOf(first, -1);
   const kept = end === 'timeout' && name.includes('offline') && last.startsWith('remove') ? storeIn(last) : 0;
-  return fact(
+  return makeFact(
     STATE[end],
     [`operator.${end}`, name, regions, step],
     [
@@ -122,12 +122,12 @@ function ofGroup(group: readonly [Operator, ...Operator[]]): Fact {
   );
 }
 
-function ofMerge(operator: Operator): Fact {
+function ofMerge(operator: PdOperator): ClusterFact {
   const { source, target } = mergedRegions(operator);
   if (operator.end !== 'running')
-    return fact('unknown', ['merge.source-ended', source, target], [], { regions: [source, target] });
+    return makeFact('unknown', ['merge.source-ended', source, target], [], { regions: [source, target] });
   const moves = operator.steps.filter((step) => step.startsWith('add ')).length;
-  return fact('note', ['merge.operator', source, target, moves], [], {
+  return makeFact('note', ['merge.operator', source, target, moves], [], {
     regions: [source, target],
     symptom: 'merges',
   });

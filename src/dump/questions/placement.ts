@@ -3,25 +3,25 @@ import { isRuleSatisfied } from '../../model/placement/fit.ts';
 import { ruleName } from '../../model/placement/rules.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { missingRulesWarning } from '../missing-rules.ts';
-import { replicasOf } from '../cluster.ts';
+import { replicaStoresOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { regionFitter, labelledStore, ruleSetsOf, ruleShapeKey } from '../fit.ts';
+import { placementRuleFitter, labelledStore, distinctPlacementRuleSets, ruleShapeKey } from '../fit.ts';
 import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { drAutoSyncFact } from './dr-auto-sync.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 import { hasMajority } from '../voting.ts';
 
 const LISTED_MAX = 6;
 
 /** Returns facts on what the placement rules ask for, and on whether the stores and Regions satisfy them. */
-export function placementFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function placementFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const doubt = missingRulesWarning(imported);
   const isRead = imported.kinds.has('rules');
   return [
-    doubt !== false && fact('unknown', ['rules.withheld'], [doubt]),
-    isRead && (imported.settings.usesRules ? asked(imported) : fact('note', ['rules.off'])),
+    doubt !== false && makeFact('unknown', ['rules.withheld'], [doubt]),
+    isRead && (imported.settings.usesRules ? asked(imported) : makeFact('note', ['rules.off'])),
     ...(doubt === false && imported.hasRules && imported.whole.has('store') ? unmet(imported) : []),
     ...(doubt === false ? misfits(imported) : []),
     ...policies(imported),
@@ -34,12 +34,12 @@ export function placementFacts(imported: ImportedCluster): ListWithFalse<Fact> {
  * Summarizes the pasted placement rules. TiDB creates the same rule for each table, so rules that differ only in their range are listed
  * once.
  */
-function asked({ ruleList, rules, hasRules, readings }: ImportedCluster): Fact {
+function asked({ ruleList, rules, hasRules, readings }: ImportedCluster): ClusterFact {
   const pasted = new Set(readings.flatMap(({ placement: { rules: own } }) => own));
   const inForce = unique(ruleList.flatMap((range) => range.rules)).filter((rule) => pasted.has(rule));
   const alike = [...groupBy(inForce, ruleShapeKey).values()];
   const overridden = rules.filter((rule) => pasted.has(rule)).length - inForce.length;
-  return fact(
+  return makeFact(
     'note',
     ['rules.read', inForce.length, overridden, hasRules],
     [
@@ -59,21 +59,21 @@ function describe(rule: PlacementRule, others: number): Sentence {
 }
 
 /** Returns facts on rules for which there are too few stores, even if every store that is not leaving is alive. */
-function unmet(imported: ImportedCluster): Fact[] {
+function unmet(imported: ImportedCluster): ClusterFact[] {
   const stores = [...imported.stores.values()]
     .filter(({ state }) => state !== 'Offline' && state !== 'Tombstone')
     .map(({ id }) => labelledStore(id, imported));
-  return ruleSetsOf(imported).flatMap((rules) => {
+  return distinctPlacementRuleSets(imported).flatMap((rules) => {
     const empty = placeRegion(rules, stores).filter(({ store }) => store === null);
     return [...groupBy(empty, ({ rule }) => rule)].map(([rule, { length }]) =>
-      fact('risk', ['rules.unmet', ruleName(rule), rule.count, rule.count - length], [['rules.needs']]),
+      makeFact('risk', ['rules.unmet', ruleName(rule), rule.count, rule.count - length], [['rules.needs']]),
     );
   });
 }
 
 /** Returns facts on Regions that do not fit their placement rules. Missing voters are reported with the health facts. */
-function misfits(imported: ImportedCluster): ListWithFalse<Fact> {
-  const fitOf = regionFitter(imported);
+function misfits(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+  const fitOf = placementRuleFitter(imported);
   const fits = imported.regions.flatMap((region) => {
     const isSettled =
       region.outgoing.length === 0 &&
@@ -81,7 +81,7 @@ function misfits(imported: ImportedCluster): ListWithFalse<Fact> {
       !region.lacks?.leader &&
       hasMajority(region, imported);
     // If no rules were pasted, only a surplus replica is worth reporting.
-    const matters = imported.hasRules || replicasOf(region).length > imported.settings.maxReplicas;
+    const matters = imported.hasRules || replicaStoresOf(region).length > imported.settings.maxReplicas;
     const fit = isSettled && matters ? fitOf(region) : null;
     return fit === null
       ? []
@@ -100,36 +100,38 @@ function misfits(imported: ImportedCluster): ListWithFalse<Fact> {
       const { rule, replicas } = broken;
       const regions = idsOf(group);
       const says = replicas.length < rule.count ? 'rules.missing' : 'rules.role';
-      return fact('risk', [says, regions, rule.count, rule.role], [['rules.repair']], { regions });
+      return makeFact('risk', [says, regions, rule.count, rule.role], [['rules.repair']], { regions });
     }),
-    isKnown && extra.length > 0 && fact('note', ['rules.extra', extra], [], { regions: extra }),
+    isKnown && extra.length > 0 && makeFact('note', ['rules.extra', extra], [], { regions: extra }),
     imported.hasRules &&
       imported.whole.has('region') &&
       fits.length === imported.regions.length &&
       byRule.size + extra.length === 0 &&
-      fact('fine', ['all.fit', fits.length]),
+      makeFact('fine', ['all.fit', fits.length]),
   ];
 }
 
 const POLICY_STATES = { PENDING: 'risk', INPROGRESS: 'note', SCHEDULED: 'fine' } as const;
 
-function policies(imported: ImportedCluster): ListWithFalse<Fact> {
+function policies(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   return (['PENDING', 'INPROGRESS', 'SCHEDULED'] as const).map((state) => {
     const targets = imported.policies.filter((each) => each.state === state).map(({ target }) => target);
     return (
       targets[0] !== undefined &&
-      fact(POLICY_STATES[state], [`policy.${state}`, targets[0], targets.length - 1])
+      makeFact(POLICY_STATES[state], [`policy.${state}`, targets[0], targets.length - 1])
     );
   });
 }
 
 /** Reports the pasted store limits, but only if no stores were pasted. With stores, the limits go into the time of a move instead. */
-function limits({ readings, stores }: ImportedCluster): Fact | false {
+function limits({ readings, stores }: ImportedCluster): ClusterFact | false {
   const rates = readings
     .flatMap(({ placement: own }) => [...own.limits.values()])
     .flatMap(({ addPeer }) => addPeer ?? [])
     .sort((a, b) => a - b);
   return (
-    stores.size === 0 && rates[0] !== undefined && fact('note', ['limits.read', rates[0], rates.at(-1) ?? 0])
+    stores.size === 0 &&
+    rates[0] !== undefined &&
+    makeFact('note', ['limits.read', rates[0], rates.at(-1) ?? 0])
   );
 }

@@ -1,9 +1,9 @@
 import { logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxBy, idsOf, withKnownFields } from '../lists.ts';
-import { durationMs, SECOND } from '../time.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { parseDurationMs, SECOND } from '../time.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 /** TiKV's default cdc.incremental-scan-concurrency. `MIB_PER_S` is the default cdc.incremental-scan-speed-limit. */
@@ -11,9 +11,9 @@ const SCANS = 6;
 const MIB_PER_S = 128;
 
 /** Returns facts on how long checkpoints stall after a store restarts, since each Region that the store leads is scanned again. */
-export function restartScanFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+export function restartScanFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const scans = [...logLinesByRegion('scanned', imported)].flatMap(([id, { fields }]) => {
-    const ms = durationMs(fields['takes']);
+    const ms = parseDurationMs(fields['takes']);
     return ms === null ? [] : [{ id, ms }];
   });
   const slowest = maxBy(scans, ({ ms }) => ms);
@@ -24,7 +24,7 @@ export function restartScanFacts(imported: ImportedCluster): ListWithFalse<Fact>
   const regions = idsOf(scans);
   return [
     slowest !== undefined &&
-      fact(
+      makeFact(
         'note',
         ['restart.scanned', regions, slowest.ms],
         [['restart.queue', SCANS], store === undefined && ['restart.total']],
@@ -32,7 +32,7 @@ export function restartScanFacts(imported: ImportedCluster): ListWithFalse<Fact>
       ),
     store !== undefined &&
       scans.length + imported.changefeeds.length > 0 &&
-      fact(
+      makeFact(
         'note',
         ['restart.rounds', store.id, store.leaders, Math.ceil(store.leaders / SCANS) * SECOND],
         [

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { pdCtlOutput, regionText, rowKey, storeText } from '../compose.ts';
+import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../compose.ts';
 import type { RegionSketch, StoreSketch } from '../compose.ts';
-import { simulationOf } from '../document/index.ts';
-import { findingsText, importedFrom } from '../testing.ts';
+import { scenarioOfImportedCluster } from '../document/index.ts';
+import { findingsText, clusterFromTexts } from '../testing.ts';
 
 /** Parses stores 1, 2, 3 … from words of the form `zone`, `zone:Offline` or `zone+tiflash`. */
 const storesIn = (places: string, status: (id: number) => object = () => ({})): StoreSketch[] =>
@@ -18,14 +18,18 @@ const storesIn = (places: string, status: (id: number) => object = () => ({})): 
     };
   });
 const regionsLike = (like: Omit<RegionSketch, 'id'>, count = 3): RegionSketch[] =>
-  Array.from({ length: count }, (_, i) => ({ id: 100 + i, start: i === 0 ? '' : rowKey(50, i), ...like }));
+  Array.from({ length: count }, (_, i) => ({
+    id: 100 + i,
+    start: i === 0 ? '' : encodedTidbRowKey(50, i),
+    ...like,
+  }));
 
 function cluster(places: string, like: Omit<RegionSketch, 'id'>, count?: number): string {
   const sketch = { stores: storesIn(places), regions: regionsLike(like, count) };
-  return storeText(sketch) + regionText(sketch);
+  return pdCtlStoreOutput(sketch) + pdCtlRegionOutput(sketch);
 }
 const counted = (places: string, region_count: number, leaders: (id: number) => number): string =>
-  storeText({
+  pdCtlStoreOutput({
     regions: [],
     stores: storesIn(places, (id) => ({
       region_count,
@@ -138,7 +142,10 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'empty Regions on both sides of a rule',
     cluster('a b c', { voters: [1, 2, 3], mib: 1 }, 2) +
-      rules({ count: 3, end_key: rowKey(50, 1) }, { id: 'rest', count: 3, start_key: rowKey(50, 1) }),
+      rules(
+        { count: 3, end_key: encodedTidbRowKey(50, 1) },
+        { id: 'rest', count: 3, start_key: encodedTidbRowKey(50, 1) },
+      ),
     'Another placement rule begins between the two',
     'PD may merge',
   ],
@@ -211,8 +218,8 @@ test('a scenario carries no name, label or key of a rule, a policy or a site', (
         count: 3,
         index: 2,
         override: true,
-        start_key: rowKey(50, 1),
-        end_key: rowKey(7_777),
+        start_key: encodedTidbRowKey(50, 1),
+        end_key: encodedTidbRowKey(7_777),
       },
     ),
     pdCtlOutput('config placement-rules rule-group show', [{ id: 'secretgroup', index: 1 }]),
@@ -220,6 +227,10 @@ test('a scenario carries no name, label or key of a rule, a policy or a site', (
     '| TABLE secretdb.t | PRIMARY_REGION="secretregion" | PENDING |',
   ].join('\n');
   expect(findingsText(text)).toContain('secretgroup/secretrule');
-  const scenario = JSON.stringify(must(simulationOf(importedFrom(text)).scenario, 'a scenario'));
-  expect(scenario).not.toMatch(new RegExp(`secret|7777|${rowKey(7_777)}|${rowKey(50, 1)}`, 'i'));
+  const scenario = JSON.stringify(
+    must(scenarioOfImportedCluster(clusterFromTexts(text)).scenario, 'a scenario'),
+  );
+  expect(scenario).not.toMatch(
+    new RegExp(`secret|7777|${encodedTidbRowKey(7_777)}|${encodedTidbRowKey(50, 1)}`, 'i'),
+  );
 });

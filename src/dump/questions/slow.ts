@@ -1,9 +1,9 @@
 import { logLinesOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxByPerKey } from '../lists.ts';
-import { durationMs } from '../time.ts';
-import { fact } from './fact.ts';
-import type { Fact } from './fact.ts';
+import { parseDurationMs } from '../time.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 
 /** The slow score from which PD considers a store slow. */
 export const SLOW_SCORE = 80;
@@ -11,10 +11,10 @@ export const SLOW_SCORE = 80;
 const STALLED_MS = 10;
 
 /** Returns facts on stores that report being slow, by their slow score or in their log. */
-export function slowStoreFacts(imported: ImportedCluster): Fact[] {
+export function slowStoreFacts(imported: ImportedCluster): ClusterFact[] {
   const polls = logLinesOf('slow-poll', imported).flatMap(({ message, fields, atMs }) => {
     const found = /store (\d+)\].* (\d+) entries/.exec(message);
-    const ms = durationMs(fields['takes']);
+    const ms = parseDurationMs(fields['takes']);
     return found === null || ms === null
       ? []
       : [{ id: Number(found[1]), entries: Number(found[2]), ms, atMs }];
@@ -25,7 +25,7 @@ export function slowStoreFacts(imported: ImportedCluster): Fact[] {
       ({ id }) => id,
       ({ ms }) => ms,
     ).map(({ id, entries, ms, atMs }) =>
-      fact(
+      makeFact(
         'risk',
         [ms > entries * STALLED_MS ? 'slow.stalled' : 'slow.busy', id, ms, entries],
         [['slow.everybody'], atMs !== null && ['slow.look', atMs]],
@@ -35,7 +35,7 @@ export function slowStoreFacts(imported: ImportedCluster): Fact[] {
     ...imported.tikv
       .filter(({ slowScore }) => slowScore >= SLOW_SCORE)
       .map(({ id, slowScore, leaders }) =>
-        fact(
+        makeFact(
           'risk',
           ['slow.score', id, slowScore, leaders],
           [leaders !== 0 && ['slow.everybody'], ['slow.evicts']],

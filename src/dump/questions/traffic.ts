@@ -1,10 +1,10 @@
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
-import { isDead, replicasOf, zoneOf } from '../cluster.ts';
+import { isStoreDead, replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { addCount, idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact } from './fact.ts';
-import type { Fact, ListWithFalse } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact, ListWithFalse } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 /** The price of cross-zone traffic that simulated runs use, in US dollars per GB. */
@@ -13,8 +13,8 @@ const MINUTES_A_MONTH = 30 * 24 * 60;
 const SENDERS_MAX = 5;
 
 /** Returns facts on cross-zone traffic and its cost. A leader sends each write to every replica outside its zone. */
-export function trafficFacts(imported: ImportedCluster, usdPerGb: number): ListWithFalse<Fact> {
-  const noWrites = fact('unknown', ['traffic.no-writes']);
+export function trafficFacts(imported: ImportedCluster, usdPerGb: number): ListWithFalse<ClusterFact> {
+  const noWrites = makeFact('unknown', ['traffic.no-writes']);
   if (!imported.whole.has('region') || !imported.whole.has('store') || imported.zones.size < 2) {
     const rates = imported.heat.filter(({ of, regions }) => of === 'write' && regions === null);
     return [rates.length > 0 && rates.every(({ bytes }) => bytes === 0) && noWrites];
@@ -25,17 +25,17 @@ export function trafficFacts(imported: ImportedCluster, usdPerGb: number): ListW
   if (written.length === 0) return [noWrites];
   const sent = new Map<string, number>();
   for (const region of written) {
-    const from = zoneOf(region.leader, imported);
-    for (const store of replicasOf(region)) {
-      const to = zoneOf(store, imported);
-      if (from !== to && from !== '' && to !== '' && !isDead(store, imported))
+    const from = zoneOfStore(region.leader, imported);
+    for (const store of replicaStoresOf(region)) {
+      const to = zoneOfStore(store, imported);
+      if (from !== to && from !== '' && to !== '' && !isStoreDead(store, imported))
         addCount(sent, from, region.written);
     }
   }
   const senders = [...sent].sort(([, a], [, b]) => b - a);
   const crossing = sum(senders, ([, bytes]) => bytes);
   return [
-    fact(
+    makeFact(
       'note',
       ['all.traffic', crossing, sum(written, (region) => region.written)],
       [

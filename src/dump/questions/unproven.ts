@@ -1,7 +1,7 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { sortedUnique, idsOf, unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
-import type { Fact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 import { unmatchedDownInstances } from './instances.ts';
 
 /** Downgrades a finding from `fine` to `unknown` if it depends on data that was not read, and names that data. */
@@ -31,7 +31,11 @@ function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedClu
 }
 
 /** Returns the findings of one topic, with each `fine` one that the pasted texts do not prove changed to `unknown`. */
-export function downgradeUnproven(facts: Fact[], topic: string, imported: ImportedCluster): Fact[] {
+export function downgradeUnprovenFacts(
+  facts: ClusterFact[],
+  topic: string,
+  imported: ImportedCluster,
+): ClusterFact[] {
   const fields = RESTS_ON[topic];
   if (fields === undefined || facts.every(({ state }) => state !== 'fine')) return facts;
   const unread = unique(imported.readings.flatMap(({ unreadFields }) => [...unreadFields])).filter((name) =>

@@ -1,14 +1,14 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { sortedUnique, maxByPerKey, groupBy, sum, unique } from '../lists.ts';
 import type { LogWarning } from '../read/warnings.ts';
-import { fact } from './fact.ts';
-import type { Fact } from './fact.ts';
+import { makeFact } from './fact.ts';
+import type { ClusterFact } from './fact.ts';
 
 /**
  * Returns facts on the logs' other warnings and errors: errors first, then the most frequent. These are counts, and no verdict on the
  * cluster.
  */
-export function logWarningFacts({ readings }: ImportedCluster): Fact[] {
+export function logWarningFacts({ readings }: ImportedCluster): ClusterFact[] {
   // The same log may have been pasted twice.
   const all = maxByPerKey(
     readings.flatMap((reading) => [...reading.warnings.values()]),
@@ -30,7 +30,7 @@ export function logWarningFacts({ readings }: ImportedCluster): Fact[] {
         sortedUnique(of((each) => each.stores)),
       ];
       const [changefeeds, codes] = [of((each) => each.changefeeds), of((each) => each.codes)];
-      return fact(
+      return makeFact(
         isError ? 'risk' : 'note',
         ['log.count', count, isError, message],
         [

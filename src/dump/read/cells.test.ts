@@ -1,14 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeText } from '../../base/text.ts';
-import { regionText, rowKey, storeText } from '../compose.ts';
-import { findingsOf } from '../questions/index.ts';
-import { findingsText, importedFrom } from '../testing.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../compose.ts';
+import { diagnoseCluster } from '../questions/index.ts';
+import { findingsText, clusterFromTexts } from '../testing.ts';
 
 const GIB = 1_024 * 1_024 * 1_024;
-const problemsOf = (...texts: string[]) => findingsOf(importedFrom(...texts)).problems;
+const problemsOf = (...texts: string[]) => diagnoseCluster(clusterFromTexts(...texts)).problems;
 const factsOf = (topic: string, ...texts: string[]) =>
-  findingsOf(importedFrom(...texts)).sections.flatMap((each) => (each.topic === topic ? each.facts : []));
+  diagnoseCluster(clusterFromTexts(...texts)).sections.flatMap((each) =>
+    each.topic === topic ? each.facts : [],
+  );
 const fineOf = (topic: string, ...texts: string[]) =>
   factsOf(topic, ...texts).flatMap(({ state, says }) => (state === 'fine' ? [says[0]] : []));
 
@@ -16,11 +18,11 @@ const SKETCH = {
   stores: ['quay', 'moor', 'glen'].map((zone, i) => ({ id: i + 1, labels: { zone } })),
   regions: [
     { id: 10, voters: [1, 2, 3], start: '' },
-    { id: 11, voters: [2, 3, 1], start: rowKey(777) },
-    { id: 12, voters: [3, 1, 2], start: rowKey(888) },
+    { id: 11, voters: [2, 3, 1], start: encodedTidbRowKey(777) },
+    { id: 12, voters: [3, 1, 2], start: encodedTidbRowKey(888) },
   ],
 };
-const [STORES, REGIONS] = [storeText(SKETCH), regionText(SKETCH)];
+const [STORES, REGIONS] = [pdCtlStoreOutput(SKETCH), pdCtlRegionOutput(SKETCH)];
 const PEERS = `REGION_ID,STORE_ID,IS_LEARNER,IS_LEADER,STATUS\n${SKETCH.regions
   .flatMap(({ id, voters }) => voters.map((store, i) => `${id},${store},0,${Number(i === 0)},NORMAL\n`))
   .join('')}`;
@@ -50,7 +52,7 @@ describe('numbers in a table', () => {
     ['3GiB|12,34,567|1', 3, 1_234_567, 1],
     ['3GiB|="7912"|\'2', 3, 7_912, 2],
   ])('%s tell each other their decimal mark', (cells, gib, replicas, regionWeight) => {
-    expect(importedFrom(storeOf(cells)).stores.get(1)).toMatchObject({
+    expect(clusterFromTexts(storeOf(cells)).stores.get(1)).toMatchObject({
       used: gib * GIB,
       replicas,
       regionWeight,
@@ -68,13 +70,13 @@ describe('numbers in a table', () => {
     ['3GiB|7.9E+03|1', 'region_count: expected all digits', { replicas: 7_900 }],
   ])('%s are named with their line', (cells, words, store) => {
     expect(findingsText(storeOf(cells))).toContain(`text: line 2: ${words}`);
-    expect(importedFrom(storeOf(cells)).stores.get(1)).toMatchObject(store);
+    expect(clusterFromTexts(storeOf(cells)).stores.get(1)).toMatchObject(store);
   });
 
   test('a rounded id joins no two Regions', () => {
     const text = PEERS.replaceAll(/^1[01],/gm, '1.23E+11,');
     expect(findingsText(text)).toContain('6 lines (2, 3, 4, 5, 6, 7): region_id: expected all digits');
-    expect(importedFrom(text).regions.map(({ id }) => id)).toEqual([12]);
+    expect(clusterFromTexts(text).regions.map(({ id }) => id)).toEqual([12]);
   });
 
   test('a comma without quotes is named by the count of cells', () => {
@@ -113,7 +115,7 @@ describe('a field that cannot be read', () => {
 
   test('is not the 0 that an old PD leaves out', () => {
     const text = '{"store":{"id":6},"status":{"leader_weight":1,"region_weight":1,"region_count":"?"}}';
-    expect(importedFrom(text).stores.get(6)).toMatchObject({ leaders: 0, replicas: null });
+    expect(clusterFromTexts(text).stores.get(6)).toMatchObject({ leaders: 0, replicas: null });
   });
 
   test.each([
@@ -169,7 +171,7 @@ describe('tiup cluster display', () => {
 
   test.each(['N/A', 'Unknown', '-'])('does not take a store that is %s for a tombstone', (status) => {
     const text = display({ ...UP, tikv: `Up,Up,Up,${status}` });
-    expect(importedFrom(text).tikv.map(({ lacks }) => lacks?.state)).toEqual([false, false, false, true]);
+    expect(clusterFromTexts(text).tikv.map(({ lacks }) => lacks?.state)).toEqual([false, false, false, true]);
     expect([...fineOf('broken', text), ...fineOf('loss', text)]).toEqual(['pd.up', 'pd.survives']);
     expect(rowsOf(text)).toEqual([`risk tikv ${status} 10.0.1.4:80`]);
   });
@@ -207,7 +209,7 @@ test.each(['stores|"id"|state_name|_count', 'stores|"address|state_name', 'store
     const lines = STORES.split('\n').filter((line) => line.includes('"') && new RegExp(pattern).test(line));
     for (const command of ['', `$ pd-ctl store | grep -E '${pattern}'\n`]) {
       const text = `${command}${lines.join('\n')}\n`;
-      expect(importedFrom(text).tikv.map(({ lacks }) => lacks?.state)).toEqual([false, false, false]);
+      expect(clusterFromTexts(text).tikv.map(({ lacks }) => lacks?.state)).toEqual([false, false, false]);
       expect(problemsOf(text)).toEqual([]);
     }
   },
@@ -221,7 +223,7 @@ describe('aliases in a topology', () => {
     ).join('')}`;
 
   test.each(['*kv', '{ <<: *kv }'])('may be used by every server: %s', (config) => {
-    expect(importedFrom(topology(config)).stores.size).toBe(102);
+    expect(clusterFromTexts(topology(config)).stores.size).toBe(102);
     expect(problemsOf(topology(config))).toEqual([]);
   });
 
@@ -332,8 +334,8 @@ describe('tables as people save them', () => {
     fc.assert(
       fc.property(clusters, styles, (tables, style) => {
         const resultOf = (each: Style) => {
-          const imported = importedFrom(...tables.map((rows) => saved(rows, each)));
-          return { ...findingsOf(imported), stores: imported.stores, regions: imported.regions };
+          const imported = clusterFromTexts(...tables.map((rows) => saved(rows, each)));
+          return { ...diagnoseCluster(imported), stores: imported.stores, regions: imported.regions };
         };
         const [clean, result] = [resultOf(CLEAN), resultOf(style)];
         expect([clean.problems, clean.stores.size, clean.regions.length]).toEqual([[], 3, 3]);

@@ -1,10 +1,10 @@
 import { readKey } from '../keys.ts';
-import { fieldsOf, JsonReader, textOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
-import { numeralOf, onlyDecimalMark } from './numerals.ts';
+import { asJsonFields, JsonReader, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
+import { parseLocalizedNumber, unambiguousDecimalMark } from './numerals.ts';
 import type { DecimalMark } from './numerals.ts';
 import { reportBadCell, STORE_STATES } from './reading.ts';
-import type { CellFormat, CellLocation, Reading } from './reading.ts';
+import type { CellFormat, CellLocation, ParsedText } from './reading.ts';
 
 /** Validates and converts table cells and JSON fields before they are used, so that none is misread or dropped silently. */
 
@@ -46,13 +46,13 @@ interface Notation {
  * be parsed is reported, and becomes undefined.
  */
 export function readCells(
-  rows: readonly Fields[],
+  rows: readonly JsonFields[],
   forms: CellFormats,
-  placeOf: (row: Fields, index: number) => CellLocation,
-  into: Reading,
+  placeOf: (row: JsonFields, index: number) => CellLocation,
+  into: ParsedText,
   hasSemicolons = false,
 ): void {
-  const changes: [Fields, string, Json | undefined][] = [];
+  const changes: [JsonFields, string, Json | undefined][] = [];
   let notation: Notation | undefined;
   const notationOfRows = (): Notation => {
     notation ??= notationOf(rows, forms, hasSemicolons);
@@ -102,8 +102,8 @@ function partsOf(text: string, form: CellFormat): { digits: string; unit: number
 function figureOf(given: Json, form: CellFormat, notation: () => Notation): Outcome {
   const plain = typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
   if (typeof plain === 'number') return outcome(fits(plain, form) ? plain : undefined, form);
-  const { digits, unit } = partsOf(textOf(given), form);
-  const [dot, comma] = [numeralOf(digits, '.'), numeralOf(digits, ',')];
+  const { digits, unit } = partsOf(asJsonText(given), form);
+  const [dot, comma] = [parseLocalizedNumber(digits, '.'), parseLocalizedNumber(digits, ',')];
   let read = dot ?? comma;
   if (dot !== null && comma !== null && dot.value !== comma.value) {
     const mark = markFor(digits, form, unit !== null, notation());
@@ -131,7 +131,7 @@ function markFor(digits: string, form: CellFormat, hasUnit: boolean, notation: N
   return hasDot && !hasSemicolons ? '.' : null;
 }
 
-function notationOf(rows: readonly Fields[], forms: CellFormats, hasSemicolons: boolean): Notation {
+function notationOf(rows: readonly JsonFields[], forms: CellFormats, hasSemicolons: boolean): Notation {
   const ofSizes = new Set<DecimalMark | null>();
   const ofNumbers = new Set<DecimalMark | null>();
   const ofCounts = new Set<DecimalMark | null>();
@@ -140,9 +140,9 @@ function notationOf(rows: readonly Fields[], forms: CellFormats, hasSemicolons: 
       const given = row[name];
       if (typeof given !== 'string' || !NUMERIC.includes(form) || !/[.,]/.test(given)) continue;
       const { digits, unit } = partsOf(given.trim(), form);
-      (unit === null ? ofNumbers : ofSizes).add(onlyDecimalMark(digits));
+      (unit === null ? ofNumbers : ofSizes).add(unambiguousDecimalMark(digits));
       // Counts are integers, so the dot in a count such as 7.912 separates thousands.
-      if (isWhole(form)) ofCounts.add(onlyDecimalMark(digits, Number.isInteger));
+      if (isWhole(form)) ofCounts.add(unambiguousDecimalMark(digits, Number.isInteger));
     }
   const agreed = (marks: Set<DecimalMark | null>): DecimalMark | null | undefined => {
     marks.delete(null);
@@ -161,7 +161,7 @@ const WORDS: Partial<Record<CellFormat, RegExp>> = {
 
 /** Parses a cell that is not numeric; undefined if the cell does not match its format. */
 function wordOf(given: Json, form: CellFormat): Json | undefined {
-  const text = textOf(given);
+  const text = asJsonText(given);
   if (form === 'labels') return labelsOf(given);
   // A spreadsheet may format the codes 0, 1 and 2 like any other number, such as `1.00`.
   const code = /^([012])(?:[.,]0+)?(?:e\+?0+)?$/i.exec(text)?.[1];
@@ -179,6 +179,7 @@ function wordOf(given: Json, form: CellFormat): Json | undefined {
 function labelsOf(given: Json): Json | undefined {
   const reader = typeof given === 'string' ? new JsonReader(given, 0, () => undefined) : null;
   const labels = reader === null ? given : reader.read();
-  const isList = Array.isArray(labels) && labels.every((each) => textOf(fieldsOf(each)['key']) !== '');
+  const isList =
+    Array.isArray(labels) && labels.every((each) => asJsonText(asJsonFields(each)['key']) !== '');
   return isList && (reader?.isWhole(labels) ?? true) ? labels : undefined;
 }

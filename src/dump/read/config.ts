@@ -1,6 +1,6 @@
 import { readCells } from './cells.ts';
-import type { Fields } from './json.ts';
-import type { CellFormat, Reading } from './reading.ts';
+import type { JsonFields } from './json.ts';
+import type { CellFormat, ParsedText } from './reading.ts';
 
 /** The PD settings that the analysis of an imported cluster uses, by the format of their values. */
 const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [
@@ -11,8 +11,8 @@ const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [
 ];
 
 /** Normalizes the values of settings to PD's spelling. A setting that cannot be parsed is reported and removed, so that its default applies. */
-export function checkSettings(config: Map<string, string>, into: Reading): void {
-  const row: Fields = {};
+export function normalizePdSettings(config: Map<string, string>, into: ParsedText): void {
+  const row: JsonFields = {};
   const forms = new Map<string, CellFormat>();
   for (const [name, value] of config) {
     const form = SETTINGS.find(([, names]) => names.test(name))?.[0];

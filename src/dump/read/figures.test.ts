@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsText, importedFrom } from '../testing.ts';
+import { findingsText, clusterFromTexts } from '../testing.ts';
 
 describe('a figure that a text lacks', () => {
   it('is not taken for 0', () => {
@@ -16,6 +16,6 @@ describe('a figure that a text lacks', () => {
 
   it('is 0 in the complete status of a PD that leaves zeros out', () => {
     const text = '{"store":{"id":6,"version":"3.0.5"},"status":{"leader_weight":1,"region_weight":1}}';
-    expect(importedFrom(text).stores.get(6)).toMatchObject({ leaders: 0, replicas: 0 });
+    expect(clusterFromTexts(text).stores.get(6)).toMatchObject({ leaders: 0, replicas: 0 });
   });
 });

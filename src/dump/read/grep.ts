@@ -1,5 +1,5 @@
 import { unquote } from './json.ts';
-import type { Fields } from './json.ts';
+import type { JsonFields } from './json.ts';
 
 /** Reads the lines that grep selected from `pd-ctl store`: JSON members without the braces between them. */
 
@@ -45,8 +45,8 @@ export function parseGrepOutput(
   text: string,
   at: number,
   isSaid: boolean,
-): { rows: Fields[]; end: number } | null {
-  const rows: Fields[] = [{}];
+): { rows: JsonFields[]; end: number } | null {
+  const rows: JsonFields[] = [{}];
   const brackets = new Brackets();
   let isSure = isSaid;
   let end = at;
@@ -73,7 +73,7 @@ export function parseGrepOutput(
 }
 
 /** Adds a `key` or `value` line to a store's labels: a key starts a new label, and a value completes the last one. */
-function addToLabels(row: Fields, part: 'key' | 'value', given: string): void {
+function addToLabels(row: JsonFields, part: 'key' | 'value', given: string): void {
   const labels = Array.isArray(row['labels']) ? row['labels'] : [];
   const value = unquote(given);
   row['labels'] =

@@ -1,18 +1,18 @@
-import { parseTimeMs, plausibleTimeOrNull, SECOND, tsoMs } from '../time.ts';
+import { parseTimeMs, plausibleTimeOrNull, SECOND, tsoPhysicalMs } from '../time.ts';
 import { cellFormatsOf, readCells } from './cells.ts';
-import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
+import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
 import { readJsonLog, readLogLine } from './logs.ts';
 import { readOperator } from './operators.ts';
 import { readPlacement } from './placement.ts';
-import { reportProblem, reportBadEntry, reportBadCell } from './reading.ts';
-import type { Reading } from './reading.ts';
+import { reportParseProblem, reportBadEntry, reportBadCell } from './reading.ts';
+import type { ParsedText } from './reading.ts';
 import { readRegion } from './regions.ts';
 import { readStores } from './stores.ts';
 
 /** The context in which a JSON value was pasted. */
 export interface JsonContext {
-  readonly into: Reading;
+  readonly into: ParsedText;
   /** The command line above the JSON value; '' if none was pasted. */
   readonly command: string;
   /** How many Regions were streamed out of the JSON value while it was parsed. */
@@ -34,46 +34,47 @@ export function readJsonOutput(value: Json | undefined, source: JsonContext): vo
   if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
   const { into, isWhole } = source;
-  const fields = fieldsOf(value);
+  const fields = asJsonFields(value);
   const has = (...names: string[]): boolean => names.some((name) => name in fields);
   if (has('regions')) return readRegionList(fields, source);
   if (has('stores') && !has('region_id')) return readStoreList(fields, source);
   if (has('service_gc_safe_points')) return readSafePoints(fields, source);
   if (isConfig(fields)) return readConfig(fields, source);
   if (has('items', 'record_regions'))
-    return readList(listOf(fields['items'] ?? fields['record_regions']), source);
+    return readList(asJsonArray(fields['items'] ?? fields['record_regions']), source);
   if (isChangefeed(fields)) return readChangefeed(fields, source);
   if (has('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
   if (has('store-id-ranges')) return readLeaderScheduler(fields, source);
-  if (has('log')) readLogLine(textOf(fields['log']), into);
+  if (has('log')) readLogLine(asJsonText(fields['log']), into);
   else if (has('level') && has('message')) readJsonLog(fields, into);
   else if (isWhole(fields['store'])) readStores([{ ...fields, isExcerpt: !isWhole(value) }], into);
   else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', into);
   else readHeat(fields, source);
 }
 
-function isChangefeed(fields: Fields): boolean {
+function isChangefeed(fields: JsonFields): boolean {
   // The short form is the output of `changefeed query -s`, up to release 6.1.
   const isShort = 'tso' in fields && 'checkpoint' in fields;
   return isShort || ['summary', 'checkpoint_tso', 'checkpoint_ts', 'info'].some((name) => name in fields);
 }
 
-function isConfig(fields: Fields): boolean {
+function isConfig(fields: JsonFields): boolean {
   return Object.keys(fields).some(
     (name) => name === 'schedule' || name === 'replication' || SETTING.test(name),
   );
 }
 
 /** Reads the configuration of evict-leader or grant-leader. Only the command shows which of the two it is. */
-function readLeaderScheduler(fields: Fields, { into, command }: JsonContext): void {
+function readLeaderScheduler(fields: JsonFields, { into, command }: JsonContext): void {
   const stores = command.includes('grant-leader') ? into.granted : into.evicted;
-  for (const store of Object.keys(fieldsOf(fields['store-id-ranges']))) stores.push(numberOf(store) ?? 0);
+  for (const store of Object.keys(asJsonFields(fields['store-id-ranges'])))
+    stores.push(asNonNegativeNumber(store) ?? 0);
   into.kinds.add('scheduler');
 }
 
 function readList(list: Json[], source: JsonContext): void {
   const { into, command } = source;
-  const names = list.map(textOf).filter((text) => /^[a-z-]+-scheduler(?:-\d+)?$/.test(text));
+  const names = list.map(asJsonText).filter((text) => /^[a-z-]+-scheduler(?:-\d+)?$/.test(text));
   const isNone = list.length === 0 && source.isWhole(list);
   if (names.length > 0 || (isNone && /scheduler(?: show|s)/.test(command))) {
     into.kinds.add('scheduler');
@@ -90,7 +91,7 @@ function readList(list: Json[], source: JsonContext): void {
     if (kind !== undefined) {
       into.kinds.add(kind);
       into.whole.add(kind);
-    } else if (command === '') reportProblem(into, ['read.empty', into.name]);
+    } else if (command === '') reportParseProblem(into, ['read.empty', into.name]);
   } else {
     for (const element of list) {
       if (typeof element === 'string') readOperator(element, into);
@@ -99,49 +100,50 @@ function readList(list: Json[], source: JsonContext): void {
   }
 }
 
-function readRegionList(fields: Fields, { into, command, regions, isWhole }: JsonContext): void {
-  const count = numberOf(fields['count']) ?? regions;
+function readRegionList(fields: JsonFields, { into, command, regions, isWhole }: JsonContext): void {
+  const count = asNonNegativeNumber(fields['count']) ?? regions;
   into.kinds.add('region');
-  if (count > regions) reportProblem(into, ['read.some-regions', into.name, regions, count]);
+  if (count > regions) reportParseProblem(into, ['read.some-regions', into.name, regions, count]);
   if (!isWhole(fields['regions']) || count !== regions) return;
   const what = /regions?[ /]check[ /]([a-z-]+)/.exec(command)?.[1];
   if (what !== undefined) into.checks.push({ what, found: regions });
-  else if (regions === 0) reportProblem(into, ['read.empty', into.name]);
+  else if (regions === 0) reportParseProblem(into, ['read.empty', into.name]);
   else if ('count' in fields && /(?:^|\s)region$|v1\/regions$/.test(command)) into.whole.add('region');
 }
 
-function readStoreList(fields: Fields, { into, command, isWhole }: JsonContext): void {
-  const elements = listOf(fields['stores']);
+function readStoreList(fields: JsonFields, { into, command, isWhole }: JsonContext): void {
+  const elements = asJsonArray(fields['stores']);
   const stores = readStores(elements, into);
-  const count = numberOf(fields['count']) ?? elements.length;
-  if (count > stores.length) reportProblem(into, ['read.some-stores', into.name, stores.length, count]);
+  const count = asNonNegativeNumber(fields['count']) ?? elements.length;
+  if (count > stores.length) reportParseProblem(into, ['read.some-stores', into.name, stores.length, count]);
   // If no command was pasted, a list in which no store is Up is more likely the output of `store check` than all stores.
   const chosen =
     command === '' ? stores.every(({ state }) => state !== 'Up') : /\b(?:check|state|jq)\b/.test(command);
   if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) into.whole.add('store');
 }
 
-function readConfig(fields: Fields, { into, isWhole }: JsonContext): void {
+function readConfig(fields: JsonFields, { into, isWhole }: JsonContext): void {
   into.kinds.add('config');
   if (isWhole(fields['schedule']) || ('merge-schedule-limit' in fields && isWhole(fields)))
     into.whole.add('config');
   for (const section of [fields, fields['schedule'], fields['replication'], fields['pd-server']])
-    for (const [name, value] of Object.entries(fieldsOf(section)))
+    for (const [name, value] of Object.entries(asJsonFields(section)))
       if (isWhole(value))
-        into.config.set(name, Array.isArray(value) ? value.map(textOf).join(',') : textOf(value));
+        into.config.set(name, Array.isArray(value) ? value.map(asJsonText).join(',') : asJsonText(value));
 }
 
-function readSafePoints(fields: Fields, { into, isWhole }: JsonContext): void {
+function readSafePoints(fields: JsonFields, { into, isWhole }: JsonContext): void {
   const list = fields['service_gc_safe_points'];
   into.kinds.add('service-gc-safepoint');
   if (isWhole(list)) into.whole.add('service-gc-safepoint');
-  into.gcSafePoint = textOf(fields['gc_safe_point']);
-  for (const [i, point] of listOf(list).map(fieldsOf).entries()) {
+  into.gcSafePoint = asJsonText(fields['gc_safe_point']);
+  for (const [i, point] of asJsonArray(list).map(asJsonFields).entries()) {
     readCells([point], SAFE_POINT_FORMS, () => ['entry', i + 1], into);
-    const tso = textOf(point['safe_point']);
-    const atMs = tso === '0' ? 0 : tsoMs(tso);
-    const expiresMs = plausibleTimeOrNull((numberOf(point['expired_at']) ?? 0) * SECOND);
-    if (atMs !== null) into.safePoints.push({ service: textOf(point['service_id']), tso, atMs, expiresMs });
+    const tso = asJsonText(point['safe_point']);
+    const atMs = tso === '0' ? 0 : tsoPhysicalMs(tso);
+    const expiresMs = plausibleTimeOrNull((asNonNegativeNumber(point['expired_at']) ?? 0) * SECOND);
+    if (atMs !== null)
+      into.safePoints.push({ service: asJsonText(point['service_id']), tso, atMs, expiresMs });
     else {
       reportBadEntry(into, `service_gc_safe_points.${i}.safe_point`, 'a timestamp', tso);
       into.whole.delete('service-gc-safepoint');
@@ -150,29 +152,30 @@ function readSafePoints(fields: Fields, { into, isWhole }: JsonContext): void {
 }
 
 /** Reads an element of `changefeed list`, or the output of `changefeed query` before or after v6.2. */
-function readChangefeed(fields: Fields, { into, command }: JsonContext): void {
+function readChangefeed(fields: JsonFields, { into, command }: JsonContext): void {
   const all = {
     ...fields,
-    ...fieldsOf(fields['summary']),
-    ...fieldsOf(fields['info']),
-    ...fieldsOf(fields['status']),
+    ...asJsonFields(fields['summary']),
+    ...asJsonFields(fields['info']),
+    ...asJsonFields(fields['status']),
   };
   const timeIn = (...names: string[]): number | null => {
     const name = names.find((each) => (all[each] ?? null) !== null) ?? '';
-    const tso = textOf(all[name]);
+    const tso = asJsonText(all[name]);
     // A timestamp of 0 is valid: the changefeed has not started.
-    if (tsoMs(tso) === null && !/^0?$/.test(tso)) reportBadCell(into, null, name, 'timestamp', all[name]);
-    return tsoMs(tso);
+    if (tsoPhysicalMs(tso) === null && !/^0?$/.test(tso))
+      reportBadCell(into, null, name, 'timestamp', all[name]);
+    return tsoPhysicalMs(tso);
   };
   const checkpointMs = timeIn(...CHECKPOINT_FIELDS);
-  const hasNotBegun = CHECKPOINT_FIELDS.some((name) => textOf(all[name]) === '0');
+  const hasNotBegun = CHECKPOINT_FIELDS.some((name) => asJsonText(all[name]) === '0');
   if (checkpointMs === null && !hasNotBegun) return;
-  const id = textOf(all['id']) || (/\s(?:-c|--changefeed-id)[ =]["']?([\w-]+)/.exec(command)?.[1] ?? '?');
-  const namespace = textOf(all['namespace']);
-  const error = fieldsOf(all['error'] ?? all['warning']);
+  const id = asJsonText(all['id']) || (/\s(?:-c|--changefeed-id)[ =]["']?([\w-]+)/.exec(command)?.[1] ?? '?');
+  const namespace = asJsonText(all['namespace']);
+  const error = asJsonFields(all['error'] ?? all['warning']);
   const status = {
     id: namespace === '' || namespace === 'default' ? id : `${namespace}/${id}`,
-    state: textOf(all['state']) || '?',
+    state: asJsonText(all['state']) || '?',
     error: errorCode(error),
   };
   into.kinds.add('changefeed');
@@ -182,48 +185,60 @@ function readChangefeed(fields: Fields, { into, command }: JsonContext): void {
       ...status,
       checkpointMs,
       resolvedMs: timeIn('resolved_ts', 'resolved-ts'),
-      errorMs: parseTimeMs(textOf(error['time'])),
+      errorMs: parseTimeMs(asJsonText(error['time'])),
     });
 }
 
 /** Returns the code of a changefeed's error. If that code only wraps another error, returns the innermost code in the message. */
-function errorCode(error: Fields): string {
-  const code = textOf(error['code']);
+function errorCode(error: JsonFields): string {
+  const code = asJsonText(error['code']);
   if (!/^$|(?:Unknown|ReachMaxTry|Unretryable)$/.test(code)) return code;
-  return [...textOf(error['message']).matchAll(/\[((?:\w+:)+Err\w+)\]/g)].at(-1)?.[1] ?? code;
+  return [...asJsonText(error['message']).matchAll(/\[((?:\w+:)+Err\w+)\]/g)].at(-1)?.[1] ?? code;
 }
 
 /** Reads the output of `pd-ctl hot store`. */
-function readStoreRates(fields: Fields, { into, isWhole }: JsonContext): void {
+function readStoreRates(fields: JsonFields, { into, isWhole }: JsonContext): void {
   into.kinds.add('hot');
   for (const of of ['write', 'read'] as const) {
     const rates = fields[`bytes-${of}-rate`];
-    for (const [store, bytes] of Object.entries(isWhole(rates) ? fieldsOf(rates) : {}))
-      if (numberOf(bytes) === null)
-        reportBadCell(into, ['store', numberOf(store) ?? 0], `bytes-${of}-rate`, 'number', bytes);
-      else into.heat.push({ of, store: numberOf(store) ?? 0, bytes: numberOf(bytes) ?? 0, regions: null });
+    for (const [store, bytes] of Object.entries(isWhole(rates) ? asJsonFields(rates) : {}))
+      if (asNonNegativeNumber(bytes) === null)
+        reportBadCell(into, ['store', asNonNegativeNumber(store) ?? 0], `bytes-${of}-rate`, 'number', bytes);
+      else
+        into.heat.push({
+          of,
+          store: asNonNegativeNumber(store) ?? 0,
+          bytes: asNonNegativeNumber(bytes) ?? 0,
+          regions: null,
+        });
   }
 }
 
 /** Reads the output of `hot read` or `hot write`, or an excerpt of it with some stores. */
-function readHeat(fields: Fields, { into, command, isWhole }: JsonContext): void {
+function readHeat(fields: JsonFields, { into, command, isWhole }: JsonContext): void {
   const stores = [fields['as_leader'], fields['as_peer'], fields]
-    .map((each) => Object.entries(fieldsOf(each)))
+    .map((each) => Object.entries(asJsonFields(each)))
     .find(({ length }) => length > 0);
   for (const [store, value] of stores ?? []) {
-    const each = fieldsOf(value);
+    const each = asJsonFields(value);
     if (!('statistics' in each) || !isWhole(value)) continue;
-    const hot = listOf(each['statistics']).map(fieldsOf);
-    readCells([each, ...hot], HEAT_FORMS, () => ['store', numberOf(store) ?? 0], into);
+    const hot = asJsonArray(each['statistics']).map(asJsonFields);
+    readCells([each, ...hot], HEAT_FORMS, () => ['store', asNonNegativeNumber(store) ?? 0], into);
     const kinds = ['write', 'read'] as const;
     into.kinds.add('hot');
     into.heat.push({
-      of: kinds.find((word) => command.includes(word)) ?? kinds[numberOf(hot[0]?.['kind']) ?? -1] ?? 'flow',
-      store: numberOf(store) ?? 0,
-      bytes: Math.max(numberOf(each['store_bytes']) ?? 0, numberOf(each['total_flow_bytes']) ?? 0),
+      of:
+        kinds.find((word) => command.includes(word)) ??
+        kinds[asNonNegativeNumber(hot[0]?.['kind']) ?? -1] ??
+        'flow',
+      store: asNonNegativeNumber(store) ?? 0,
+      bytes: Math.max(
+        asNonNegativeNumber(each['store_bytes']) ?? 0,
+        asNonNegativeNumber(each['total_flow_bytes']) ?? 0,
+      ),
       regions: hot.map((one) => ({
-        id: numberOf(one['region_id']) ?? 0,
-        bytes: numberOf(one['flow_bytes']) ?? 0,
+        id: asNonNegativeNumber(one['region_id']) ?? 0,
+        bytes: asNonNegativeNumber(one['flow_bytes']) ?? 0,
       })),
     });
   }

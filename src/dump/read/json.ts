@@ -2,8 +2,8 @@
  * A JSON value as people paste it, in which integers of 16 or more digits are kept as strings. `JSON.parse` will not do: it rounds
  * timestamps, returns nothing for a truncated text, and holds a hundred thousand Regions at once.
  */
-export type Json = null | boolean | number | string | Json[] | Fields;
-export interface Fields {
+export type Json = null | boolean | number | string | Json[] | JsonFields;
+export interface JsonFields {
   [name: string]: Json | undefined;
 }
 
@@ -65,8 +65,8 @@ export class JsonReader {
     return word.length >= 16 && /^\d+$/.test(word) ? word : Number(word);
   }
 
-  private members(depth: number, headless: boolean): Fields {
-    const fields: Fields = {};
+  private members(depth: number, headless: boolean): JsonFields {
+    const fields: JsonFields = {};
     const gaps = this.gaps;
     while (this.goesOn('}')) {
       if (headless && this.text[this.at] !== '"') {
@@ -166,7 +166,7 @@ export class JsonReader {
  * but half a store would mislead.
  */
 function isUsefulWhenCut(value: Json): boolean {
-  const fields = fieldsOf(value);
+  const fields = asJsonFields(value);
   return 'summary' in fields || 'checkpoint_tso' in fields || ('group_id' in fields && 'rules' in fields);
 }
 
@@ -180,14 +180,14 @@ export function unquote(quoted: string): string {
   }
 }
 
-export const fieldsOf = (value: Json | undefined): Fields =>
+export const asJsonFields = (value: Json | undefined): JsonFields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? value : {};
-export const listOf = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
-export const textOf = (value: Json | undefined): string =>
+export const asJsonArray = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
+export const asJsonText = (value: Json | undefined): string =>
   value === undefined || typeof value === 'object' ? '' : String(value).trim();
 
 /** Parses a non-negative number, given as a number or as text; null for anything else. */
-export function numberOf(value: Json | undefined): number | null {
+export function asNonNegativeNumber(value: Json | undefined): number | null {
   const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
   return typeof number === 'number' && Number.isFinite(number) && number >= 0 ? number : null;
 }

@@ -1,9 +1,9 @@
 import { unique } from '../lists.ts';
-import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
+import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
 import { reportBadEntry } from './reading.ts';
-import type { Reading, Server } from './reading.ts';
-import { pdMemberOf, serverOf } from './servers.ts';
+import type { ParsedText, Server } from './reading.ts';
+import { pdMemberOf, serverAtAddress } from './servers.ts';
 import { storeJsonOfRow, readStores } from './stores.ts';
 
 /** Reads a `TidbCluster` of TiDB Operator 1, the values of its old Helm chart, and the groups of Operator 2. */
@@ -19,23 +19,30 @@ interface Group {
   readonly name: string;
   readonly role: (typeof ROLES)[number];
   /** The Kubernetes spec of a group of PD, TiKV or TiFlash pods, including what it inherits from the cluster's spec. */
-  readonly spec: Fields;
-  readonly status: Fields;
+  readonly spec: JsonFields;
+  readonly status: JsonFields;
 }
 
-function groupsOf(resource: Fields): Group[] {
-  const kind = textOf(resource['kind']).toLowerCase();
-  if (kind.endsWith('list')) return listOf(resource['items']).map(fieldsOf).flatMap(groupsOf);
-  const name = textOf(fieldsOf(resource['metadata'])['name']) || 'cluster';
-  const spec = fieldsOf(resource['spec'] ?? resource);
+function groupsOf(resource: JsonFields): Group[] {
+  const kind = asJsonText(resource['kind']).toLowerCase();
+  if (kind.endsWith('list')) return asJsonArray(resource['items']).map(asJsonFields).flatMap(groupsOf);
+  const name = asJsonText(asJsonFields(resource['metadata'])['name']) || 'cluster';
+  const spec = asJsonFields(resource['spec'] ?? resource);
   return ROLES.flatMap((role): Group[] => {
     if (kind === `${role}group`)
-      return [{ name, role, spec: { ...fieldsOf(fieldsOf(spec['template'])['spec']), ...spec }, status: {} }];
-    const own = fieldsOf(spec[role]);
+      return [
+        {
+          name,
+          role,
+          spec: { ...asJsonFields(asJsonFields(spec['template'])['spec']), ...spec },
+          status: {},
+        },
+      ];
+    const own = asJsonFields(spec[role]);
     if ((kind !== 'tidbcluster' && kind !== '') || !('replicas' in own)) return [];
     const { version, affinity, topologySpreadConstraints } = spec;
-    const nodeSelector = { ...fieldsOf(spec['nodeSelector']), ...fieldsOf(own['nodeSelector']) };
-    const status = fieldsOf(fieldsOf(resource['status'])[role]);
+    const nodeSelector = { ...asJsonFields(spec['nodeSelector']), ...asJsonFields(own['nodeSelector']) };
+    const status = asJsonFields(asJsonFields(resource['status'])[role]);
     return [
       { name, role, spec: { version, affinity, topologySpreadConstraints, ...own, nodeSelector }, status },
     ];
@@ -43,12 +50,16 @@ function groupsOf(resource: Fields): Group[] {
 }
 
 /** Adds the servers of Kubernetes resources to the parse result. Returns false if no resource has pods of PD, TiKV or TiFlash. */
-export function readKubernetes(resources: readonly Fields[], isWhole: boolean, into: Reading): boolean {
+export function readKubernetes(
+  resources: readonly JsonFields[],
+  isWhole: boolean,
+  into: ParsedText,
+): boolean {
   const groups = resources.flatMap(groupsOf);
   if (groups.length === 0) return false;
   into.kinds.add('layout');
   into.version =
-    groups.map(({ spec }) => textOf(spec['version'])).find((each) => /\d\.\d/.test(each)) ?? into.version;
+    groups.map(({ spec }) => asJsonText(spec['version'])).find((each) => /\d\.\d/.test(each)) ?? into.version;
   for (const { role, spec } of groups) if (role === 'pd') readReplication(spec['config'], into);
   if (groups.some(({ status }) => 'stores' in status)) return readStatus(groups, isWhole, into);
 
@@ -57,7 +68,7 @@ export function readKubernetes(resources: readonly Fields[], isWhole: boolean, i
   const zoneLabel = levels.find((label) => ZONE_KEY.test(label)) ?? 'zone';
   const hostLabel = levels.find((label) => HOST_KEY.test(label));
   const servers = groups.flatMap(({ name, role, spec }) => {
-    const count = numberOf(spec['replicas']) ?? Infinity;
+    const count = asNonNegativeNumber(spec['replicas']) ?? Infinity;
     if (count > PODS_MAX)
       return reportBadEntry(into, `${role}.replicas`, `0 to ${PODS_MAX}`, spec['replicas']) ?? [];
     const zones = zonesOf(spec);
@@ -70,7 +81,7 @@ export function readKubernetes(resources: readonly Fields[], isWhole: boolean, i
       const labels = new Map<string, string>();
       if (zones.length > 0) labels.set(zoneLabel, zones[i % zones.length] ?? '');
       if (hostLabel !== undefined) labels.set(hostLabel, pod);
-      return [serverOf(role, pod, { labels }) ?? []].flat();
+      return [serverAtAddress(role, pod, { labels }) ?? []].flat();
     }).flat();
   });
   const has = (role: string): boolean => servers.some((server) => server.role === role);
@@ -80,8 +91,9 @@ export function readKubernetes(resources: readonly Fields[], isWhole: boolean, i
 }
 
 /** Reads the status that `kubectl get -o yaml` adds for a running cluster. */
-function readStatus(groups: readonly Group[], isWhole: boolean, into: Reading): true {
-  const valuesOf = (map: Json | undefined): Fields[] => Object.values(fieldsOf(map)).map(fieldsOf);
+function readStatus(groups: readonly Group[], isWhole: boolean, into: ParsedText): true {
+  const valuesOf = (map: Json | undefined): JsonFields[] =>
+    Object.values(asJsonFields(map)).map(asJsonFields);
   const rows = groups.flatMap(({ role, status }) =>
     [...valuesOf(status['stores']), ...valuesOf(status['peerStores'])].map(
       ({ id, ip, state, leaderCount }) => ({
@@ -103,31 +115,32 @@ function readStatus(groups: readonly Group[], isWhole: boolean, into: Reading): 
 }
 
 /** Reads three replication settings from PD's configuration, which is either a map or a text in TOML. */
-function readReplication(config: Json | undefined, into: Reading): void {
+function readReplication(config: Json | undefined, into: ParsedText): void {
   for (const name of ['location-labels', 'max-replicas', 'isolation-level']) {
     const line = new RegExp(`^\\s*(?:replication\\.)?${name}\\s*=\\s*(\\[[^\\]]*\\]|[^\\s#]+)`, 'm');
-    const value = line.exec(textOf(config))?.[1] ?? fieldsOf(fieldsOf(config)['replication'])[name];
+    const value =
+      line.exec(asJsonText(config))?.[1] ?? asJsonFields(asJsonFields(config)['replication'])[name];
     if (value === undefined) continue;
-    const text = Array.isArray(value) ? value.map(textOf).join(',') : textOf(value);
+    const text = Array.isArray(value) ? value.map(asJsonText).join(',') : asJsonText(value);
     into.plannedConfig.set(name, text.replaceAll(/[[\]"'\s]/g, ''));
   }
 }
 
 /** Returns the zones over which a group's pods are spread; empty if Kubernetes may put them anywhere. */
-function zonesOf(spec: Fields): readonly string[] {
+function zonesOf(spec: JsonFields): readonly string[] {
   const named: string[] = [];
   let isSpread = false;
   const visit = (value: Json | undefined, mayAvoid: boolean): void => {
     if (Array.isArray(value)) return value.forEach((each) => visit(each, mayAvoid));
-    const fields = fieldsOf(value);
-    if (ZONE_KEY.test(textOf(fields['key'])) && fields['operator'] === 'In')
-      named.push(...listOf(fields['values']).map(textOf));
-    isSpread ||= mayAvoid && ZONE_KEY.test(textOf(fields['topologyKey']));
+    const fields = asJsonFields(value);
+    if (ZONE_KEY.test(asJsonText(fields['key'])) && fields['operator'] === 'In')
+      named.push(...asJsonArray(fields['values']).map(asJsonText));
+    isSpread ||= mayAvoid && ZONE_KEY.test(asJsonText(fields['topologyKey']));
     for (const [name, inner] of Object.entries(fields))
-      if (ZONE_KEY.test(name) && textOf(inner) !== '') named.push(textOf(inner));
+      if (ZONE_KEY.test(name) && asJsonText(inner) !== '') named.push(asJsonText(inner));
       else if (typeof inner === 'object') visit(inner, mayAvoid);
   };
-  const { nodeAffinity, podAntiAffinity } = fieldsOf(spec['affinity']);
+  const { nodeAffinity, podAntiAffinity } = asJsonFields(spec['affinity']);
   for (const choice of [spec['nodeSelector'], nodeAffinity, spec['schedulePolicies']]) visit(choice, false);
   for (const rule of [spec['topologySpreadConstraints'], podAntiAffinity]) visit(rule, true);
   if (named.length === 0) return isSpread ? USUAL_ZONES : [];

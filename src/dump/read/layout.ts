@@ -1,11 +1,11 @@
 import { parseAllDocuments, visit } from 'yaml';
 import type { Document } from 'yaml';
-import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
+import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
 import { readKubernetes } from './kubernetes.ts';
 import { reportBadCell } from './reading.ts';
-import type { Reading } from './reading.ts';
-import { serverOf } from './servers.ts';
+import type { ParsedText } from './reading.ts';
+import { serverAtAddress } from './servers.ts';
 
 /** Reads the layout of a cluster that may not exist yet: tiup's topology file, or the resources of TiDB Operator. */
 
@@ -48,7 +48,7 @@ export function yamlEnd(text: string, at: number): number {
  */
 export function readYaml(
   yaml: string,
-  into: Reading,
+  into: ParsedText,
 ): { isRead: boolean; mistake: number | null; alias?: AliasFault | undefined } {
   const indent = new RegExp(`^ {0,${yaml.search(/\S/)}}---`, 'gm');
   let text = yaml.replaceAll(indent, (mark) => '---'.padEnd(mark.length));
@@ -65,7 +65,7 @@ export function readYaml(
       text = text.slice(0, text.lastIndexOf('\n', mistake) + 1);
       documents = parse();
     }
-    const values = documents.map((each) => fieldsOf(each.toJS({ maxAliasCount: ALIASES_MAX }) as Json));
+    const values = documents.map((each) => asJsonFields(each.toJS({ maxAliasCount: ALIASES_MAX }) as Json));
     const isWhole = mistake === null;
     const topologies = values.filter((each) => readTopology(each, isWhole, into));
     return { isRead: readKubernetes(values, isWhole, into) || topologies.length > 0, mistake };
@@ -98,13 +98,13 @@ const ROLES = [
 ] as const;
 
 /** Reads tiup's `topology.yaml`, the output of `show-config`, or `meta.yaml`, which nests the same under `topology`. */
-function readTopology(document: Fields, isWhole: boolean, into: Reading): boolean {
-  const file = { ...document, ...fieldsOf(document['topology']) };
-  const common = fieldsOf(file['server_configs']);
-  const of = (role: string): Fields[] =>
-    listOf(file[`${role}_servers`])
-      .map(fieldsOf)
-      .filter(({ host }) => textOf(host) !== '');
+function readTopology(document: JsonFields, isWhole: boolean, into: ParsedText): boolean {
+  const file = { ...document, ...asJsonFields(document['topology']) };
+  const common = asJsonFields(file['server_configs']);
+  const of = (role: string): JsonFields[] =>
+    asJsonArray(file[`${role}_servers`])
+      .map(asJsonFields)
+      .filter(({ host }) => asJsonText(host) !== '');
   const servers = ROLES.flatMap(([role, portName, usual]) =>
     of(role).flatMap((server) => {
       const config = settingsOf([
@@ -116,11 +116,11 @@ function readTopology(document: Fields, isWhole: boolean, into: Reading): boolea
         const label = /^(?:server\.)?labels\.(.+)/.exec(name)?.[1];
         return label === undefined ? [] : [[label.toLowerCase(), value] as const];
       });
-      const host = textOf(server['host']);
-      if (textOf(server[portName]) !== '' && numberOf(server[portName]) === null)
+      const host = asJsonText(server['host']);
+      if (asJsonText(server[portName]) !== '' && asNonNegativeNumber(server[portName]) === null)
         reportBadCell(into, null, `${host}: ${portName}`, 'count', server[portName]);
-      const address = `${host.includes(':') ? `[${host}]` : host}:${numberOf(server[portName]) ?? usual}`;
-      return serverOf(role, address, { labels: new Map(labels) }) ?? [];
+      const address = `${host.includes(':') ? `[${host}]` : host}:${asNonNegativeNumber(server[portName]) ?? usual}`;
+      return serverAtAddress(role, address, { labels: new Map(labels) }) ?? [];
     }),
   );
   const config = settingsOf([common['pd'], ...of('pd').map((server) => server['config'])]);
@@ -134,7 +134,7 @@ function readTopology(document: Fields, isWhole: boolean, into: Reading): boolea
     isPlanned: true,
   });
   if (isWhole && !isCluster) into.assumed.push(['assumed.scale-out']);
-  into.version = textOf(file['tidb_version']) || into.version;
+  into.version = asJsonText(file['tidb_version']) || into.version;
   for (const [name, value] of config) {
     const [, section, setting = ''] =
       /^(replication|schedule|replication-mode)\.(?:dr-auto-sync\.)?([\w-]+)$/.exec(name) ?? [];
@@ -150,9 +150,9 @@ function readTopology(document: Fields, isWhole: boolean, into: Reading): boolea
 function settingsOf(sections: readonly (Json | undefined)[]): Map<string, string> {
   const settings = new Map<string, string>();
   const walk = (value: Json | undefined, path: readonly string[]): void => {
-    if (Array.isArray(value)) settings.set(path.join('.'), value.map(textOf).join(','));
+    if (Array.isArray(value)) settings.set(path.join('.'), value.map(asJsonText).join(','));
     else if (typeof value === 'string') settings.set(path.join('.'), value.trim());
-    else for (const [name, inner] of Object.entries(fieldsOf(value))) walk(inner, [...path, name]);
+    else for (const [name, inner] of Object.entries(asJsonFields(value))) walk(inner, [...path, name]);
   };
   for (const section of sections) walk(section, []);
   return settings;

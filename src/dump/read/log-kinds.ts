@@ -1,4 +1,4 @@
-import { parseTimeMs, tsoMs } from '../time.ts';
+import { parseTimeMs, tsoPhysicalMs } from '../time.ts';
 
 /** The kinds of log line that the analysis of an imported cluster understands, and what their fields mean. */
 
@@ -57,7 +57,7 @@ export const mayBeKnownLogLine = (line: string): boolean => ANY.test(line);
 export function logKindOf(said: string, fields: Readonly<Record<string, string>>): LogKind | null {
   const [kind = null, , ...needs] = KNOWN.find(([, pattern]) => pattern.test(said)) ?? [];
   const has = (name: string): boolean =>
-    /(?:ts|safepoint)$/.test(name) ? tsoMs(fields[name]) !== null : (fields[name] ?? '') !== '';
+    /(?:ts|safepoint)$/.test(name) ? tsoPhysicalMs(fields[name]) !== null : (fields[name] ?? '') !== '';
   return needs.every(has) ? kind : null;
 }
 

@@ -1,9 +1,9 @@
-import { durationMs, parseTimeMs } from '../time.ts';
+import { parseDurationMs, parseTimeMs } from '../time.ts';
 import { unquote } from './json.ts';
-import type { Fields } from './json.ts';
+import type { JsonFields } from './json.ts';
 import { logKindOf, mayBeKnownLogLine, normalizeLogFields } from './log-kinds.ts';
 import { readOperator } from './operators.ts';
-import type { Operator, Reading } from './reading.ts';
+import type { PdOperator, ParsedText } from './reading.ts';
 import { countWarning } from './warnings.ts';
 
 /**
@@ -48,7 +48,7 @@ export function unwrapLogLines(pasted: string): string {
 }
 
 /** Adds a log line to the parse result. Returns false if the line is in no known log format. */
-export function readLogLine(line: string, into: Reading): boolean {
+export function readLogLine(line: string, into: ParsedText): boolean {
   const head = HEAD.exec(line);
   if (head === null) return readPlainLine(line, into);
   const [, time = '', level = ''] = head;
@@ -67,7 +67,7 @@ export function readLogLine(line: string, into: Reading): boolean {
   return true;
 }
 
-function readPlainLine(line: string, into: Reading): boolean {
+function readPlainLine(line: string, into: ParsedText): boolean {
   for (const pattern of PLAIN_HEADS) {
     const head = pattern.exec(line);
     if (head === null) continue;
@@ -80,7 +80,7 @@ function readPlainLine(line: string, into: Reading): boolean {
 }
 
 /** Reads a log line that was written with `format = "json"`. */
-export function readJsonLog(line: Fields, into: Reading): void {
+export function readJsonLog(line: JsonFields, into: ParsedText): void {
   const fields = Object.entries(line).map(([name, value]): Field => {
     return [name, typeof value === 'object' ? JSON.stringify(value) : String(value ?? '')];
   });
@@ -90,7 +90,7 @@ export function readJsonLog(line: Fields, into: Reading): void {
 
 type Field = readonly [name: string, value: string];
 
-function seen(time: string, into: Reading): number | null {
+function seen(time: string, into: ParsedText): number | null {
   const atMs = parseTimeMs(time);
   if (atMs !== null) into.loggedMs = Math.max(atMs, into.loggedMs ?? 0);
   into.kinds.add('log');
@@ -101,13 +101,13 @@ function seen(time: string, into: Reading): number | null {
  * Returns an operator's state from its log message. PD gives an operator up when it is cancelled, removed, replaced, expired or stale (pd:
  * pkg/schedule/operator/operator_controller.go).
  */
-function operatorEnd(message: string): Operator['end'] {
+function operatorEnd(message: string): PdOperator['end'] {
   if (message.startsWith('add')) return 'running';
   if (message.includes('finish')) return 'finished';
   return message.includes('timeout') ? 'timeout' : 'given-up';
 }
 
-function take(time: string, level: string, message: string, given: readonly Field[], into: Reading): void {
+function take(time: string, level: string, message: string, given: readonly Field[], into: ParsedText): void {
   const atMs = seen(time, into);
   const fields = normalizeLogFields(
     message,
@@ -118,7 +118,7 @@ function take(time: string, level: string, message: string, given: readonly Fiel
   if (kind === null) countWarning({ level, message, said, atMs, fields }, into.warnings);
   else if (kind === 'operator') {
     const end = operatorEnd(message);
-    const takesMs = durationMs(fields['takes']);
+    const takesMs = parseDurationMs(fields['takes']);
     const cancelReason = /cancel-reason\\?":\\?"([\w ]+)/.exec(fields['additionalinfo'] ?? '')?.[1];
     const hasFailed = end === 'timeout' || end === 'given-up';
     if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs, cancelReason }))

@@ -13,14 +13,14 @@ const numeral = (mark: string, group: string): RegExp =>
   );
 const NUMERALS = { '.': numeral('.', ','), ',': numeral(',', '.') };
 
-export interface Numeral {
+export interface ParsedNumber {
   readonly value: number;
   /** True if scientific notation has dropped digits of the number's integer part. */
   readonly isRounded: boolean;
 }
 
 /** Parses a number with the given decimal mark; null if the text is no such number. */
-export function numeralOf(text: string, mark: DecimalMark): Numeral | null {
+export function parseLocalizedNumber(text: string, mark: DecimalMark): ParsedNumber | null {
   const [, whole, fraction = '', exponent] = NUMERALS[mark].exec(text) ?? [];
   if (whole === undefined || (exponent !== undefined && /\D/.test(whole))) return null;
   const value = Number(`${whole.replaceAll(/\D/g, '')}.${fraction}e${exponent ?? 0}`);
@@ -28,12 +28,12 @@ export function numeralOf(text: string, mark: DecimalMark): Numeral | null {
 }
 
 /** Returns the only decimal mark with which the text is a number that `fits`. Null if both marks work, or neither. */
-export function onlyDecimalMark(
+export function unambiguousDecimalMark(
   text: string,
   fits: (value: number) => boolean = () => true,
 ): DecimalMark | null {
   const [dot, comma] = (['.', ','] as const).map((mark) => {
-    const read = numeralOf(text, mark);
+    const read = parseLocalizedNumber(text, mark);
     return read !== null && fits(read.value);
   });
   if (dot === comma) return null;

@@ -1,4 +1,4 @@
-import type { Operator, Reading } from './reading.ts';
+import type { PdOperator, ParsedText } from './reading.ts';
 
 const BETWEEN_STEPS =
   /, | (?=add (?:learner )?peer|promote learner|remove peer|transfer leader|(?:merge|split) region)/;
@@ -7,7 +7,7 @@ const BETWEEN_STEPS =
  * Reads an operator as PD prints it in `operator show` and in its log (pd: pkg/schedule/operator/operator.go). Returns false if the text is
  * truncated before the operator's current step.
  */
-export function readOperator(text: string, into: Reading, logged: Partial<Operator> = {}): boolean {
+export function readOperator(text: string, into: ParsedText, logged: Partial<PdOperator> = {}): boolean {
   const name = /^"?([\w-]+)/.exec(text)?.[1];
   const region = /, region:(\d+)/.exec(text)?.[1];
   const step = /currentStep:(\d+)/.exec(text)?.[1];

@@ -5,13 +5,13 @@ import type { PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import { readKey } from '../keys.ts';
 import type { JsonContext } from './json-output.ts';
 import { cellFormatsOf, readCells } from './cells.ts';
-import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
+import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
 import { reportBadEntry } from './reading.ts';
-import type { Reading } from './reading.ts';
+import type { ParsedText } from './reading.ts';
 
 /** What one pasted text says about placement rules, store limits and the replication mode. */
-export interface PlacementReading {
+export interface ParsedPlacement {
   /** The placement rules, with keys in hexadecimal and label names in lower case, as in Regions and stores. */
   readonly rules: PlacementRule[];
   readonly groups: RuleGroup[];
@@ -38,13 +38,14 @@ const SOME_RULES = /--(?:group|id|region)\b|rule-bundle get|rules\/(?:group|regi
 
 const LIMIT_FORMS = cellFormatsOf({ number: 'add-peer remove-peer rate' });
 
-const isRule = (fields: Fields): boolean => 'group_id' in fields && ('role' in fields || 'count' in fields);
-const isBundle = (fields: Fields): boolean => 'group_id' in fields && 'rules' in fields;
+const isRule = (fields: JsonFields): boolean =>
+  'group_id' in fields && ('role' in fields || 'count' in fields);
+const isBundle = (fields: JsonFields): boolean => 'group_id' in fields && 'rules' in fields;
 /**
  * True if a JSON object is a rule group. PD omits an index of 0 and a false override, so only the command distinguishes `{"id": "pd"}` from
  * other output.
  */
-const isGroup = (fields: Fields, command: string): boolean =>
+const isGroup = (fields: JsonFields, command: string): boolean =>
   typeof fields['id'] === 'string' &&
   Object.keys(fields).every((name) => ['id', 'index', 'override'].includes(name)) &&
   ('index' in fields || 'override' in fields || /rule.group/.test(command));
@@ -52,7 +53,7 @@ const isGroup = (fields: Fields, command: string): boolean =>
 /** Reads rules, rule bundles, rule groups, store limits and the replication mode. False when the value is none of them. */
 export function readPlacement(value: Json | undefined, source: JsonContext): boolean {
   const { into, command, isWhole } = source;
-  const items = (Array.isArray(value) ? value : [value]).map(fieldsOf);
+  const items = (Array.isArray(value) ? value : [value]).map(asJsonFields);
   const isList = Array.isArray(value) && isWhole(value);
   if (items.some((each) => isRule(each) || isBundle(each))) {
     into.kinds.add('rules');
@@ -69,72 +70,75 @@ export function readPlacement(value: Json | undefined, source: JsonContext): boo
       into.placement.groups.push(groupOf(id, index, override));
     return true;
   }
-  const fields = fieldsOf(value);
+  const fields = asJsonFields(value);
   // `config show all` includes the replication mode and the store limits among the other settings.
-  readMode(fieldsOf(fields['replication-mode']), into);
-  readLimits(fieldsOf(fields['schedule'])['store-limit'] ?? fields['store-limit'], source);
+  readMode(asJsonFields(fields['replication-mode']), into);
+  readLimits(asJsonFields(fields['schedule'])['store-limit'] ?? fields['store-limit'], source);
   return readMode(fields, into) || readLimits(value, source);
 }
 
 function groupOf(id: Json | undefined, index: Json | undefined, override: Json | undefined): RuleGroup {
-  return { id: textOf(id), index: Number(textOf(index)) || 0, override: override === true };
+  return { id: asJsonText(id), index: Number(asJsonText(index)) || 0, override: override === true };
 }
 
-function readBundle(bundle: Fields, into: Reading): boolean {
+function readBundle(bundle: JsonFields, into: ParsedText): boolean {
   const { group_id: id, group_index: index, group_override: override, rules } = bundle;
   into.placement.groups.push(groupOf(id, index, override));
-  return listOf(rules)
-    .map((rule, i) => readRule({ group_id: id, ...fieldsOf(rule) }, `${textOf(id)}.rules.${i}`, into))
+  return asJsonArray(rules)
+    .map((rule, i) => readRule({ group_id: id, ...asJsonFields(rule) }, `${asJsonText(id)}.rules.${i}`, into))
     .every(Boolean);
 }
 
-function readRule(fields: Fields, path: string, into: Reading): boolean {
+function readRule(fields: JsonFields, path: string, into: ParsedText): boolean {
   const refuse = (name: string, expected: string): false =>
     reportBadEntry(into, `${path}.${name}`, expected, fields[name]) ?? false;
-  const role = RULE_ROLES.find((each) => each === textOf(fields['role']).toLowerCase());
+  const role = RULE_ROLES.find((each) => each === asJsonText(fields['role']).toLowerCase());
   if (role === undefined) return refuse('role', RULE_ROLES.join(', '));
-  const count = numberOf(fields['count']) ?? 0;
+  const count = asNonNegativeNumber(fields['count']) ?? 0;
   if (!Number.isInteger(count) || count < 1 || count > COUNT_MAX) return refuse('count', `1 to ${COUNT_MAX}`);
-  if (!/^(?:-?\d+)?$/.test(textOf(fields['index']))) return refuse('index', 'a number');
-  const [startKey, endKey] = [readKey(textOf(fields['start_key'])), readKey(textOf(fields['end_key']))];
+  if (!/^(?:-?\d+)?$/.test(asJsonText(fields['index']))) return refuse('index', 'a number');
+  const [startKey, endKey] = [
+    readKey(asJsonText(fields['start_key'])),
+    readKey(asJsonText(fields['end_key'])),
+  ];
   if (startKey === null) return refuse('start_key', 'hexadecimal digits');
   if (endKey === null) return refuse('end_key', 'hexadecimal digits');
   const constraints: LabelConstraint[] = [];
-  for (const { key, op: named, values } of listOf(fields['label_constraints']).map(fieldsOf)) {
+  for (const { key, op: named, values } of asJsonArray(fields['label_constraints']).map(asJsonFields)) {
     const op = CONSTRAINT_OPS.find((each) => each === named);
     if (op === undefined) return refuse('label_constraints', `an op of ${CONSTRAINT_OPS.join(', ')}`);
-    constraints.push({ key: textOf(key).toLowerCase(), op, values: listOf(values).map(textOf) });
+    constraints.push({ key: asJsonText(key).toLowerCase(), op, values: asJsonArray(values).map(asJsonText) });
   }
   into.placement.rules.push({
     ...groupOf(fields['id'], fields['index'], fields['override']),
-    ...{ group: textOf(fields['group_id']), startKey, endKey, role, count, constraints },
-    locationLabels: listOf(fields['location_labels']).map((label) => textOf(label).toLowerCase()),
-    isolationLevel: textOf(fields['isolation_level']).toLowerCase(),
+    ...{ group: asJsonText(fields['group_id']), startKey, endKey, role, count, constraints },
+    locationLabels: asJsonArray(fields['location_labels']).map((label) => asJsonText(label).toLowerCase()),
+    isolationLevel: asJsonText(fields['isolation_level']).toLowerCase(),
   });
   return true;
 }
 
 /** Reads the replication mode from `config show replication-mode`, or from the status in PD's API. */
-function readMode(fields: Fields, into: Reading): boolean {
-  const name = textOf(fields['replication-mode'] ?? fields['mode']).replaceAll('_', '-');
+function readMode(fields: JsonFields, into: ParsedText): boolean {
+  const name = asJsonText(fields['replication-mode'] ?? fields['mode']).replaceAll('_', '-');
   if (name !== 'majority' && name !== 'dr-auto-sync') return false;
   const { mode } = into.placement;
   into.kinds.add('replication-mode');
   mode.set('mode', name);
-  for (const [key, value] of Object.entries(fieldsOf(fields['dr-auto-sync'])))
-    mode.set(key.replaceAll('_', '-'), textOf(value));
+  for (const [key, value] of Object.entries(asJsonFields(fields['dr-auto-sync'])))
+    mode.set(key.replaceAll('_', '-'), asJsonText(value));
   return true;
 }
 
 /** Reads store limits, keyed by store id. Up to v4.0.1 there is one rate for both adding and removing. */
 function readLimits(value: Json | undefined, { into, isWhole }: JsonContext): boolean {
   let found = false;
-  for (const [store, limit] of Object.entries(fieldsOf(value))) {
-    const fields = fieldsOf(limit);
+  for (const [store, limit] of Object.entries(asJsonFields(value))) {
+    const fields = asJsonFields(limit);
     if (!/^\d+$/.test(store) || !isWhole(limit)) continue;
     readCells([fields], LIMIT_FORMS, () => ['store', Number(store)], into);
-    const addPeer = numberOf(fields['add-peer'] ?? fields['rate']);
-    const removePeer = numberOf(fields['remove-peer'] ?? fields['rate']);
+    const addPeer = asNonNegativeNumber(fields['add-peer'] ?? fields['rate']);
+    const removePeer = asNonNegativeNumber(fields['remove-peer'] ?? fields['rate']);
     if ((addPeer ?? removePeer) === null) continue;
     found = true;
     into.kinds.add('store-limit');
@@ -152,7 +156,7 @@ const POLICY_FIELD = /^Target: ((?:POLICY|DATABASE|TABLE|RANGE) .+)/;
 const POLICY_STATEMENT = /\b(?:CREATE|ALTER) PLACEMENT POLICY (?:IF NOT EXISTS )?`?([\w-]+)/i;
 
 /** A row of `SHOW PLACEMENT` in any of its layouts, or the statement of a policy. False for other lines. */
-export function readPolicyLine(line: string, into: Reading): boolean {
+export function readPlacementPolicyLine(line: string, into: ParsedText): boolean {
   const { policies } = into.placement;
   const state = /\b(SCHEDULED|INPROGRESS|PENDING)[\s|"]*$/.exec(line)?.[1] ?? '';
   const last = policies.at(-1);

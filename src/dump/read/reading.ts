@@ -1,6 +1,6 @@
 import type { Sentence } from '../words/index.ts';
 import type { LogKind } from './log-kinds.ts';
-import type { PlacementReading } from './placement.ts';
+import type { ParsedPlacement } from './placement.ts';
 import type { LogWarning } from './warnings.ts';
 
 /** Types for the parsed contents of pasted texts, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
@@ -62,12 +62,12 @@ export interface TiupInstance {
 }
 
 /** Whether a pasted list is complete. `likely` means that nothing suggests otherwise, but neither its command nor its end proves it. */
-export type Completeness = 'all' | 'likely' | 'part';
+export type ListCompleteness = 'all' | 'likely' | 'part';
 
 export interface ServerList {
   readonly servers: readonly Server[];
   /** Whether the list of servers includes all stores of the cluster. */
-  readonly extent: Completeness;
+  readonly extent: ListCompleteness;
   readonly hasAllMembers: boolean;
   /** True if the list comes from a file that describes a cluster, not from a running cluster. */
   readonly isPlanned: boolean;
@@ -118,7 +118,7 @@ export interface Changefeed {
   readonly errorMs: number | null;
 }
 
-export interface SafePoint {
+export interface ServiceSafePoint {
   readonly service: string;
   /** The safe point's timestamp as text, with all its digits. */
   readonly tso: string;
@@ -127,7 +127,7 @@ export interface SafePoint {
   readonly expiresMs: number | null;
 }
 
-export interface Operator {
+export interface PdOperator {
   readonly name: string;
   readonly region: number;
   readonly step: number;
@@ -163,7 +163,7 @@ export interface StreamActor {
   readonly spans: { readonly indent: number; readonly name: string; readonly ms: number }[];
 }
 
-export type ContentKind =
+export type PastedContentKind =
   | 'store'
   | 'region'
   | 'region-details'
@@ -183,14 +183,14 @@ export type ContentKind =
   | 'log'
   | 'await-tree';
 
-export interface Reading {
+export interface ParsedText {
   readonly name: string;
   /** The kinds of content that were recognised in the text. */
-  readonly kinds: Set<ContentKind>;
+  readonly kinds: Set<PastedContentKind>;
   /** The kinds for which the text is known to have the complete list. */
-  readonly whole: Set<ContentKind>;
+  readonly whole: Set<PastedContentKind>;
   /** The kinds for which the text probably has the complete list. */
-  readonly likelyWhole: Set<ContentKind>;
+  readonly likelyWhole: Set<PastedContentKind>;
   readonly problems: Sentence[];
   /** Sentences on what had to be assumed to read the text. */
   readonly assumed: Sentence[];
@@ -206,13 +206,13 @@ export interface Reading {
   /** The results of `region check` commands. */
   readonly checks: { readonly what: string; readonly found: number }[];
   readonly config: Map<string, string>;
-  readonly placement: PlacementReading;
+  readonly placement: ParsedPlacement;
   readonly schedulers: string[];
   readonly paused: string[];
   readonly evicted: number[];
   readonly granted: number[];
-  readonly operators: Operator[];
-  readonly safePoints: SafePoint[];
+  readonly operators: PdOperator[];
+  readonly safePoints: ServiceSafePoint[];
   readonly changefeeds: Changefeed[];
   /** Changefeeds that have not started yet, so that their checkpoint is 0. */
   readonly unstarted: Pick<Changefeed, 'id' | 'state' | 'error'>[];
@@ -227,7 +227,7 @@ export interface Reading {
   version: string;
 }
 
-export function emptyReading(name: string): Reading {
+export function emptyParsedText(name: string): ParsedText {
   return {
     ...{ name, kinds: new Set(), whole: new Set(), problems: [], stores: [], regions: [], checks: [] },
     ...{ config: new Map(), schedulers: [], paused: [], evicted: [], granted: [], operators: [] },
@@ -240,14 +240,14 @@ export function emptyReading(name: string): Reading {
 }
 
 /** Adds a problem to a text's parse result, unless one of the same kind is there already. */
-export function reportProblem(into: Reading, problem: Sentence): void {
+export function reportParseProblem(into: ParsedText, problem: Sentence): void {
   if (!into.problems.some(([id]) => id === problem[0])) into.problems.push(problem);
 }
 
 const quoted = (got: unknown): string => (JSON.stringify(got) ?? 'nothing').slice(0, 60);
 
 /** Reports an entry that is skipped because of one invalid field. Only the first entry with the same `expected` is reported. */
-export function reportBadEntry(into: Reading, path: string, expected: string, got: unknown): null {
+export function reportBadEntry(into: ParsedText, path: string, expected: string, got: unknown): null {
   if (!into.problems.some((each) => each[0] === 'read.expected' && each[3] === expected))
     into.problems.push(['read.expected', into.name, path, expected, quoted(got)]);
   return null;
@@ -277,7 +277,7 @@ export type CellLocation = readonly [CellLocationKind, number] | null;
 
 /** Reports a cell that cannot be parsed. Cells of one field that fail in the same way share one sentence, which lists their locations. */
 export function reportBadCell(
-  into: Reading,
+  into: ParsedText,
   place: CellLocation,
   field: string,
   form: CellFormat,

@@ -3,12 +3,12 @@ import { maxByPerKey, groupBy, maxBy, withKnownFields, sum, unique } from '../li
 import { SECOND } from '../time.ts';
 import { cellFormatsOf, readCells } from './cells.ts';
 import type { CellFormats } from './cells.ts';
-import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
-import type { Fields } from './json.ts';
-import { reportProblem, reportBadEntry, reportBadCell } from './reading.ts';
-import type { Completeness, CellLocation, Reading, Region, RegionDetail, Store } from './reading.ts';
-import { PEERS_MAX, fallbackLeader } from './regions.ts';
-import { serverOf } from './servers.ts';
+import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
+import type { JsonFields } from './json.ts';
+import { reportParseProblem, reportBadEntry, reportBadCell } from './reading.ts';
+import type { ListCompleteness, CellLocation, ParsedText, Region, RegionDetail, Store } from './reading.ts';
+import { PEERS_PER_REGION_MAX, fallbackLeader } from './regions.ts';
+import { serverAtAddress } from './servers.ts';
 import { storeJsonOfRow, readStore, readStores, STORE_CELL_FORMATS } from './stores.ts';
 
 /** Reads flat records with any selection of fields: the rows of TiDB's tables, and what jq or grep leave of PD's output. */
@@ -17,7 +17,7 @@ export type RecordKind = 'stores' | 'addresses' | 'peers' | 'regions' | 'details
 
 /** What is known about a list of records from its command and from how it ends. */
 export interface RecordsContext {
-  readonly extent: Completeness;
+  readonly extent: ListCompleteness;
   /** The SQL statement above the records; '' if none was pasted. */
   readonly query: string;
   /** For a table, maps a row's index to its line number. */
@@ -58,16 +58,17 @@ const FORMS: Partial<Record<RecordKind, CellFormats>> = {
 };
 
 /** Returns the kind of a record from its field names, which must be in lower case. Null if the kind is unknown. */
-export function recordKindOf(row: Fields): RecordKind | null {
+export function recordKindOf(row: JsonFields): RecordKind | null {
   const has = (...names: string[]): boolean => names.some((name) => name in row);
-  const hasId = numberOf(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
+  const hasId = asNonNegativeNumber(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
   if (hasId && storesIn(row).length > 0) return 'regions';
   // Rule out hot peers and TiCDC's captures, which have ids and addresses too.
   if (has('hot_degree', 'flow_bytes', 'is_owner')) return null;
   if (has('region_id') && has('store_id')) return 'peers';
   if (has('region_id')) return has(...OF_REGIONS) ? 'details' : null;
   if (has('store_id', 'id') && has('address', 'addr', ...OF_STORES, ...OF_DISKS))
-    return has('store_id', 'available', ...OF_STORES) || /:\d+$/.test(textOf(row['address'] ?? row['addr']))
+    return has('store_id', 'available', ...OF_STORES) ||
+      /:\d+$/.test(asJsonText(row['address'] ?? row['addr']))
       ? 'stores'
       : null;
   if (has('address') && has(...OF_STORES, ...OF_DISKS)) return 'addresses';
@@ -78,28 +79,30 @@ export function recordKindOf(row: Fields): RecordKind | null {
  * Returns the kind of a row of TiDB's `CLUSTER_*` tables, which all have `type` and `instance`. The tables on hardware and load are not
  * read.
  */
-function kindOfClusterRow(row: Fields): RecordKind | null {
+function kindOfClusterRow(row: JsonFields): RecordKind | null {
   if ('value' in row) return 'device_type' in row ? null : 'settings';
   const isServer = ['status_address', 'version', 'uptime'].some((name) => name in row);
   return isServer || Object.keys(row).length === 2 ? 'servers' : null;
 }
 
-const storesIn = (row: Fields): number[] =>
-  STORE_LISTS.map((name) => listOf(row[name]).filter((each) => typeof each === 'number')).find(
+const storesIn = (row: JsonFields): number[] =>
+  STORE_LISTS.map((name) => asJsonArray(row[name]).filter((each) => typeof each === 'number')).find(
     ({ length }) => length > 0,
   ) ?? [];
 
 /** Adds table rows or flat JSON records of one kind to the parse result. Returns false if they contain nothing usable. */
 export function readRecords(
   kind: RecordKind,
-  rows: readonly Fields[],
+  rows: readonly JsonFields[],
   origin: RecordsContext,
-  into: Reading,
+  into: ParsedText,
 ): boolean {
-  const placeOf = (row: Fields, i: number): CellLocation => {
+  const placeOf = (row: JsonFields, i: number): CellLocation => {
     if (origin.lineOf !== undefined) return ['line', origin.lineOf(i)];
     const id = kind === 'stores' ? (row['store_id'] ?? row['id']) : (row['region_id'] ?? row['id']);
-    return /^\d+$/.test(textOf(id)) ? [kind === 'stores' ? 'store' : 'Region', Number(id)] : ['entry', i + 1];
+    return /^\d+$/.test(asJsonText(id))
+      ? [kind === 'stores' ? 'store' : 'Region', Number(id)]
+      : ['entry', i + 1];
   };
   readCells(rows, FORMS[kind] ?? new Map(), placeOf, into, origin.hasSemicolons);
   if (kind === 'stores') readStoreRows(rows, origin.extent, into);
@@ -114,7 +117,7 @@ export function readRecords(
     // `CLUSTER_INFO` does not list the servers' states.
     const servers = rows.flatMap(
       ({ type, instance, version }) =>
-        serverOf(textOf(type), textOf(instance), { version: textOf(version) }) ?? [],
+        serverAtAddress(asJsonText(type), asJsonText(instance), { version: asJsonText(version) }) ?? [],
     );
     into.serverLists.push({
       servers,
@@ -142,21 +145,21 @@ function looksWhole(stores: readonly Store[]): boolean {
 }
 
 /** True if a row's id could not be parsed. `readCells` has already reported such a cell. */
-const hasUnreadId = (row: Fields): boolean =>
+const hasUnreadId = (row: JsonFields): boolean =>
   ['region_id', 'store_id', 'id'].some((name) => name in row && row[name] === undefined);
 
-function readStoreRows(rows: readonly Fields[], extent: Completeness, into: Reading): void {
+function readStoreRows(rows: readonly JsonFields[], extent: ListCompleteness, into: ParsedText): void {
   const stores = readStores(rows.filter((row) => !hasUnreadId(row)).map(storeJsonOfRow), into);
   if (stores.length < rows.length || extent === 'part') return;
   if (extent === 'all') into.whole.add('store');
   else if (looksWhole(stores)) into.likelyWhole.add('store');
 }
 
-function readAddresses(rows: readonly Fields[], extent: Completeness, into: Reading): void {
+function readAddresses(rows: readonly JsonFields[], extent: ListCompleteness, into: ParsedText): void {
   const stores = rows.flatMap(
     (row, i) => readStore(storeJsonOfRow({ ...row, store_id: 0 }), `stores.${i}`, into) ?? [],
   );
-  const servers = stores.flatMap((store) => serverOf('tikv', store.address, store) ?? []);
+  const servers = stores.flatMap((store) => serverAtAddress('tikv', store.address, store) ?? []);
   const isPart = stores.length < rows.length || (extent === 'likely' && !looksWhole(stores));
   into.serverLists.push({
     servers,
@@ -168,28 +171,28 @@ function readAddresses(rows: readonly Fields[], extent: Completeness, into: Read
 }
 
 /** Reads PD's settings from the rows of `SHOW CONFIG` or `CLUSTER_CONFIG`. */
-function readSettings(rows: readonly Fields[], into: Reading): boolean {
+function readSettings(rows: readonly JsonFields[], into: ParsedText): boolean {
   let found = false;
   for (const { type, name, key, value } of rows) {
-    const setting = /^(?:schedule|replication)\.([\w-]+)$/.exec(textOf(name ?? key))?.[1];
-    if (textOf(type) !== 'pd' || setting === undefined) continue;
-    into.config.set(setting, textOf(value));
+    const setting = /^(?:schedule|replication)\.([\w-]+)$/.exec(asJsonText(name ?? key))?.[1];
+    if (asJsonText(type) !== 'pd' || setting === undefined) continue;
+    into.config.set(setting, asJsonText(value));
     into.kinds.add('config');
     found = true;
   }
   return found;
 }
 
-const storeOf = (row: Fields): number => numberOf(row['store_id']) ?? 0;
-const regionIdOf = (row: Fields): number => numberOf(row['region_id'] ?? row['id']) ?? 0;
+const storeOf = (row: JsonFields): number => asNonNegativeNumber(row['store_id']) ?? 0;
+const regionIdOf = (row: JsonFields): number => asNonNegativeNumber(row['region_id'] ?? row['id']) ?? 0;
 
 /** Converts a record to the details of a Region, with only the fields that the record has. */
-function detailOf(row: Fields): RegionDetail {
+function detailOf(row: JsonFields): RegionDetail {
   const [from = row['start'], to = row['end']] =
-    'key' in row ? listOf(row['key']) : [row['start_key'], row['end_key']];
+    'key' in row ? asJsonArray(row['key']) : [row['start_key'], row['end_key']];
   // `SHOW TABLE REGIONS` prints decoded keys, which no longer sort correctly, so they are ignored.
   const isRaw = from !== undefined && to !== undefined && !('scattering' in row);
-  const [start, end] = isRaw ? [readKey(textOf(from)), readKey(textOf(to))] : [null, null];
+  const [start, end] = isRaw ? [readKey(asJsonText(from)), readKey(asJsonText(to))] : [null, null];
   const figures = {
     mib: row['approximate_size'] ?? row['size'],
     keys: row['approximate_keys'],
@@ -199,25 +202,25 @@ function detailOf(row: Fields): RegionDetail {
     confVer: row['epoch_conf_ver'],
     leader: row['leader_store_id'],
   };
-  const table = [row['db_name'], row['table_name']].map(textOf).filter(Boolean).join('.');
+  const table = [row['db_name'], row['table_name']].map(asJsonText).filter(Boolean).join('.');
   return {
     id: regionIdOf(row),
     ...(start === null || end === null ? {} : { start, end }),
     ...(table === '' ? {} : { table }),
     ...Object.fromEntries(
       Object.entries(figures).flatMap(([name, value]) =>
-        numberOf(value) === null ? [] : [[name, Math.floor(numberOf(value) ?? 0)]],
+        asNonNegativeNumber(value) === null ? [] : [[name, Math.floor(asNonNegativeNumber(value) ?? 0)]],
       ),
     ),
   };
 }
 
-function addDetails(details: readonly RegionDetail[], into: Reading): void {
+function addDetails(details: readonly RegionDetail[], into: ParsedText): void {
   for (const detail of details) into.details.push(detail);
   into.kinds.add('region-details');
 }
 
-function addRegions(regions: readonly Region[], extent: Completeness, into: Reading): void {
+function addRegions(regions: readonly Region[], extent: ListCompleteness, into: ParsedText): void {
   for (const region of regions) into.regions.push(region);
   into.kinds.add('region');
   if (extent !== 'part' && regions.length > 0)
@@ -236,21 +239,27 @@ const BARE = {
   read: 0,
 };
 
-function flatRegion(row: Fields, into: Reading): Region | null {
+function flatRegion(row: JsonFields, into: ParsedText): Region | null {
   const voters = unique(storesIn(row));
   const detail = detailOf(row);
   if (hasUnreadId(row)) return null;
-  const list = STORE_LISTS.find((name) => listOf(row[name]).some((each) => typeof each === 'number')) ?? '';
-  if (!listOf(row[list]).every((each) => Number.isSafeInteger(each) && Number(each) > 0)) {
+  const list =
+    STORE_LISTS.find((name) => asJsonArray(row[name]).some((each) => typeof each === 'number')) ?? '';
+  if (!asJsonArray(row[list]).every((each) => Number.isSafeInteger(each) && Number(each) > 0)) {
     reportBadCell(into, ['Region', detail.id], list, 'peers', row[list]);
     return null;
   }
-  if (voters.length > PEERS_MAX)
-    return reportBadEntry(into, `Region ${detail.id}`, `at most ${PEERS_MAX} stores`, voters.length);
+  if (voters.length > PEERS_PER_REGION_MAX)
+    return reportBadEntry(
+      into,
+      `Region ${detail.id}`,
+      `at most ${PEERS_PER_REGION_MAX} stores`,
+      voters.length,
+    );
   const given = ['leader', 'leader_store', 'leader_store_id']
     .map((name) => row[name])
     .find((each) => each !== undefined);
-  const leader = numberOf(fieldsOf(given)['store_id'] ?? given) ?? 0;
+  const leader = asNonNegativeNumber(asJsonFields(given)['store_id'] ?? given) ?? 0;
   // A leader id that is not one of the Region's stores is a peer id, and cannot be used.
   const isLed = given !== undefined && (leader === 0 || voters.includes(leader));
   return {
@@ -268,7 +277,7 @@ const SPLITS_REGIONS =
  * Reads the rows of `TIKV_REGION_PEERS`, alone or joined with the tables of Regions and stores. A Region's rows repeat for each of its
  * tables and indexes.
  */
-function readPeers(rows: readonly Fields[], { extent, query }: RecordsContext, into: Reading): void {
+function readPeers(rows: readonly JsonFields[], { extent, query }: RecordsContext, into: ParsedText): void {
   const [first = {}] = rows;
   const odd = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
   if (odd !== undefined && !hasUnreadId(odd))
@@ -290,7 +299,7 @@ function readPeers(rows: readonly Fields[], { extent, query }: RecordsContext, i
     (query === '' && groups.length > 0 && groups.every(({ length }) => length === 1)) ||
     (extent === 'part' && runs > groups.length && !/\bwhere\b/i.test(query));
   if (isSplit) {
-    reportProblem(into, ['read.some-peers', into.name]);
+    reportParseProblem(into, ['read.some-peers', into.name]);
     return addDetails(
       regions.map(({ id, leader, down, pending, lacks }, i) => ({
         ...{ ...detailOf(groups[i]?.[0] ?? {}), id, down, pending },
@@ -301,25 +310,26 @@ function readPeers(rows: readonly Fields[], { extent, query }: RecordsContext, i
   }
   // A list that is truncated, or has a LIMIT, may end in the middle of its last Region's rows.
   const isShort = mayEndEarly && endsShort(groups);
-  if (isShort) reportProblem(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
+  if (isShort) reportParseProblem(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
   const sound = regions.filter(
-    ({ voters, learners }) => voters.length > 0 && voters.length + learners.length <= PEERS_MAX,
+    ({ voters, learners }) => voters.length > 0 && voters.length + learners.length <= PEERS_PER_REGION_MAX,
   );
   addRegions(sound, isShort || odd !== undefined || sound.length < regions.length ? 'part' : extent, into);
 }
 
 /** True if the last Region in a table of peers has fewer replicas than each of the Regions just before it, which suggests truncation. */
-function endsShort(groups: readonly (readonly Fields[])[]): boolean {
+function endsShort(groups: readonly (readonly JsonFields[])[]): boolean {
   const sizes = groups.slice(-20).map(({ length }) => length);
   const last = sizes.pop() ?? 0;
   return sizes.length > 0 && last < Math.min(...sizes);
 }
 
-function regionOfPeers(peers: readonly Fields[]): Region {
+function regionOfPeers(peers: readonly JsonFields[]): Region {
   const [first = {}] = peers;
   const detail = detailOf(first);
-  const having = (holds: (peer: Fields) => boolean): number[] => peers.filter(holds).map(storeOf);
-  const inState = (state: string): number[] => having(({ status }) => textOf(status).toUpperCase() === state);
+  const having = (holds: (peer: JsonFields) => boolean): number[] => peers.filter(holds).map(storeOf);
+  const inState = (state: string): number[] =>
+    having(({ status }) => asJsonText(status).toUpperCase() === state);
   const voters = having((peer) => peer['is_learner'] !== true);
   const isUnread = (name: string): boolean => peers.some((peer) => peer[name] === undefined);
   const lacks = {
@@ -333,6 +343,8 @@ function regionOfPeers(peers: readonly Fields[]): Region {
     leader: lacks.leader
       ? fallbackLeader(detail.id, voters)
       : (having((peer) => peer['is_leader'] === true)[0] ?? 0),
-    downMs: peers.reduce((most, peer) => Math.max(most, numberOf(peer['down_seconds']) ?? 0), 0) * SECOND,
+    downMs:
+      peers.reduce((most, peer) => Math.max(most, asNonNegativeNumber(peer['down_seconds']) ?? 0), 0) *
+      SECOND,
   };
 }

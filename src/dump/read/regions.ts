@@ -1,15 +1,15 @@
 import { readKey } from '../keys.ts';
 import { SECOND } from '../time.ts';
 import { cellFormatsOf, MASKED_KEY, readCells } from './cells.ts';
-import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
+import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
 import { reportBadEntry, reportBadCell } from './reading.ts';
-import type { Reading, Region } from './reading.ts';
+import type { ParsedText, Region } from './reading.ts';
 
 /** The names of peer roles, indexed by the number in a peer's `role` field. */
 const ROLES = ['voter', 'learner', 'incomingvoter', 'demotingvoter'];
 /** The most replicas accepted for one Region, far more than any cluster has. It is limited because pairs of replicas are counted. */
-export const PEERS_MAX = 64;
+export const PEERS_PER_REGION_MAX = 64;
 const FORMS = cellFormatsOf({
   count: 'approximate_size approximate_keys written_bytes read_bytes version conf_ver down_seconds',
 });
@@ -17,12 +17,12 @@ const COUNTS = [...FORMS.keys()];
 const NONE: readonly number[] = [];
 
 /** Reads one Region from PD's output, or from TiDB's list of a table's Regions. */
-export function readRegion(element: Json, path: string, into: Reading): void {
-  const region = regionOf(fieldsOf(element), path, into);
+export function readRegion(element: Json, path: string, into: ParsedText): void {
+  const region = regionOf(asJsonFields(element), path, into);
   if (region !== null) into.regions.push(region);
   // Regions report a replication state only under DR auto-sync.
   if (
-    numberOf(fieldsOf(fieldsOf(element)['replication_status'])['state_id']) &&
+    asNonNegativeNumber(asJsonFields(asJsonFields(element)['replication_status'])['state_id']) &&
     into.placement.mode.size === 0
   )
     into.placement.mode.set('mode', 'dr-auto-sync');
@@ -30,21 +30,21 @@ export function readRegion(element: Json, path: string, into: Reading): void {
 }
 
 /** True if all counts are plain integers, as PD prints them. This fast path spares a hundred thousand Regions the slower `readCells`. */
-const hasPlainCounts = (fields: Fields): boolean =>
+const hasPlainCounts = (fields: JsonFields): boolean =>
   COUNTS.every((name) => {
     const count = fields[name] ?? 0;
     return typeof count === 'number' && count >= 0 && Number.isInteger(count);
   });
 
-function regionOf(fields: Fields, path: string, into: Reading): Region | null {
-  const id = numberOf(fields['id'] ?? fields['region_id']);
+function regionOf(fields: JsonFields, path: string, into: ParsedText): Region | null {
+  const id = asNonNegativeNumber(fields['id'] ?? fields['region_id']);
   if (id === null || !Number.isSafeInteger(id))
     return reportBadEntry(into, `${path}.id`, 'a number', fields['id']);
   const keys = keysOf(fields, path, into);
   if (keys === null) return null;
-  const peers = listOf(fields['peers']).map(fieldsOf);
-  if (peers.length > PEERS_MAX)
-    return reportBadEntry(into, `${path}.peers`, `at most ${PEERS_MAX}`, peers.length);
+  const peers = asJsonArray(fields['peers']).map(asJsonFields);
+  if (peers.length > PEERS_PER_REGION_MAX)
+    return reportBadEntry(into, `${path}.peers`, `at most ${PEERS_PER_REGION_MAX}`, peers.length);
   const roles = peers.map(roleOf);
   const odd = peers.findIndex((peer, i) => storeOf(peer) === 0 || !ROLES.includes(roles[i] ?? ''));
   if (odd >= 0)
@@ -53,24 +53,25 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
   const voters = having('voter', 'incomingvoter');
   if (voters.length === 0)
     return reportBadEntry(into, `${path}.peers`, 'at least one voter', fields['peers']);
-  const down = listOf(fields['down_peers']).map(fieldsOf);
-  const epoch = fieldsOf(fields['epoch'] ?? fields['region_epoch']);
+  const down = asJsonArray(fields['down_peers']).map(asJsonFields);
+  const epoch = asJsonFields(fields['epoch'] ?? fields['region_epoch']);
   const parts = [fields, epoch, ...down];
   if (!parts.every(hasPlainCounts)) readCells(parts, FORMS, () => ['Region', id], into);
-  const figure = (name: string): number => numberOf(fields[name]) ?? 0;
+  const figure = (name: string): number => asNonNegativeNumber(fields[name]) ?? 0;
   // PD omits an unknown leader, but never the epoch. If both are missing, jq has selected only some fields.
   const isExcerpt = Object.keys(epoch).length === 0 && !('leader' in fields);
   return {
     id,
     start: keys[0] ?? null,
     end: keys[1] ?? null,
-    version: numberOf(epoch['version']) ?? 0,
-    confVer: numberOf(epoch['conf_ver']) ?? 0,
+    version: asNonNegativeNumber(epoch['version']) ?? 0,
+    confVer: asNonNegativeNumber(epoch['conf_ver']) ?? 0,
     voters,
     outgoing: having('incomingvoter', 'demotingvoter').length > 0 ? having('voter', 'demotingvoter') : NONE,
     learners: having('learner', 'demotingvoter'),
     ...healthOf(fields, { id, voters }, isExcerpt, into),
-    downMs: down.reduce((most, each) => Math.max(most, numberOf(each['down_seconds']) ?? 0), 0) * SECOND,
+    downMs:
+      down.reduce((most, each) => Math.max(most, asNonNegativeNumber(each['down_seconds']) ?? 0), 0) * SECOND,
     mib: figure('approximate_size'),
     keys: figure('approximate_keys'),
     written: figure('written_bytes'),
@@ -80,23 +81,23 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
 
 /** Reads a Region's leader, down peers and pending peers. A field that cannot be parsed is reported, and marked in `lacks`. */
 function healthOf(
-  fields: Fields,
+  fields: JsonFields,
   { id, voters }: Pick<Region, 'id' | 'voters'>,
   isExcerpt: boolean,
-  into: Reading,
+  into: ParsedText,
 ): Pick<Region, 'leader' | 'down' | 'pending' | 'lacks'> {
   const lacks = { leader: isExcerpt, health: isExcerpt };
   const storesIn = (name: string, peerOf: (each: Json) => Json): readonly number[] => {
-    const stores = storesOf(listOf(fields[name]).map(peerOf));
+    const stores = storesOf(asJsonArray(fields[name]).map(peerOf));
     if (Array.isArray(fields[name] ?? []) && !stores.includes(0)) return stores;
     reportBadCell(into, ['Region', id], name, 'peers', fields[name]);
     lacks.health = true;
     return stores.filter(Boolean);
   };
-  const down = storesIn('down_peers', (each) => fieldsOf(each)['peer'] ?? null);
+  const down = storesIn('down_peers', (each) => asJsonFields(each)['peer'] ?? null);
   const pending = storesIn('pending_peers', (each) => each);
-  const named = fieldsOf(fields['leader'])['store_id'];
-  if (named !== undefined && numberOf(named) === null) {
+  const named = asJsonFields(fields['leader'])['store_id'];
+  if (named !== undefined && asNonNegativeNumber(named) === null) {
     reportBadCell(into, ['Region', id], 'leader', 'id', named);
     lacks.leader = true;
   }
@@ -105,11 +106,11 @@ function healthOf(
 }
 
 /** Returns a Region's start and end keys, each null if masked; empty if both are omitted. Returns null if a key is invalid. */
-function keysOf(fields: Fields, path: string, into: Reading): (string | null)[] | null {
+function keysOf(fields: JsonFields, path: string, into: ParsedText): (string | null)[] | null {
   if (fields['start_key'] === undefined && fields['end_key'] === undefined) return [];
   const keys: (string | null)[] = [];
   for (const name of ['start_key', 'end_key']) {
-    const text = textOf(fields[name]);
+    const text = asJsonText(fields[name]);
     const key = readKey(text);
     if (key === null && !MASKED_KEY.test(text))
       return reportBadEntry(into, `${path}.${name}`, 'hexadecimal digits', text);
@@ -122,12 +123,14 @@ function keysOf(fields: Fields, path: string, into: Reading): (string | null)[] 
 export const fallbackLeader = (id: number, voters: readonly number[]): number =>
   voters[id % voters.length] ?? 0;
 
-function roleOf(peer: Fields): string {
-  const isLearner = textOf(peer['is_learner']);
+function roleOf(peer: JsonFields): string {
+  const isLearner = asJsonText(peer['is_learner']);
   if (isLearner !== '' && isLearner !== 'false') return isLearner === 'true' ? 'learner' : '';
-  return textOf(peer['role_name']).toLowerCase() || (ROLES[numberOf(peer['role'] ?? 0) ?? -1] ?? '');
+  return (
+    asJsonText(peer['role_name']).toLowerCase() || (ROLES[asNonNegativeNumber(peer['role'] ?? 0) ?? -1] ?? '')
+  );
 }
 
-const storeOf = (peer: Json | undefined): number => numberOf(fieldsOf(peer)['store_id']) ?? 0;
+const storeOf = (peer: Json | undefined): number => asNonNegativeNumber(asJsonFields(peer)['store_id']) ?? 0;
 const storesOf = (peers: readonly Json[]): readonly number[] =>
   peers.length === 0 ? NONE : peers.map(storeOf);

@@ -1,14 +1,14 @@
-import { fieldsOf, listOf, textOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
-import { reportProblem, reportBadCell } from './reading.ts';
-import type { Completeness, Reading, Server, Store } from './reading.ts';
+import { asJsonFields, asJsonArray, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
+import { reportParseProblem, reportBadCell } from './reading.ts';
+import type { ListCompleteness, ParsedText, Server, Store } from './reading.ts';
 import { storeJsonOfRow, readStores } from './stores.ts';
-import { ELLIPSIS } from './table.ts';
+import { OMITTED_ROWS_LINE } from './table.ts';
 
 /** Reads where servers run and whether they respond, from `tiup cluster display` and from pd-ctl's `member` and `health`. */
 
 /** Builds a server from its role and address. Null for roles other than PD, TiKV and TiFlash, since those hold no Raft replicas. */
-export function serverOf(role: string, address: string, known: Partial<Server> = {}): Server | null {
+export function serverAtAddress(role: string, address: string, known: Partial<Server> = {}): Server | null {
   if (role !== 'pd' && role !== 'tikv' && role !== 'tiflash') return null;
   return {
     ...{ role, address, ports: [], id: 0, state: 'Up', version: '', heartbeatMs: null, silentMs: 0 },
@@ -56,10 +56,10 @@ export class TiupDisplayReader {
   private hasGap = false;
   /** The current machine in the table of `display --labels`; null outside that table. */
   private machine: string | null = null;
-  private readonly into: Reading;
+  private readonly into: ParsedText;
   private readonly onGap: (at: number) => void;
 
-  constructor(into: Reading, onGap: (at: number) => void) {
+  constructor(into: ParsedText, onGap: (at: number) => void) {
     this.into = into;
     this.onGap = onGap;
   }
@@ -79,7 +79,7 @@ export class TiupDisplayReader {
       const labels = /^Location labels:(.*)/.exec(words)?.[1];
       if (labels !== undefined) this.into.config.set('location-labels', labels.trim());
       if (words.startsWith('Machine')) this.machine = '';
-    } else if (this.hasHeader && (ELLIPSIS.test(words) || /^\S+:\d+(?:\s|$)/.test(words))) {
+    } else if (this.hasHeader && (OMITTED_ROWS_LINE.test(words) || /^\S+:\d+(?:\s|$)/.test(words))) {
       this.hasGap = true;
       this.onGap(at);
     } else return this.labelled(words);
@@ -118,7 +118,7 @@ export class TiupDisplayReader {
       (/(?:grep|\s-R|--role)\b(.*)/.exec(command)?.[1] ?? role).includes(role);
     const isCut = total !== null && total > rows.length && hasHeader;
     if (isCut && !hasGap && !command.includes('|'))
-      reportProblem(this.into, ['read.some-rows', this.into.name, rows.length, total]);
+      reportParseProblem(this.into, ['read.some-rows', this.into.name, rows.length, total]);
     const isAll = total === rows.length;
     const isLikely =
       hasHeader || command.includes('grep') || rows.filter(({ role }) => role === 'tikv').length >= 3;
@@ -130,7 +130,7 @@ export class TiupDisplayReader {
   }
 }
 
-function extentOf(isAll: boolean, isLikely: boolean): Completeness {
+function extentOf(isAll: boolean, isLikely: boolean): ListCompleteness {
   if (isAll) return 'all';
   return isLikely ? 'likely' : 'part';
 }
@@ -139,9 +139,9 @@ const answers = (status: string): boolean => /^(?:up|healthy)\b/i.test(status);
 
 function addRows(
   rows: readonly Row[],
-  list: Pick<Reading['serverLists'][number], 'extent' | 'hasAllMembers'>,
+  list: Pick<ParsedText['serverLists'][number], 'extent' | 'hasAllMembers'>,
   hasAll: (role: string) => boolean,
-  into: Reading,
+  into: ParsedText,
 ): void {
   const members = rows.filter(({ role }) => role === 'pd');
   // tiup gets the stores' status from PD. If PD does not respond, tiup prints N/A or Down (tiup: pkg/cluster/spec/tikv.go).
@@ -155,7 +155,7 @@ function addRows(
   }));
   const servers = instances.flatMap(
     ({ address, role, ports, state }) =>
-      serverOf(role, address, state === null ? { ports } : { ports, state }) ?? [],
+      serverAtAddress(role, address, state === null ? { ports } : { ports, state }) ?? [],
   );
   for (const instance of instances) into.instances.push(instance);
   into.serverLists.push({ ...list, servers, isPlanned: false });
@@ -172,31 +172,35 @@ function stateIn(status: string): Store['state'] | null {
 }
 
 /** Reads the JSON of `display --format json`, `member` or `health`. Returns false for any other value. */
-export function readServers(value: Json | undefined, isWhole: boolean, into: Reading): boolean {
-  const { instances, cluster_meta: meta, members } = fieldsOf(value);
+export function readServers(value: Json | undefined, isWhole: boolean, into: ParsedText): boolean {
+  const { instances, cluster_meta: meta, members } = asJsonFields(value);
   const extent = isWhole ? 'all' : 'part';
   if (meta !== undefined && instances !== undefined) {
-    into.version = textOf(fieldsOf(meta)['cluster_version']);
-    const rows = listOf(instances)
-      .map(fieldsOf)
+    into.version = asJsonText(asJsonFields(meta)['cluster_version']);
+    const rows = asJsonArray(instances)
+      .map(asJsonFields)
       .map(({ id, role, ports, status }) => ({
-        ...{ address: textOf(id), role: textOf(role).replace(' (patched)', '') },
-        ...{ ports: textOf(ports), status: textOf(status) },
+        ...{ address: asJsonText(id), role: asJsonText(role).replace(' (patched)', '') },
+        ...{ ports: asJsonText(ports), status: asJsonText(status) },
       }));
     addRows(rows, { extent, hasAllMembers: isWhole }, () => isWhole, into);
     return true;
   }
-  const servers = listOf(members ?? value).flatMap((each) => pdMemberOf(fieldsOf(each), into) ?? []);
+  const servers = asJsonArray(members ?? value).flatMap((each) => pdMemberOf(asJsonFields(each), into) ?? []);
   if (servers.length === 0) return false;
   into.serverLists.push({ servers, extent: 'part', hasAllMembers: isWhole, isPlanned: false });
   into.kinds.add('servers');
   return true;
 }
 
-export function pdMemberOf({ client_urls, clientURL, health }: Fields, into: Reading): Server | null {
-  const address = textOf(listOf(client_urls)[0] ?? clientURL).replace(/^\w+:\/\//, '');
+export function pdMemberOf({ client_urls, clientURL, health }: JsonFields, into: ParsedText): Server | null {
+  const address = asJsonText(asJsonArray(client_urls)[0] ?? clientURL).replace(/^\w+:\/\//, '');
   if (address === '') return null;
-  const isRead = /^(?:true|false)$/.test(textOf(health));
+  const isRead = /^(?:true|false)$/.test(asJsonText(health));
   if (!isRead && health !== undefined) reportBadCell(into, null, `${address}: health`, 'flag', health);
-  return serverOf('pd', address, isRead ? { state: textOf(health) === 'true' ? 'Up' : 'Down' } : {});
+  return serverAtAddress(
+    'pd',
+    address,
+    isRead ? { state: asJsonText(health) === 'true' ? 'Up' : 'Down' } : {},
+  );
 }

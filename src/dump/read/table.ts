@@ -1,10 +1,10 @@
-import type { Fields } from './json.ts';
+import type { JsonFields } from './json.ts';
 
 /** The result of a SQL query as clients print or save it: between bars, with `\G`, as CSV, or separated by tabs or spaces. */
 export interface Table {
   /** The offset in the text at which the table begins. */
   readonly at: number;
-  readonly rows: Fields[];
+  readonly rows: JsonFields[];
   /** The offset at which each row begins; empty for `\G` output, which numbers its rows. */
   readonly starts: number[];
   /** True if semicolons separate the cells, as in spreadsheets of locales where the comma is the decimal mark. */
@@ -25,10 +25,10 @@ const UNDERLINE = /^[-=|:+\s]{3,}$/;
 const FOOTER = /^\(?(\d+) rows?(?: in set|\))/;
 const RECORD = /^\*{3,}[ [\d.]+row[ \]]+\*{3,}$/;
 const FIELD = /^([\w.()* ]+?)\s*[:|](?: +(.*))?$/;
-export const ELLIPSIS = /^[|\s]*(?:\.{3,}|…+|。{3,})[|.\s]*$/;
+export const OMITTED_ROWS_LINE = /^[|\s]*(?:\.{3,}|…+|。{3,})[|.\s]*$/;
 
 /** Normalizes a column's name: `p.STORE_ID`, `Store ID` and `storeId` all become `store_id`. */
-export const columnName = (name: string): string =>
+export const normalizeColumnName = (name: string): string =>
   name
     .replace(/\(MB\)$/i, '')
     .replace(/^.*\./, '')
@@ -112,7 +112,7 @@ export class TableReader {
     this.onTable(table);
   }
 
-  private begin(at: number, split: Split | null, columns: readonly string[], rows: Fields[]): true {
+  private begin(at: number, split: Split | null, columns: readonly string[], rows: JsonFields[]): true {
     this.table = {
       at,
       columns,
@@ -135,7 +135,7 @@ export class TableReader {
       return true;
     }
     if (/^[\s,;]*$/.test(words)) return true;
-    if (ELLIPSIS.test(words)) {
+    if (OMITTED_ROWS_LINE.test(words)) {
       markGap(table, at);
       return true;
     }
@@ -177,7 +177,7 @@ function takeField(table: Table, words: string): boolean {
   if (RECORD.test(words)) return !/[ []1\./.test(words) && table.rows.push({}) > 0;
   const [, name, value = ''] = FIELD.exec(words) ?? [];
   const row = table.rows.at(-1);
-  if (name !== undefined && row !== undefined) row[columnName(name)] = valueOf(value);
+  if (name !== undefined && row !== undefined) row[normalizeColumnName(name)] = valueOf(value);
   return name !== undefined;
 }
 
@@ -186,4 +186,4 @@ function markGap(table: Table, at: number): void {
   if (table.gap < 0) table.gap = at;
 }
 
-const namesOf = (cells: readonly string[]): string[] => cells.map((cell) => columnName(cell.trim()));
+const namesOf = (cells: readonly string[]): string[] => cells.map((cell) => normalizeColumnName(cell.trim()));

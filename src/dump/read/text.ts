@@ -1,25 +1,25 @@
-import { durationMs } from '../time.ts';
+import { parseDurationMs } from '../time.ts';
 import { readJsonOutput } from './json-output.ts';
-import { checkSettings } from './config.ts';
+import { normalizePdSettings } from './config.ts';
 import { completenessOfFilter, completenessOfQuery } from './completeness.ts';
 import { parseGrepOutput, JSON_MEMBER_LINE, JSON_OPENING_LINE } from './grep.ts';
-import { fieldsOf, JsonReader, listOf } from './json.ts';
-import type { Fields, Json } from './json.ts';
+import { asJsonFields, JsonReader, asJsonArray } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
 import { readKubernetes } from './kubernetes.ts';
 import { readYaml, YAML_FIRST_LINE, yamlEnd } from './layout.ts';
 import { readLogLine, unwrapLogLines } from './logs.ts';
 import { readOperator } from './operators.ts';
-import { readPolicyLine } from './placement.ts';
-import { reportProblem, emptyReading } from './reading.ts';
-import type { Reading } from './reading.ts';
+import { readPlacementPolicyLine } from './placement.ts';
+import { reportParseProblem, emptyParsedText } from './reading.ts';
+import type { ParsedText } from './reading.ts';
 import { recordKindOf, readRecords } from './records.ts';
 import type { RecordKind } from './records.ts';
 import { readRegion } from './regions.ts';
 import { TiupDisplayReader, readServers } from './servers.ts';
-import { columnName, ELLIPSIS, TableReader } from './table.ts';
+import { normalizeColumnName, OMITTED_ROWS_LINE, TableReader } from './table.ts';
 import type { Table } from './table.ts';
 import {
-  isFiller,
+  isLineWithoutData,
   isCommandLine,
   binaryFormatOf,
   unsupportedKindOfJson,
@@ -46,8 +46,8 @@ const QUERY_GOES_ON = /^(?:->|(?:from|where|and|or|on|join|left|inner|order|grou
  * Parses a pasted text with any mix of the output of pd-ctl, tiup and cdc, tables, layouts, log lines and await-trees, with prompts between
  * them.
  */
-export function readText(name: string, pasted: string): Reading {
-  const into = emptyReading(name);
+export function parsePastedText(name: string, pasted: string): ParsedText {
+  const into = emptyParsedText(name);
   const packing = binaryFormatOf(pasted);
   if (packing !== undefined) return { ...into, problems: [['read.packed', name, packing]] };
   let text = pasted
@@ -58,20 +58,20 @@ export function readText(name: string, pasted: string): Reading {
   if (/\[“|”:/.test(text)) text = text.replaceAll(/[“”]/g, '"');
   if (text.includes('&quot;:')) text = text.replaceAll('&quot;', '"');
   new Scanner(unwrapLogLines(text), into).scan();
-  for (const config of [into.config, into.plannedConfig]) checkSettings(config, into);
-  if (into.kinds.size === 0 && into.problems.length === 0) reportProblem(into, ['read.nothing', name]);
+  for (const config of [into.config, into.plannedConfig]) normalizePdSettings(config, into);
+  if (into.kinds.size === 0 && into.problems.length === 0) reportParseProblem(into, ['read.nothing', name]);
   return into;
 }
 
 class Scanner {
   private readonly text: string;
-  private readonly into: Reading;
+  private readonly into: ParsedText;
   private readonly tables = new TableReader((table) => this.table(table));
   private readonly display: TiupDisplayReader;
   private command = '';
   private query = '';
   /** The current sequence of objects that jq has printed one after another; null outside such a sequence. */
-  private run: { kind: RecordKind; rows: Fields[]; command: string; hasGap: boolean } | null = null;
+  private run: { kind: RecordKind; rows: JsonFields[]; command: string; hasGap: boolean } | null = null;
   private inTree = false;
   private isCut = false;
   /** The offset at which each unsupported kind of text first appears. */
@@ -82,7 +82,7 @@ class Scanner {
   /** Caches the last line number that was computed, and that line's offset, since a table may ask for the line of each row. */
   private counted = { line: 1, from: 0 };
 
-  constructor(text: string, into: Reading) {
+  constructor(text: string, into: ParsedText) {
     this.text = text;
     this.into = into;
     this.display = new TiupDisplayReader(into, (at) => this.cutAt(at));
@@ -100,7 +100,7 @@ class Scanner {
     this.endLists();
     for (const [kind, at] of this.unread) into.problems.push([`unread.${kind}`, into.name, this.lineAt(at)]);
     if (skipped.count > 0 && into.kinds.size > 0)
-      reportProblem(into, [
+      reportParseProblem(into, [
         'read.skipped',
         into.name,
         this.lineAt(skipped.at),
@@ -120,12 +120,12 @@ class Scanner {
       this.tables.end();
       return Math.max(at + blanks + 1, this.json(at + blanks));
     }
-    if (this.run !== null && ELLIPSIS.test(words)) this.run.hasGap = true;
+    if (this.run !== null && OMITTED_ROWS_LINE.test(words)) this.run.hasGap = true;
     if (readLogLine(line.trimEnd(), this.into) || this.treeLine(line.trimEnd())) {
       if (this.command.includes('grep')) this.command = '';
       return null;
     }
-    if (readPolicyLine(words, this.into) || this.queryLine(words)) return null;
+    if (readPlacementPolicyLine(words, this.into) || this.queryLine(words)) return null;
     if (this.tables.take(line.replace(/\r$/, ''), at) || this.display.take(words, this.command, at))
       return null;
     if (YAML_FIRST_LINE.test(line.trimEnd())) return this.yaml(at);
@@ -138,7 +138,7 @@ class Scanner {
     const unread = unsupportedKindOfLine(words);
     if (words.includes('(kind:')) readOperator(words, into);
     else if (/^(?:Failed to |\[[45]\d\d\] |Error: |curl: \(|jq: error)/.test(words))
-      reportProblem(into, [
+      reportParseProblem(into, [
         /refused|no endpoint|timeout|connect/.test(words) ? 'read.unreached' : 'read.failed',
         into.name,
       ]);
@@ -153,7 +153,8 @@ class Scanner {
         this.command = words;
       }
       if (isCommand) this.inUnread = false;
-      if (isCommand || isFiller(words) || this.inUnread || /tiup|rows? affected/i.test(words)) return;
+      if (isCommand || isLineWithoutData(words) || this.inUnread || /tiup|rows? affected/i.test(words))
+        return;
       if (/\b(?:jq|grep|awk)\b/.test(this.command) && this.command !== words) this.refuse('excerpt', at);
       // Quote only the first words of a skipped line: the rest may be a password.
       else if (skipped.count++ === 0)
@@ -185,7 +186,7 @@ class Scanner {
       if (gap >= 0) this.cutAt(gap, uneven);
     } else if (hasKnownHeader && rows.length === 0) {
       if (gap >= 0) this.cutAt(gap, uneven);
-      else reportProblem(into, ['read.no-rows', into.name, this.lineAt(at)]);
+      else reportParseProblem(into, ['read.no-rows', into.name, this.lineAt(at)]);
     } else if (!into.kinds.has('policies')) {
       this.refuse('table', at);
       this.inUnread = false;
@@ -196,7 +197,7 @@ class Scanner {
     const end = yamlEnd(this.text, at);
     const { isRead, mistake, alias } = readYaml(this.text.slice(at, end), this.into);
     if (alias !== undefined)
-      reportProblem(this.into, [
+      reportParseProblem(this.into, [
         `read.${alias.fault}`,
         this.into.name,
         this.lineAt(at + alias.at),
@@ -254,7 +255,7 @@ class Scanner {
     this.endLists();
     const isRead =
       readServers(value, isWhole(value), into) ||
-      readKubernetes([fieldsOf(value)], isWhole(value), into) ||
+      readKubernetes([asJsonFields(value)], isWhole(value), into) ||
       this.recognises(() =>
         readJsonOutput(value, { into, command, regions: into.regions.length - before, isWhole }),
       );
@@ -273,25 +274,29 @@ class Scanner {
    */
   private records(value: Json | undefined, isWhole: (value: Json | undefined) => boolean): boolean {
     const command = this.run?.command ?? this.command;
-    const rows = (Array.isArray(value) ? value : [value]).filter(isWhole).map((each): Fields => {
-      const { store, status, ...rest } = fieldsOf(each);
+    const rows = (Array.isArray(value) ? value : [value]).filter(isWhole).map((each): JsonFields => {
+      const { store, status, ...rest } = asJsonFields(each);
       const isNested = command.includes('jq') && typeof (store ?? status) === 'object';
-      const fields = isNested ? { ...rest, ...fieldsOf(status), ...fieldsOf(store) } : fieldsOf(each);
+      const fields = isNested
+        ? { ...rest, ...asJsonFields(status), ...asJsonFields(store) }
+        : asJsonFields(each);
       // In PD's own objects, missing `labels` mean that the store has none.
       const labels = 'git_hash' in fields || (isNested && store !== undefined) ? { labels: [] } : {};
       return {
         ...labels,
-        ...Object.fromEntries(Object.entries(fields).map(([name, inner]) => [columnName(name), inner])),
+        ...Object.fromEntries(
+          Object.entries(fields).map(([name, inner]) => [normalizeColumnName(name), inner]),
+        ),
       };
     });
     const [first = {}] = rows;
     const last = this.run?.kind === 'stores' ? this.run.rows.at(-1) : undefined;
-    if (last !== undefined && Object.keys(fieldsOf(value)).join() === 'status') {
+    if (last !== undefined && Object.keys(asJsonFields(value)).join() === 'status') {
       Object.assign(last, first);
       return true;
     }
     const kind =
-      'level' in first || 'region_epoch' in first || typeof listOf(first['peers'])[0] === 'object'
+      'level' in first || 'region_epoch' in first || typeof asJsonArray(first['peers'])[0] === 'object'
         ? null
         : recordKindOf(first);
     if (kind === null) return false;
@@ -341,7 +346,7 @@ class Scanner {
     const waited = this.inTree ? / \[(?:!!! )?([\d.]+[mnuµμ]?s)\](?: +<== current)?$/.exec(line) : null;
     if (waited === null) return false;
     const name = line.slice(0, waited.index).trim();
-    actors.at(-1)?.spans.push({ indent: line.search(/\S/), name, ms: durationMs(waited[1]) ?? 0 });
+    actors.at(-1)?.spans.push({ indent: line.search(/\S/), name, ms: parseDurationMs(waited[1]) ?? 0 });
     return true;
   }
 
@@ -354,8 +359,8 @@ class Scanner {
   private cutAt(at: number, uneven?: Table['uneven']): void {
     const { into } = this;
     if (uneven !== undefined)
-      reportProblem(into, ['read.uneven', into.name, this.lineAt(at), uneven.cells, uneven.columns]);
-    else if (!this.isCut) reportProblem(into, ['read.cut', into.name, this.lineAt(at)]);
+      reportParseProblem(into, ['read.uneven', into.name, this.lineAt(at), uneven.cells, uneven.columns]);
+    else if (!this.isCut) reportParseProblem(into, ['read.cut', into.name, this.lineAt(at)]);
     this.isCut = true;
   }
 

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
-import { regionText, rowKey, storeText } from '../compose.ts';
-import { simulationOf } from '../document/index.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../compose.ts';
+import { scenarioOfImportedCluster } from '../document/index.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { planOf } from '../plan/index.ts';
-import { findingsText, importedFrom, slowTableLine } from '../testing.ts';
+import { planClusterChange } from '../plan/index.ts';
+import { findingsText, clusterFromTexts, slowTableLine } from '../testing.ts';
 
 /** Tests one cluster in every format in which operators may paste it. Region 12 has two voters in the zone `quay`. */
 const ZONES = ['quay', 'quay', 'moor', 'glen'];
@@ -14,9 +14,9 @@ const SKETCH = {
   stores: ZONES.map((zone, i) => ({ id: i + 1, labels: { zone } })),
   regions: [
     { id: 10, voters: [1, 3, 4], start: '' },
-    { id: 11, voters: [3, 2, 4], start: rowKey(777) },
-    { id: 12, voters: [2, 1, 3], start: rowKey(777, 5) },
-    { id: 13, voters: [4, 2, 3], start: rowKey(888) },
+    { id: 11, voters: [3, 2, 4], start: encodedTidbRowKey(777) },
+    { id: 12, voters: [2, 1, 3], start: encodedTidbRowKey(777, 5) },
+    { id: 13, voters: [4, 2, 3], start: encodedTidbRowKey(888) },
   ],
 };
 const QUAY = 'If quay dies, 1 Region stops';
@@ -142,20 +142,20 @@ describe('tables of SQL', () => {
     const texts = [form(STORE_ROWS), form(PEER_ROWS)];
     expect(findingsText(...texts)).toContain(`${QUAY} and 1 leader moves.`);
     expect(findingsText(texts.join(''))).toBe(findingsText(...texts));
-    expect(importedFrom(...texts).readings.flatMap(({ problems }) => problems)).toEqual([]);
+    expect(clusterFromTexts(...texts).readings.flatMap(({ problems }) => problems)).toEqual([]);
   });
 
   test('are enough for a plan and a simulation, without keys', () => {
-    const imported = importedFrom(STORES, PEERS);
-    expect(planOf(imported, 'remove 1')).toMatchObject({ ok: true, value: { replicas: 2 } });
-    expect(simulationOf(imported).scenario?.cluster.regions).toHaveLength(4);
+    const imported = clusterFromTexts(STORES, PEERS);
+    expect(planClusterChange(imported, 'remove 1')).toMatchObject({ ok: true, value: { replicas: 2 } });
+    expect(scenarioOfImportedCluster(imported).scenario?.cluster.regions).toHaveLength(4);
   });
 
   test('take keys and sizes from the status of Regions', () => {
     const shape = ({ regions }: ImportedCluster) =>
       regions.map(({ id, start, end, voters }) => [id, start, end, voters]);
-    const imported = importedFrom(barred(STATUS_ROWS), STORES, PEERS);
-    expect(shape(imported)).toEqual(shape(importedFrom(regionText(SKETCH))));
+    const imported = clusterFromTexts(barred(STATUS_ROWS), STORES, PEERS);
+    expect(shape(imported)).toEqual(shape(clusterFromTexts(pdCtlRegionOutput(SKETCH))));
     expect(imported.regions[2]).toMatchObject({ mib: 72, table: 'ledger.payroll' });
     expect(findingsText(barred(STATUS_ROWS))).toContain('The largest is Region 13, with 73 MiB');
   });
@@ -182,7 +182,7 @@ describe('tables of SQL', () => {
     ['a cut within a Region', lines(PEER_ROWS.slice(0, -1), ',')],
     ['the leaders only', barred(PEER_ROWS.filter((row) => row[3] !== 0))],
   ])('are a part of the Regions with %s', (_, peers) => {
-    expect(importedFrom(STORES, peers).whole.has('region')).toBe(false);
+    expect(clusterFromTexts(STORES, peers).whole.has('region')).toBe(false);
     expect(findingsText(STORES, peers)).not.toMatch(/fewer than 3 voters|no Region stops/);
   });
 });
@@ -197,13 +197,15 @@ describe('tiup cluster display', () => {
   });
 
   test('is joined with pd-ctl by address, and tells the zone that takes PD with it', () => {
-    const safe = regionText({ regions: SKETCH.regions.map((region) => ({ ...region, voters: [1, 3, 4] })) });
-    const texts = [TWO_IN_QUAY, storeText(SKETCH), safe];
+    const safe = pdCtlRegionOutput({
+      regions: SKETCH.regions.map((region) => ({ ...region, voters: [1, 3, 4] })),
+    });
+    const texts = [TWO_IN_QUAY, pdCtlStoreOutput(SKETCH), safe];
     expect(findingsText(...texts)).toMatch(
       /^4 stores.*If quay dies, PD loses its majority: 2 of its 3.*no Region stops[^.]*\. But PD stops/,
     );
     const { cluster } = must(
-      simulationOf(importedFrom(...texts), { keepNames: true }).scenario,
+      scenarioOfImportedCluster(clusterFromTexts(...texts), { keepNames: true }).scenario,
       'a scenario',
     );
     const names = [cluster.pd.az, ...cluster.pd.otherAzs].map(
@@ -228,19 +230,19 @@ describe('tiup cluster display', () => {
   });
 
   test('gives no numbers to stores beside Regions that have the real ones', () => {
-    expect(importedFrom(TWO_IN_QUAY, regionText(SKETCH)).stores.size).toBe(0);
+    expect(clusterFromTexts(TWO_IN_QUAY, pdCtlRegionOutput(SKETCH)).stores.size).toBe(0);
   });
 });
 
 describe('jq and grep', () => {
   test('the stores of each Region give the losses, unless a filter has picked some', () => {
-    expect(findingsText(storeText(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
+    expect(findingsText(pdCtlStoreOutput(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
     const picked = JQ_REGIONS.replace(']}"', '] | select(length == 3)}"');
-    expect(findingsText(storeText(SKETCH), picked)).toContain('If quay dies, at least 1 Region stops');
+    expect(findingsText(pdCtlStoreOutput(SKETCH), picked)).toContain('If quay dies, at least 1 Region stops');
   });
 
   test('two excerpts of the stores add up', () => {
-    const imported = importedFrom(
+    const imported = clusterFromTexts(
       '{"id":7,"address":"a:1","state_name":"Down"}\n',
       '{"id":7,"region_count":9}\n',
     );
@@ -255,10 +257,10 @@ describe('jq and grep', () => {
   test.each(['"id"|state_name|leader_count', 'address|state_name|leader_count'])(
     'the lines with %s are stores',
     (pattern) => {
-      const picked = storeText(SKETCH)
+      const picked = pdCtlStoreOutput(SKETCH)
         .split('\n')
         .filter((line) => new RegExp(pattern).test(line));
-      const imported = importedFrom(`$ pd-ctl store | grep -E '${pattern}'\n${picked.join('\n')}\n`);
+      const imported = clusterFromTexts(`$ pd-ctl store | grep -E '${pattern}'\n${picked.join('\n')}\n`);
       expect(imported.tikv.map(({ leaders }) => leaders)).toEqual([1, 1, 1, 1]);
       expect(imported.whole.has('store')).toBe(true);
     },
@@ -272,7 +274,7 @@ describe('a layout', () => {
       /60 invented Regions.*If quay dies, no Region stops.*PD keeps its majority if any one zone/,
     );
     expect(answer).not.toMatch(/is Up|Leaders|empty/);
-    expect(simulationOf(importedFrom(TOPOLOGY)).scenario?.shows).toContain('invented');
+    expect(scenarioOfImportedCluster(clusterFromTexts(TOPOLOGY)).scenario?.shows).toContain('invented');
   });
 
   test('without location-labels does not survive the zone with two stores', () => {
@@ -294,7 +296,7 @@ describe('a layout', () => {
   });
 
   test('leaves a cluster that runs as it is', () => {
-    const imported = importedFrom(TOPOLOGY, storeText(SKETCH));
+    const imported = clusterFromTexts(TOPOLOGY, pdCtlStoreOutput(SKETCH));
     expect([imported.stores.size, imported.regions.length, imported.members.length]).toEqual([4, 0, 3]);
   });
 });
@@ -304,14 +306,14 @@ describe('answers that need no labels', () => {
 
   test('two of three stores stop everything', () => {
     const regions = SKETCH.regions.map((region) => ({ ...region, voters: [1, 2, 3] }));
-    expect(findingsText(storeText({ stores: bare.stores.slice(0, 3), regions }))).toContain(
+    expect(findingsText(pdCtlStoreOutput({ stores: bare.stores.slice(0, 3), regions }))).toContain(
       'If two stores die, 4 of about 4 Regions stop',
     );
   });
 
   test('stores on one machine die together', () => {
-    const stores = storeText(bare).replace(`${hostOf(2)}:20160`, `${hostOf(1)}:20161`);
-    const answer = findingsText(stores, regionText(bare));
+    const stores = pdCtlStoreOutput(bare).replace(`${hostOf(2)}:20160`, `${hostOf(1)}:20161`);
+    const answer = findingsText(stores, pdCtlRegionOutput(bare));
     expect(answer).toContain(
       'The machine tikv-1.db.example has stores 1, 2. If it dies, 1 Region stops. No label',
     );
@@ -320,8 +322,15 @@ describe('answers that need no labels', () => {
   });
 
   test('a single Region gets its voters, size and table', () => {
-    const region = { id: 5, voters: [1, 2, 3], leader: 0, mib: 80, start: rowKey(777), end: rowKey(778) };
-    expect(findingsText(regionText({ regions: [region] }, 'region 5'))).toContain(
+    const region = {
+      id: 5,
+      voters: [1, 2, 3],
+      leader: 0,
+      mib: 80,
+      start: encodedTidbRowKey(777),
+      end: encodedTidbRowKey(778),
+    };
+    expect(findingsText(pdCtlRegionOutput({ regions: [region] }, 'region 5'))).toContain(
       'on stores 1, 2, 3. It holds about 80 MiB in 395,000 keys. It lies in the table with the id 777.',
     );
   });
@@ -362,7 +371,7 @@ test.each([
   ].map((text) => [text, 'a list of TiCDC captures', 'changefeed list']),
   ['kind: Service\nspec:\n  type: ClusterIP\n', 'YAML', 'show-config'],
 ])('%j is refused by its kind, also beside a text that is read', (text, kind, command) => {
-  const problemsOf = (whole: string) => importedFrom(whole).readings[0]?.problems;
+  const problemsOf = (whole: string) => clusterFromTexts(whole).readings[0]?.problems;
   expect(findingsText(text)).toMatch(new RegExp(`^text: line 1: ${kind}.*${command}`));
   expect(problemsOf(text)).toHaveLength(1);
   expect(findingsText(STORES + text)).toContain(`line ${STORES.split('\n').length}: ${kind}`);
@@ -377,13 +386,15 @@ test('a packed file and stray lines are named', () => {
 
 const CLUSTERS = {
   SQL: STORES + PEERS + barred(STATUS_ROWS),
-  tiup: TWO_IN_QUAY + storeText(SKETCH) + JQ_REGIONS,
+  tiup: TWO_IN_QUAY + pdCtlStoreOutput(SKETCH) + JQ_REGIONS,
   topology: TOPOLOGY,
   TidbCluster: OPERATOR,
 };
 
 test.each(Object.entries(CLUSTERS))('a link made of %s carries no name, address or key', async (_, text) => {
-  const link = await encodeLink(must(simulationOf(importedFrom(text)).scenario, 'a scenario'));
+  const link = await encodeLink(
+    must(scenarioOfImportedCluster(clusterFromTexts(text)).scenario, 'a scenario'),
+  );
   const opened = link.ok ? await decodeLink(link.value) : link;
   if (!opened.ok) throw new Error(opened.error);
   const secrets = /quay|moor|glen|db\.example|takings|ledger|payroll|20160|2379|777|74800/;
@@ -403,7 +414,7 @@ test('damage anywhere in these texts gets words', () => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + put + text.slice(at + length);
         expect(findingsText(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
-        expect(simulationOf(importedFrom(damaged))).toHaveProperty('scenario');
+        expect(scenarioOfImportedCluster(clusterFromTexts(damaged))).toHaveProperty('scenario');
       },
     ),
     { numRuns: 150 },

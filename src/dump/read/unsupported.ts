@@ -1,4 +1,4 @@
-import { fieldsOf, listOf } from './json.ts';
+import { asJsonFields, asJsonArray } from './json.ts';
 import type { Json } from './json.ts';
 
 /** The kinds of pasted text that are recognised but not supported, so that the error can say what to paste instead. */
@@ -32,9 +32,9 @@ export const unsupportedKindOfLine = (words: string): UnsupportedText | undefine
   LINES.find(([, form]) => form.test(words))?.[0];
 
 export function unsupportedKindOfJson(value: Json | undefined, command: string): UnsupportedText {
-  const fields = fieldsOf(value);
+  const fields = asJsonFields(value);
   // `cdc cli` writes `is-owner` and the API `is_owner`. Version 2 of the API puts its list into `items`.
-  const first = fieldsOf(listOf(fields['items'] ?? value)[0] ?? value);
+  const first = asJsonFields(asJsonArray(fields['items'] ?? value)[0] ?? value);
   if ('address' in first && ('is-owner' in first || 'is_owner' in first)) return 'captures';
   if ('v' in fields && 'cluster' in fields) return 'scenario';
   return /\b(?:jq|grep)\b/.test(command) ? 'excerpt' : 'json';
@@ -57,4 +57,4 @@ const FILLER =
   /^(?:$|```|~~~|#|-- |\/\/|[^\p{L}\d]+$|sep=.$|Starting component|Checking updates|Success!|Empty set|Query OK|Database changed|Bye$|Time: |% Total|Dload)/u;
 
 export const isCommandLine = (words: string): boolean => PROMPT.test(words) || TYPED.test(words);
-export const isFiller = (words: string): boolean => FILLER.test(words);
+export const isLineWithoutData = (words: string): boolean => FILLER.test(words);

@@ -1,5 +1,5 @@
 import { formatUtc } from '../time.ts';
-import { formatMib, formatSpan } from './format.ts';
+import { formatMib, formatDurationMs } from './format.ts';
 import type { Ids } from './format.ts';
 import { plural, regionList } from './grammar.ts';
 
@@ -8,11 +8,11 @@ const changefeed = (id: string): string => (id === '?' ? 'The changefeed' : `Cha
 /** English sentences on what holds back checkpoints, garbage collection and barriers. */
 export const captureSentences = {
   'lag.stage': (table: string, ms: number, stage: string, addsMs: number) =>
-    `Table ${table} is ${formatSpan(ms)} behind. The ${stage} adds ${formatSpan(addsMs)}.`,
+    `Table ${table} is ${formatDurationMs(ms)} behind. The ${stage} adds ${formatDurationMs(addsMs)}.`,
   'lag.before-sink': (table: string, ms: number, addsMs: number) =>
-    `Table ${table} is ${formatSpan(ms)} behind. It waits ${formatSpan(addsMs)} before the sink: in TiKV, the puller or the sorter.`,
+    `Table ${table} is ${formatDurationMs(ms)} behind. It waits ${formatDurationMs(addsMs)} before the sink: in TiKV, the puller or the sorter.`,
   'lag.stages': (source: number, puller: number, sorter: number, sink: number) =>
-    `Source ${formatSpan(source)}, puller ${formatSpan(puller)}, sorter ${formatSpan(sorter)}, sink ${formatSpan(sink)}.`,
+    `Source ${formatDurationMs(source)}, puller ${formatDurationMs(puller)}, sorter ${formatDurationMs(sorter)}, sink ${formatDurationMs(sink)}.`,
   'lag.source': 'Even its newest Region is late: look at TiKV and the network.',
   'lag.puller':
     'At least one of its Regions does not resolve while others do. Lines with `slow region` name it; before v7.5, look for `region not receiving`.',
@@ -22,17 +22,17 @@ export const captureSentences = {
     'Changes have arrived and are not written: the downstream is slow, an error is retried, or a DDL or syncpoint holds them.',
   'lag.of': (id: string) => `Changefeed: \`${id}\`.`,
   'lag.unresolved': (region: number, ms: number) =>
-    `The resolved ts of Region ${region} is ${formatSpan(ms)} old.`,
+    `The resolved ts of Region ${region} is ${formatDurationMs(ms)} old.`,
   'lag.silent': (region: number, ms: number) =>
-    `Region ${region} has sent nothing for ${formatSpan(ms)}: its subscription is dead. A lock would not stop its events.`,
+    `Region ${region} has sent nothing for ${formatDurationMs(ms)}: its subscription is dead. A lock would not stop its events.`,
   'lag.table': (table: number) => `It holds table ${table} back.`,
   'lag.ddl': 'It holds the list of DDL jobs, so all tables wait.',
   'lag.events': 'Events arrive, so a lock or a stuck resolver in TiKV holds it.',
   'lag.no-lock': 'TiCDC found no lock to resolve. Look for `the max gap of` in TiKV’s log.',
   'lag.fell-back': (region: number, ms: number) =>
-    `The resolved ts of Region ${region} went back by ${formatSpan(ms)}. TiCDC ignores it; if that goes on, suspect a bug and upgrade.`,
+    `The resolved ts of Region ${region} went back by ${formatDurationMs(ms)}. TiCDC ignores it; if that goes on, suspect a bug and upgrade.`,
   'lag.gap': (region: number, ms: number, leads: boolean) =>
-    `Of the Regions that this store ${leads ? 'leads' : 'follows'}, Region ${region} is furthest behind: ${formatSpan(ms)}.`,
+    `Of the Regions that this store ${leads ? 'leads' : 'follows'}, Region ${region} is furthest behind: ${formatDurationMs(ms)}.`,
   'lag.lock': (key: string) => `The last attempt stopped at a lock on \`${key}\`.`,
   'lag.memory-lock': (key: string) =>
     `The last attempt stopped at a memory lock on \`${key}\`, which holds back every Region that this store leads.`,
@@ -46,8 +46,8 @@ export const captureSentences = {
     `${changefeed(id)} is in the state \`${state}\`, with its checkpoint at ${formatUtc(ms)}.`,
   'feed.no-checkpoint': (id: string, state: string) =>
     `${changefeed(id)} is in the state \`${state}\`, and has no checkpoint yet.`,
-  'feed.lag': (ms: number) => `That is ${formatSpan(ms)} before the newest time in the texts.`,
-  'feed.sink': (ms: number) => `The sink adds ${formatSpan(ms)}.`,
+  'feed.lag': (ms: number) => `That is ${formatDurationMs(ms)} before the newest time in the texts.`,
+  'feed.sink': (ms: number) => `The sink adds ${formatDurationMs(ms)}.`,
   'feed.normal': '`normal` means that no error has stopped it, not that it keeps up.',
   'feed.error': (code: string) => `Its last error is \`${code}\`.`,
   'feed.hidden-error': 'It retries an error that this text does not print. The log of the owner has it.',
@@ -68,7 +68,7 @@ export const captureSentences = {
       ? `\`${service}\` holds all garbage collection back: its safe point is 0.`
       : `\`${service}\` holds garbage collection at ${formatUtc(ms)}.`,
   'gc.later': (service: string, ms: number) =>
-    `\`${service}\` is ${ms === 0 ? 'less than 1 ms' : formatSpan(ms)} ahead of that, and holds nothing back.`,
+    `\`${service}\` is ${ms === 0 ? 'less than 1 ms' : formatDurationMs(ms)} ahead of that, and holds nothing back.`,
   'gc.point': (service: string, ms: number) =>
     ms === 0
       ? `\`${service}\` has a safe point of 0.`
@@ -86,16 +86,16 @@ export const captureSentences = {
   'gc.lapse': (fromMs: number, toMs: number) =>
     `Nothing protected its snapshot from ${formatUtc(fromMs)} to ${formatUtc(toMs)}.`,
   'restart.scanned': (ids: Ids, ms: number) =>
-    `${regionList(ids)} took up to ${formatSpan(ms)} from subscription to the end of the incremental scan.`,
+    `${regionList(ids)} took up to ${formatDurationMs(ms)} from subscription to the end of the incremental scan.`,
   'restart.queue': (count: number) =>
     `By default a store scans ${count} Regions at a time, and the others queue. The checkpoint stands until the last one is done.`,
   'restart.total': 'Paste `pd-ctl store` for an estimate of the whole lag.',
   'restart.rounds': (id: number, leaders: number, ms: number) =>
-    `After a restart of store ${id}, TiCDC scans up to ${plural(leaders, 'Region')} again: ${formatSpan(ms)} of lag if a scan takes one second.`,
+    `After a restart of store ${id}, TiCDC scans up to ${plural(leaders, 'Region')} again: ${formatDurationMs(ms)} of lag if a scan takes one second.`,
   'restart.bytes': (mib: number, ms: number) =>
-    `If the scans have to send all ${formatMib(mib)}, the default speed limit makes that at least ${formatSpan(ms)}.`,
+    `If the scans have to send all ${formatMib(mib)}, the default speed limit makes that at least ${formatDurationMs(ms)}.`,
   'barrier.actor': (id: number, ms: number, executor: string) =>
-    `Actor ${id} holds the barrier: its epoch has been open for ${formatSpan(ms)}, and it waits in \`${executor}\`.`,
+    `Actor ${id} holds the barrier: its epoch has been open for ${formatDurationMs(ms)}, and it waits in \`${executor}\`.`,
   'barrier.leaf': (name: string) => `The innermost call is \`${name}\`.`,
   'barrier.among': (count: number) =>
     `That is judged from ${plural(count, 'actor')}, as far as the text goes.`,

@@ -2,19 +2,20 @@ import { DAY, HOUR, MINUTE, SECOND } from '../time.ts';
 
 /** Formats numbers, sizes and durations, in the same way for every language. */
 
-export const num = (value: number): string => String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',');
-export const tenths = (value: number): string => String(Math.round(value * 10) / 10);
+export const formatInteger = (value: number): string =>
+  String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',');
+export const formatOneDecimal = (value: number): string => String(Math.round(value * 10) / 10);
 export const formatShare = (part: number, all: number): string =>
-  `${tenths(all === 0 ? 0 : (100 * part) / all)} %`;
+  `${formatOneDecimal(all === 0 ? 0 : (100 * part) / all)} %`;
 /** Formats the used share of a disk, such as `64 %` or `0.4 %`. */
-export const percent = (part: number): string =>
+export const formatPercent = (part: number): string =>
   part < 0.1 ? formatShare(part, 1) : `${Math.round(100 * part)} %`;
-export const dollars = (usd: number): string => `$${usd < 100 ? usd.toFixed(2) : num(usd)}`;
+export const formatDollars = (usd: number): string => `$${usd < 100 ? usd.toFixed(2) : formatInteger(usd)}`;
 
 /** Formats a duration, such as `13 ms`, `7.7 s` or `5 h 15 min 47 s`. */
-export function formatSpan(ms: number): string {
+export function formatDurationMs(ms: number): string {
   if (ms < SECOND) return `${Math.max(0, Math.round(ms))} ms`;
-  if (ms < MINUTE) return `${tenths(ms / SECOND)} s`;
+  if (ms < MINUTE) return `${formatOneDecimal(ms / SECOND)} s`;
   const all = Math.round(ms / SECOND) * SECOND;
   const parts = {
     d: all / DAY,
@@ -30,7 +31,7 @@ export function formatSpan(ms: number): string {
 
 function scaled(value: number, step: number, [unit, ...larger]: readonly string[]): string {
   return value < step || larger.length === 0
-    ? `${tenths(value)} ${unit}`
+    ? `${formatOneDecimal(value)} ${unit}`
     : scaled(value / step, step, larger);
 }
 

@@ -1,9 +1,9 @@
-import { num, formatIds } from './format.ts';
+import { formatInteger, formatIds } from './format.ts';
 import type { Ids } from './format.ts';
 
 /** Formats a count with its noun, such as `1 Region` or `1,200 Regions`. */
 export const plural = (count: number, noun: string): string =>
-  `${num(count)} ${noun}${count === 1 ? '' : 's'}`;
+  `${formatInteger(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Formats a count with its noun and a verb that agrees: `1 Region stops`, `no Region stops`, `2 Regions stop`. */
 export const pluralWithVerb = (count: number, noun: string, verb: string): string =>
@@ -12,4 +12,5 @@ export const pluralWithVerb = (count: number, noun: string, verb: string): strin
 export const regionList = (ids: Ids): string =>
   ids.length === 1 ? `Region ${formatIds(ids)}` : `${plural(ids.length, 'Region')} (${formatIds(ids)})`;
 export const storeList = (ids: Ids): string => `${ids.length === 1 ? 'store' : 'stores'} ${formatIds(ids)}`;
-export const regionsHave = (ids: Ids): string => `${regionList(ids)} ${ids.length === 1 ? 'has' : 'have'}`;
+export const regionListWithHave = (ids: Ids): string =>
+  `${regionList(ids)} ${ids.length === 1 ? 'has' : 'have'}`;

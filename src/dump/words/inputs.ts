@@ -1,5 +1,5 @@
 import type { CellFormat, CellLocationKind } from '../read/reading.ts';
-import { formatNames, num, formatMib, formatIds } from './format.ts';
+import { formatNames, formatInteger, formatMib, formatIds } from './format.ts';
 import type { Ids } from './format.ts';
 import { plural, storeList } from './grammar.ts';
 
@@ -26,7 +26,7 @@ const EXPECTED: Readonly<Record<CellFormat, string>> = {
 
 function places(unit: CellLocationKind, at: Ids): string {
   if (at.length < 2) return at.length === 0 ? '' : `${unit} ${formatIds(at)}: `;
-  return `${num(at.length)} ${unit === 'entry' ? 'entries' : `${unit}s`} (${formatIds(at)}): `;
+  return `${formatInteger(at.length)} ${unit === 'entry' ? 'entries' : `${unit}s`} (${formatIds(at)}): `;
 }
 
 /** English sentences on unsupported texts, and on what is assumed if a text is incomplete. */
@@ -80,7 +80,7 @@ export const inputSentences = {
   ) =>
     `${name}: ${places(unit, at)}\`${field}\`: expected ${EXPECTED[form]}, got ${got}${at.length > 1 ? ' in the first' : ''}.`,
   'read.some-rows': (name: string, read: number, count: number) =>
-    `${name}: ${num(read)} of the ${plural(count, 'row')} that tiup counts are there.`,
+    `${name}: ${formatInteger(read)} of the ${plural(count, 'row')} that tiup counts are there.`,
   'read.no-anchor': (name: string, line: number, alias: string) =>
     `${name}: line ${line}: the alias \`*${alias}\` has no anchor; expected \`&${alias}\` above it.`,
   'read.aliases': (name: string, line: number, alias: string) =>
@@ -126,19 +126,20 @@ export const inputSentences = {
     'The texts have no keys, so Regions stand in the order of their ids, all under the rules of the first key. `TIKV_REGION_STATUS` has keys and sizes.',
   'store.address': (id: number, address: string) => `Store ${id} is ${address}.`,
   'layout.invented': (count: number) =>
-    `The file has no Regions, so ${num(count)} are invented and placed as PD would. Their counts show shares; sizes and load are not yours.`,
+    `The file has no Regions, so ${formatInteger(count)} are invented and placed as PD would. Their counts show shares; sizes and load are not yours.`,
   'layout.few': (wanted: number, voters: number) =>
     `PD wants ${plural(wanted, 'replica')} of each Region and finds room for ${voters}: there are too few stores, or too few places for \`isolation-level\`.`,
   'layout.unused': (label: string) =>
     `PD will ignore the label \`${label}\`, and may put several replicas into one place: \`replication.location-labels\` does not name it.`,
   'layout.unlabelled': (labels: string) =>
     `\`location-labels\` names what the file gives no store: ${labels}.`,
-  'listed.stores': (count: number) => `The ${num(count)} stores in the texts are Up.`,
+  'listed.stores': (count: number) => `The ${formatInteger(count)} stores in the texts are Up.`,
   'listed.some': (count: number) => `The texts list ${plural(count, 'Region')}, which may not be all.`,
   'listed.regions': (count: number) =>
     `The texts list ${plural(count, 'Region')} without all their replicas.`,
   'listed.sizes': (mib: number, empty: number, id: number, most: number) =>
     `That is ${formatMib(mib)}, with ${plural(empty, 'empty Region')}. The largest is Region ${id}, with ${formatMib(most)}.`,
-  'listed.leaders': (store: number, count: number) => `Store ${store} leads the most: ${num(count)}.`,
+  'listed.leaders': (store: number, count: number) =>
+    `Store ${store} leads the most: ${formatInteger(count)}.`,
   'listed.replicas': 'Where their replicas lie: add all of `TIKV_REGION_PEERS` and `TIKV_STORE_STATUS`.',
 };

@@ -1,4 +1,4 @@
-import { num, formatMib } from './format.ts';
+import { formatInteger, formatMib } from './format.ts';
 import type { Ids } from './format.ts';
 import { pluralWithVerb, plural, storeList } from './grammar.ts';
 
@@ -22,7 +22,7 @@ export const lossSentences = {
   'loss.any-bounds': (count: number, least: number, most: number, all: number) =>
     most === 0
       ? `If ${anyOf(count)}, Regions keep their majority.`
-      : `If ${anyOf(count)}, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${plural(all, 'Region')} stop${least === all ? '' : ', taking the fullest'}.`,
+      : `If ${anyOf(count)}, ${least === most ? '' : `${formatInteger(least)} to `}${formatInteger(most)} of about ${plural(all, 'Region')} stop${least === all ? '' : ', taking the fullest'}.`,
   'loss.any-uncounted': (count: number, least: number, most: number) =>
     `If ${anyOf(count)}, ${outcome(least, most)}.`,
   'loss.zone-uncounted': (zone: string, least: number, most: number) =>

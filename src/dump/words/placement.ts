@@ -1,6 +1,6 @@
-import { num, formatSpan, tenths } from './format.ts';
+import { formatInteger, formatDurationMs, formatOneDecimal } from './format.ts';
 import type { Ids } from './format.ts';
-import { regionsHave, plural, regionList, storeList } from './grammar.ts';
+import { regionListWithHave, plural, regionList, storeList } from './grammar.ts';
 
 const PASTE = 'Paste `pd-ctl config placement-rules show`.';
 const andOthers = (target: string, others: number): string =>
@@ -25,30 +25,30 @@ export const placementSentences = {
   'doubt.policies': `Placement policies name tables, not their keys. ${PASTE}`,
   'doubt.dr': `DR auto-sync places replicas by rules. ${PASTE}`,
   'doubt.voters': (ids: Ids, wanted: number) =>
-    `${regionsHave(ids)} another number of voters than ${wanted}. ${PASTE}`,
-  'doubt.learners': (ids: Ids) => `${regionsHave(ids)} a learner on a TiKV store. ${PASTE}`,
+    `${regionListWithHave(ids)} another number of voters than ${wanted}. ${PASTE}`,
+  'doubt.learners': (ids: Ids) => `${regionListWithHave(ids)} a learner on a TiKV store. ${PASTE}`,
   'doubt.counts': (each: number, wanted: number) =>
-    `The stores count ${tenths(each)} replicas for each leader, not ${wanted}. ${PASTE}`,
+    `The stores count ${formatOneDecimal(each)} replicas for each leader, not ${wanted}. ${PASTE}`,
   'doubt.reserved': (ids: Ids) => `A label reserves ${storeList(ids)} for rules that name it. ${PASTE}`,
   'doubt.leaders': (zone: string) =>
     `No store in ${zone} has a leader, as if a rule allowed only followers there. ${PASTE}`,
   'doubt.tiflash': `That depends on how many TiFlash replicas the tables have. ${PASTE}`,
   'rules.off': 'PD ignores the pasted rules: `enable-placement-rules` is off.',
   'rules.read': (count: number, overridden: number, isAll: boolean) =>
-    `${plural(count, 'placement rule')} ${isAll ? 'in force' : 'read'}${overridden === 0 ? '' : `, and ${num(overridden)} overridden`}.`,
+    `${plural(count, 'placement rule')} ${isAll ? 'in force' : 'read'}${overridden === 0 ? '' : `, and ${formatInteger(overridden)} overridden`}.`,
   'rules.asks': (name: string, others: number, ...rule: Parameters<typeof demandOf>) =>
     `${andOthers(name, others)}: ${demandOf(...rule)}.`,
   'rules.unmet': (name: string, count: number, room: number) =>
     `The rule \`${name}\` cannot be met: it asks for ${plural(count, 'replica')}, and the stores that stay can hold ${room}.`,
   'rules.needs': 'Add a store that meets its constraints and its isolation level, or change the rule.',
   'rules.missing': (ids: Ids, count: number, role: string) =>
-    `${regionsHave(ids)} fewer than the ${plural(count, role)} that a rule asks for, on the stores that it allows.`,
+    `${regionListWithHave(ids)} fewer than the ${plural(count, role)} that a rule asks for, on the stores that it allows.`,
   'rules.role': (ids: Ids, count: number, role: string) =>
-    `${regionsHave(ids)} a replica in the wrong role, where a rule asks for ${plural(count, role)}.`,
+    `${regionListWithHave(ids)} a replica in the wrong role, where a rule asks for ${plural(count, role)}.`,
   'rules.repair': 'PD repairs that by itself, if a store can take the replica.',
   'rules.extra': (ids: Ids) =>
-    `${regionsHave(ids)} more replicas than asked for. That is usual during a move, and PD removes the extra ones.`,
-  'all.fit': (count: number) => `Every Region meets its placement rules (${num(count)} checked).`,
+    `${regionListWithHave(ids)} more replicas than asked for. That is usual during a move, and PD removes the extra ones.`,
+  'all.fit': (count: number) => `Every Region meets its placement rules (${formatInteger(count)} checked).`,
   'policy.PENDING': (target: string, others: number) =>
     `PD is not moving ${andOthers(target, others)} to where the policy asks. If that lasts, compare the policy with \`SHOW PLACEMENT LABELS\`: too few stores may meet it.`,
   'policy.INPROGRESS': (target: string, others: number) =>
@@ -56,18 +56,19 @@ export const placementSentences = {
   'policy.SCHEDULED': (target: string, others: number) =>
     `PD has placed ${andOthers(target, others)} as the policy asks.`,
   'limits.read': (least: number, most: number) =>
-    `Store limits let a store take ${least === most ? '' : `${num(least)} to `}${plural(most, 'replica')} a minute. With \`pd-ctl store\`, they give the time of a move.`,
+    `Store limits let a store take ${least === most ? '' : `${formatInteger(least)} to `}${plural(most, 'replica')} a minute. With \`pd-ctl store\`, they give the time of a move.`,
   'dr.mode': (primary: string, dr: string) =>
     `DR auto-sync is on: a write needs a voter in ${primary} and one in ${dr}.`,
   'dr.waits': (ms: number) =>
-    `If the voters of one site are lost, writes wait for ${formatSpan(ms)} (\`wait-store-timeout\`).`,
+    `If the voters of one site are lost, writes wait for ${formatDurationMs(ms)} (\`wait-store-timeout\`).`,
   'dr.sites':
     'DR auto-sync is on. For its sites and its timeout, paste `pd-ctl config show replication-mode`.',
   'dr.behind': (state: string) =>
     `DR auto-sync is in the state \`${state}\`, not \`sync\`: the DR site may lack acknowledged writes.`,
-  'dr.zone': (zone: string, ms: number) => `If ${zone} dies, writes wait for at least ${formatSpan(ms)}.`,
+  'dr.zone': (zone: string, ms: number) =>
+    `If ${zone} dies, writes wait for at least ${formatDurationMs(ms)}.`,
   'dr.stores': (ids: Ids, ms: number) =>
-    `Without ${storeList(ids)}, writes wait for at least ${formatSpan(ms)}.`,
+    `Without ${storeList(ids)}, writes wait for at least ${formatDurationMs(ms)}.`,
   'dr.then':
     'Majorities hold, but DR auto-sync needs a voter in each site. After `wait-store-timeout`, PD switches to asynchronous replication.',
   'dr.maybe':
@@ -85,14 +86,14 @@ export const placementSentences = {
   'offline.unknown': (id: number) =>
     `Store ${id} is Offline. The texts do not say whether other stores can take its replicas.`,
   'offline.least': (ms: number, ids: Ids, perMinute: number) =>
-    `That takes at least ${formatSpan(ms)}: \`store limit\` lets ${storeList(ids)} take ${plural(perMinute, 'replica')} a minute.`,
+    `That takes at least ${formatDurationMs(ms)}: \`store limit\` lets ${storeList(ids)} take ${plural(perMinute, 'replica')} a minute.`,
   'offline.own-limit': (ms: number, id: number, perMinute: number) =>
-    `That takes at least ${formatSpan(ms)}: its own \`remove-peer\` limit is ${num(perMinute)} a minute. Raise it with \`store limit ${id} N remove-peer\`.`,
+    `That takes at least ${formatDurationMs(ms)}: its own \`remove-peer\` limit is ${formatInteger(perMinute)} a minute. Raise it with \`store limit ${id} N remove-peer\`.`,
   'offline.usual-limit': 'That assumes the default limits. Paste `pd-ctl store limit` for yours.',
   'offline.by-count': 'It is less if many Regions are small: up to 20 MiB, one counts a fifth.',
   'leaders.by-rule': (ids: Ids) => `Placement rules keep leaders off ${storeList(ids)}.`,
   'leaders.unknown': (most: number, count: number, least: number, others: number) =>
-    `Leaders are uneven, perhaps by rule: store ${most} has ${num(count)}, store ${least} has ${num(others)}.`,
+    `Leaders are uneven, perhaps by rule: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
   'loss.unknown': 'What stops when stores die cannot be told from their counts alone. Paste `pd-ctl region`.',
   'region.counted': (ids: Ids) => `${regionList(ids)} may have too few voters.`,
   'why.other-rule': 'Another placement rule begins between the two, as for each table on TiFlash.',

@@ -1,11 +1,18 @@
-import { dollars, num, percent, formatMib, formatIds, formatSpan } from './format.ts';
+import {
+  formatDollars,
+  formatInteger,
+  formatPercent,
+  formatMib,
+  formatIds,
+  formatDurationMs,
+} from './format.ts';
 import type { Ids } from './format.ts';
-import { pluralWithVerb, regionsHave, plural, regionList, storeList } from './grammar.ts';
+import { pluralWithVerb, regionListWithHave, plural, regionList, storeList } from './grammar.ts';
 
 const sentenceCase = (words: string): string => words.replace(/^./, (first) => first.toUpperCase());
 
 const grows = (before: number, after: number, isBound: boolean): string =>
-  `goes from ${percent(before)} to ${isBound ? 'at most ' : ''}${percent(after)}`;
+  `goes from ${formatPercent(before)} to ${isBound ? 'at most ' : ''}${formatPercent(after)}`;
 
 function demanded(key: string, op: string, values: string): string {
   if (op === 'in' || op === 'notIn') return `\`${key}${op === 'in' ? '=' : '!='}${values}\``;
@@ -24,7 +31,7 @@ export const planSentences = {
     `add: expected a number, labels such as \`zone=east\`, or \`capacity=2TiB\`, got ${JSON.stringify(got)}`,
   'plan.no-zones': 'add: no label of the stores names a zone; choose the zone label, or leave the zone out',
   'plan.bad-number': (verb: string, min: number, max: number, got: string) =>
-    `${verb}: expected a whole number from ${min} to ${num(max)}, got ${JSON.stringify(got)}`,
+    `${verb}: expected a whole number from ${min} to ${formatInteger(max)}, got ${JSON.stringify(got)}`,
   'plan.bad-restart': (got: string) =>
     `restart: expected how long each store is down, from \`1s\` to \`1h\`, got ${JSON.stringify(got)}`,
   'plan.restart-alone': 'restart: expected no other step, since a rolling restart is planned by itself',
@@ -49,7 +56,7 @@ export const planSentences = {
   'plan.halted': '`halt-scheduling` is true, so PD does not balance replicas onto new stores.',
   'plan.reserved': (ids: Ids) => `The label \`specialUse\` keeps replicas off ${storeList(ids)}.`,
   'plan.few-stores': (up: number, replicas: number, isConstrained: boolean) =>
-    `A rule asks for ${plural(replicas, 'replica')}, each on a store of its own, and only ${num(up)} would be Up${isConstrained ? ' with the labels that it demands' : ''}.`,
+    `A rule asks for ${plural(replicas, 'replica')}, each on a store of its own, and only ${formatInteger(up)} would be Up${isConstrained ? ' with the labels that it demands' : ''}.`,
   'plan.full': (ids: Ids) => `No room is left on ${storeList(ids)}.`,
   'plan.isolation-level': (level: string, replicas: number) =>
     `With \`isolation-level\` ${level}, each of ${plural(replicas, 'replica')} needs its own ${level}, and there would be too few.`,
@@ -69,7 +76,7 @@ export const planSentences = {
   'plan.limit-first':
     '`store delete` lifts the store’s `remove-peer` limit, and a later `store limit all` would set it again.',
   'plan.moves-open': (fewest: number, most: number) =>
-    `How many replicas move depends on their size on disk: ${num(fewest)} to ${num(most)}.`,
+    `How many replicas move depends on their size on disk: ${formatInteger(fewest)} to ${formatInteger(most)}.`,
   'plan.moves': (replicas: number, mib: number, varies: boolean) =>
     replicas === 0
       ? 'No replica moves.'
@@ -79,14 +86,14 @@ export const planSentences = {
   'plan.to': (ids: Ids, fewest: number, most: number) =>
     ids.length === 1
       ? `All go to ${storeList(ids)}.`
-      : `${sentenceCase(storeList(ids))} get ${fewest === most ? num(most) : `${num(fewest)} to ${num(most)}`} each.`,
-  'plan.why.leaving': (count: number) => `From stores that leave: ${num(count)}.`,
-  'plan.why.down': (count: number) => `In place of replicas on dead stores: ${num(count)}.`,
-  'plan.why.missing': (count: number) => `Additional replicas: ${num(count)}.`,
-  'plan.why.isolation': (count: number) => `For better isolation: ${num(count)}.`,
-  'plan.why.balance': (count: number) => `To even out the stores: ${num(count)}.`,
+      : `${sentenceCase(storeList(ids))} get ${fewest === most ? formatInteger(most) : `${formatInteger(fewest)} to ${formatInteger(most)}`} each.`,
+  'plan.why.leaving': (count: number) => `From stores that leave: ${formatInteger(count)}.`,
+  'plan.why.down': (count: number) => `In place of replicas on dead stores: ${formatInteger(count)}.`,
+  'plan.why.missing': (count: number) => `Additional replicas: ${formatInteger(count)}.`,
+  'plan.why.isolation': (count: number) => `For better isolation: ${formatInteger(count)}.`,
+  'plan.why.balance': (count: number) => `To even out the stores: ${formatInteger(count)}.`,
   'plan.range': (fewest: number, most: number) =>
-    `PD picks the Regions at random; tries gave ${num(fewest)} to ${num(most)} moves.`,
+    `PD picks the Regions at random; tries gave ${formatInteger(fewest)} to ${formatInteger(most)} moves.`,
   'plan.no-balancing': (isListed: boolean) =>
     `PD does not balance replicas onto new stores: ${isListed ? '`region-schedule-limit` is 0' : '`balance-region-scheduler` does not run'}.`,
 
@@ -119,14 +126,14 @@ export const planSentences = {
   'plan.few-replicas': (count: number) =>
     `PD does not call a store full while it has fewer than ${count} replicas and more than 8 GiB free.`,
   'plan.low-space': (ratio: number) =>
-    `From ${percent(ratio)} on, PD sends a store no more replicas, and takes a less isolated store where the rules allow.`,
+    `From ${formatPercent(ratio)} on, PD sends a store no more replicas, and takes a less isolated store where the rules allow.`,
 
-  'plan.least': (ms: number) => `It takes at least ${formatSpan(ms)}.`,
+  'plan.least': (ms: number) => `It takes at least ${formatDurationMs(ms)}.`,
   'plan.at-once': 'No limit of PD holds it back.',
   'plan.store-limit': (limit: string, ids: Ids, perMinute: number) =>
     `The store limit (\`${limit}\`) decides: ${plural(perMinute, 'replica')} a minute for ${storeList(ids)}${ids.length === 1 ? '' : ' together'}. Add \`limit N\` to the plan to try another.`,
   'plan.own-limit': (id: number, perMinute: number, isDown: boolean) =>
-    `The \`remove-peer\` limit of store ${id} decides: ${num(perMinute)} a minute${isDown ? ', and on a store that is Down a replica counts a fifth' : ''}.`,
+    `The \`remove-peer\` limit of store ${id} decides: ${formatInteger(perMinute)} a minute${isDown ? ', and on a store that is Down a replica counts a fifth' : ''}.`,
   'plan.lift-by-delete': (id: number) =>
     `\`store delete\` lifts it; add \`remove ${id}\` to the plan to try that.`,
   'plan.lift-again': (id: number) =>
@@ -139,16 +146,16 @@ export const planSentences = {
   'plan.receivers': (ids: Ids) =>
     `That holds for receiving too, here for ${storeList(ids)}, so a higher store limit gains nothing.`,
   'plan.maybe-snapshots': (ms: number) =>
-    `If the data compresses badly, the rate of snapshots decides instead, and it takes at least ${formatSpan(ms)}. \`used_size\` in \`pd-ctl store\` would tell.`,
+    `If the data compresses badly, the rate of snapshots decides instead, and it takes at least ${formatDurationMs(ms)}. \`used_size\` in \`pd-ctl store\` would tell.`,
   'plan.time-open': (ms: number) =>
-    `How long it takes depends on the size of the snapshots; uncompressed, they need ${formatSpan(ms)}. Paste \`pd-ctl store\`, which has \`used_size\`.`,
+    `How long it takes depends on the size of the snapshots; uncompressed, they need ${formatDurationMs(ms)}. Paste \`pd-ctl store\`, which has \`used_size\`.`,
 
   'plan.traffic': (mib: number, usd: number, price: number) =>
-    `Up to ${formatMib(mib)} cross zones, which costs up to ${dollars(usd)} at $${price} a GB.`,
+    `Up to ${formatMib(mib)} cross zones, which costs up to ${formatDollars(usd)} at $${price} a GB.`,
   'plan.traffic-likely': (mib: number, usd: number) =>
-    `If no leader moves, it is ${formatMib(mib)} and ${dollars(usd)}.`,
+    `If no leader moves, it is ${formatMib(mib)} and ${formatDollars(usd)}.`,
   'plan.traffic-about': (mib: number, usd: number, price: number) =>
-    `About ${formatMib(mib)} cross zones, which costs about ${dollars(usd)} at $${price} a GB.`,
+    `About ${formatMib(mib)} cross zones, which costs about ${formatDollars(usd)} at $${price} a GB.`,
   'plan.from-leaders':
     'Each snapshot comes from its Region’s leader. PD’s sizes are before compression, so less may be sent.',
 
@@ -157,7 +164,7 @@ export const planSentences = {
   'plan.zone-open': (zone: string, before: number) =>
     `If ${zone} dies, ${pluralWithVerb(before, 'Region', 'stop')} today. During and after the change, it depends on whether the replicas fit.`,
   'plan.zone': (zone: string, before: number, meanwhile: number, after: number) =>
-    `If ${zone} dies, ${pluralWithVerb(before, 'Region', 'stop')} today, up to ${num(meanwhile)} during the change, and ${after === 0 ? 'none' : num(after)} after it.`,
+    `If ${zone} dies, ${pluralWithVerb(before, 'Region', 'stop')} today, up to ${formatInteger(meanwhile)} during the change, and ${after === 0 ? 'none' : formatInteger(after)} after it.`,
   'plan.passing':
     'Replicas are added and removed one at a time, and for a moment half of a Region’s voters are in that zone.',
   'plan.less-isolated': 'The change leaves voters less isolated than they are today.',
@@ -165,16 +172,16 @@ export const planSentences = {
   'plan.restart-stops': (ids: Ids, vital: Ids) =>
     `The restart stops ${regionList(ids)}, which cannot do without ${storeList(vital)}.`,
   'plan.restart-stopped': (ids: Ids) =>
-    `${regionsHave(ids)} no leader or no majority today, and a restart does not mend that.`,
+    `${regionListWithHave(ids)} no leader or no majority today, and a restart does not mend that.`,
   'plan.restart-waits': (ids: Ids) =>
     `During the restart, writes to ${regionList(ids)} wait for a replica that lags. Let it catch up first.`,
   'plan.restart-safe': 'Every Region keeps its majority while any one store is down.',
   'plan.restart-moves': (leaders: number) =>
     `No replica moves. Each of ${plural(leaders, 'leader')} is transferred at least once.`,
   'plan.restart-too-long': (ms: number) =>
-    `A store is down for longer than \`max-store-down-time\` (${formatSpan(ms)}), so PD starts to replace its replicas.`,
+    `A store is down for longer than \`max-store-down-time\` (${formatDurationMs(ms)}), so PD starts to replace its replicas.`,
   'plan.restart-time': (count: number, ms: number) =>
-    `The restarts decide: ${plural(count, 'store')}, each down for ${formatSpan(ms)}, after its leaders have left.`,
+    `The restarts decide: ${plural(count, 'store')}, each down for ${formatDurationMs(ms)}, after its leaders have left.`,
   'plan.restart-assumed': 'Give your own time as `restart 90s`.',
   'plan.restart-zone': (zone: string, store: number, stop: number) =>
     `At worst, if ${zone} dies while store ${store} restarts, ${pluralWithVerb(stop, 'Region', 'stop')} until the store is back.`,
@@ -195,11 +202,11 @@ export const planSentences = {
   'plan.catch-up': 'Replicas that lag catch up.',
 
   'story.rehearsal': (replicas: number, speedup: number) =>
-    `Your planned change${replicas === 0 ? '' : `: PD has ${plural(replicas, 'replica')} to move`}. ${speedup === 1 ? 'The run’s clock is your clock.' : `One second here is ${formatSpan(speedup * 1_000)} in your cluster.`}`,
+    `Your planned change${replicas === 0 ? '' : `: PD has ${plural(replicas, 'replica')} to move`}. ${speedup === 1 ? 'The run’s clock is your clock.' : `One second here is ${formatDurationMs(speedup * 1_000)} in your cluster.`}`,
   'run.clock': (speedup: number) =>
     speedup === 1
       ? 'Store limits and snapshots run at their real rates, so the run’s clock is yours.'
-      : `Store limits and snapshots run ${num(speedup)} times faster: one second of the run is ${formatSpan(speedup * 1_000)} in your cluster.`,
+      : `Store limits and snapshots run ${formatInteger(speedup)} times faster: one second of the run is ${formatDurationMs(speedup * 1_000)} in your cluster.`,
   'run.only-plan':
     'PD does only what the plan counts: it merges nothing, and balances replicas only after stores are added.',
   'run.no-disks': 'The texts do not give the capacity of every store, so no disk fills in the run.',

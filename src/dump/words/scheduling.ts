@@ -1,4 +1,4 @@
-import { formatBytes, num, formatShare, formatMib, formatSpan } from './format.ts';
+import { formatBytes, formatInteger, formatShare, formatMib, formatDurationMs } from './format.ts';
 import type { Ids } from './format.ts';
 import { plural, regionList, storeList } from './grammar.ts';
 
@@ -18,16 +18,16 @@ export const schedulingSentences = {
   'leaders.schedulers': 'The balancing schedulers run, and nobody has ordered leaders off a store.',
   'leaders.unreported': 'PD knows too few of the leaders to tell whether they are balanced.',
   'leaders.rests': (most: number, count: number, least: number, others: number) =>
-    `PD leaves the leaders where they are: store ${most} has ${num(count)}, store ${least} has ${num(others)}.`,
+    `PD leaves the leaders where they are: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
   'leaders.uneven': (most: number, count: number, least: number, others: number) =>
-    `Leaders are more uneven than PD tolerates: store ${most} has ${num(count)}, store ${least} has ${num(others)}.`,
+    `Leaders are more uneven than PD tolerates: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
   'leaders.by-count': (difference: number, tolerance: number) =>
-    `The difference is ${num(difference)}, and PD acts above ${num(tolerance)}.`,
+    `The difference is ${formatInteger(difference)}, and PD acts above ${formatInteger(tolerance)}.`,
   'leaders.by-size': (difference: number, tolerance: number) =>
     `This PD compares the sizes of what stores lead. The difference is ${formatMib(difference)}, and it acts above ${formatMib(tolerance)}.`,
   'leaders.weights': 'Each figure is divided by the store’s `leader_weight` first.',
   'leaders.young': (id: number, ms: number) =>
-    `Store ${id} started only ${formatSpan(ms)} ago: PD evens that out by itself.`,
+    `Store ${id} started only ${formatDurationMs(ms)} ago: PD evens that out by itself.`,
   'leaders.kept-away': (id: number) =>
     `If that lasts, something keeps leaders off store ${id}. Look for \`evict-leader-scheduler\` in \`scheduler show\`, then for placement rules and \`reject-leader\`.`,
   'leaders.data': (id: number, mib: number, all: number) =>
@@ -50,7 +50,7 @@ export const schedulingSentences = {
   'operator.finished': (name: string, ids: Ids, step: string) =>
     `\`${name}\` has finished for ${regionList(ids)}, with the step \`${step}\`.`,
   'operator.took': (ms: number, count: number) =>
-    `${count === 1 ? 'It' : 'The slowest'} took ${formatSpan(ms)}.`,
+    `${count === 1 ? 'It' : 'The slowest'} took ${formatDurationMs(ms)}.`,
   'operator.snapshot': (id: number) =>
     `The snapshot did not arrive on store ${id}. Look at its disk, its snapshots and \`store limit\`.`,
   'operator.keeps': (id: number) => `That keeps store ${id} Offline.`,
@@ -68,9 +68,9 @@ export const schedulingSentences = {
   'merge.settings': (mib: number, keys: number, crossTable: boolean) =>
     `The settings allow merges of Regions up to ${formatMib(mib)} and ${plural(keys, 'key')}, ${crossTable ? 'across tables too' : 'but not across tables'}.`,
   'merge.interval': (ms: number) =>
-    `PD waits ${formatSpan(ms)} after a split and after its own start (\`split-merge-interval\`), and leaves hot Regions alone.`,
+    `PD waits ${formatDurationMs(ms)} after a split and after its own start (\`split-merge-interval\`), and leaves hot Regions alone.`,
   'all.empty': (empty: number, small: number, all: number) =>
-    `Of ${plural(all, 'Region')}, ${num(empty)} ${empty === 1 ? 'is' : 'are'} empty, and ${num(small)} more ${small === 1 ? 'is' : 'are'} small enough to merge.`,
+    `Of ${plural(all, 'Region')}, ${formatInteger(empty)} ${empty === 1 ? 'is' : 'are'} empty, and ${formatInteger(small)} more ${small === 1 ? 'is' : 'are'} small enough to merge.`,
   'merge.stays': (ids: Ids, empty: boolean) =>
     `${regionList(ids)} ${ids.length === 1 ? 'is' : 'are'} ${empty ? 'empty' : 'small'} and not merged.`,
   'merge.may': (ids: Ids) => `PD may merge ${regionList(ids)}.`,

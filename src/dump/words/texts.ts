@@ -1,5 +1,5 @@
 import { formatUtc } from '../time.ts';
-import { num, formatMib } from './format.ts';
+import { formatInteger, formatMib } from './format.ts';
 import type { Ids } from './format.ts';
 import { plural, regionList, storeList } from './grammar.ts';
 
@@ -28,7 +28,7 @@ export const importSentences = {
   'story.survives': 'Every Region keeps its majority. Those that have lost their leader elect another.',
   'story.stops': (stopped: number, all: number, here: number, real: number) =>
     `The outage leaves ${stopped} of ${all} Regions without a majority. Region ${here} here is your Region ${real}.`,
-  more: (count: number) => `And ${num(count)} more of this kind.`,
+  more: (count: number) => `And ${formatInteger(count)} more of this kind.`,
   'read.version': (version: string) => `v${version}`,
   'read.time': (ms: number) => `as of ${formatUtc(ms)}`,
   'read.stores': (count: number, whole: boolean) =>
@@ -48,9 +48,9 @@ export const importSentences = {
   'read.no-rows': (name: string, line: number) => `${name}: line ${line}: a header without rows.`,
   'read.empty': (name: string) => `${name}: an empty list; what it means depends on the command above it.`,
   'read.some-regions': (name: string, read: number, count: number) =>
-    `${name}: ${num(read)} of ${plural(count, 'Region')} read.`,
+    `${name}: ${formatInteger(read)} of ${plural(count, 'Region')} read.`,
   'read.some-stores': (name: string, read: number, count: number) =>
-    `${name}: ${num(read)} of ${plural(count, 'store')} read.`,
+    `${name}: ${formatInteger(read)} of ${plural(count, 'store')} read.`,
   'read.expected': (name: string, path: string, expected: string, got: string) =>
     `${name}: ${path}: expected ${expected}, got ${got}`,
   'read.too-large': (name: string, mib: number) => `${name}: too large; at most ${formatMib(mib)} are read.`,
@@ -91,7 +91,7 @@ export const importSentences = {
   'run.recovers': (ids: Ids) =>
     `${regionList(ids)} will recover in the simulation: a dump does not say why a leader is missing, a replica lags or a change hangs.`,
   'run.reduced': (all: number, kept: number, alone: number, each: number) =>
-    `${plural(all, 'Region')} become ${num(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${plural(alone, 'Region')}.`}`,
+    `${plural(all, 'Region')} become ${formatInteger(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${plural(alone, 'Region')}.`}`,
   'run.keys-replaced': 'Keys are replaced by numbers. Their order and the borders of tables stay.',
   'run.even-load': 'The dump reports no flow: load falls evenly on the Regions.',
   'run.assumed': (isPdKnown: boolean) =>

@@ -1,4 +1,4 @@
-import { alreadyHas } from '../../base/already-has.ts';
+import { isNoOpChange } from '../../base/already-has.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
@@ -12,15 +12,15 @@ import type {
   UpdateChangefeed,
 } from '../../systems/ticdc/msg.ts';
 import { captureActor, captures, cdcOwner, liveCapture } from '../servers/captures.ts';
-import { infoOfChangefeed, ownerRow, stateOfChangefeed } from '../servers/changefeeds.ts';
+import { infoOfChangefeed, changefeedRowAtOwner, stateOfChangefeed } from '../servers/changefeeds.ts';
 import type { ActionSituation } from './handler.ts';
-import { resumeTsOf, targetAfterUpdate, withSchemaCopy } from './new-target.ts';
+import { resumeTsOf, sinkAndFilterAfterUpdate, withSchemaCopy } from './new-target.ts';
 import { ORDER_BYTES } from './orders.ts';
 import type { OrderPlan, OrderStatus } from './plan.ts';
-import { whyDown, whyNoCapture, whyNoOwner } from './refusals.ts';
+import { whyProcessIsNotUp, whyNoCapture, whyNoOwner } from './refusals.ts';
 
 /** The plans for requests that `cdc cli` sends to the capture cluster: how each is sent, and how its effect is detected. */
-export const CAPTURE_PLANS = {
+export const CAPTURE_ORDER_PLANS = {
   /** `jobs` is the number of schema changes that had been submitted when the order was given. */
   create: (spec: ChangefeedSpec, jobs: number) =>
     withSchemaCopy(
@@ -32,7 +32,7 @@ export const CAPTURE_PLANS = {
   update: (changefeed: ChangefeedId, change: UpdateChangefeed['change'], jobs: number) =>
     withSchemaCopy(
       update(changefeed, change),
-      (world) => targetAfterUpdate(changefeed, change, world),
+      (world) => sinkAndFilterAfterUpdate(changefeed, change, world),
       jobs,
       (world) => resumeTsOf(changefeed, world),
     ),
@@ -100,7 +100,7 @@ function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): O
   };
   return toOwner(message, (world) => {
     const info = infoOfChangefeed(changefeed, world);
-    return info !== null && alreadyHas(info, change);
+    return info !== null && isNoOpChange(info, change);
   });
 }
 
@@ -149,7 +149,7 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Orde
       const { capture } = captureActor(world.process(toProcess)).status().capture;
       if (spanAt(changefeed, key, world)?.primary === capture) return 'done';
       const fails =
-        whyGone(changefeed, at) ?? whyNoSpan(changefeed, key, at) ?? whyTakesNoSpans(toProcess, world);
+        whyGone(changefeed, at) ?? whyNoSpan(changefeed, key, at) ?? whyCaptureTakesNoSpans(toProcess, world);
       return fails === null ? { waits: whyNoOwner(world, changefeed) ?? NOT_YET } : { fails };
     },
   };
@@ -171,7 +171,7 @@ function drain(process: ProcessId, isOwner: boolean): OrderPlan {
       if (captureActor(target).isDrained) return 'done';
       if (target.health === 'down') return { fails: ['no.process-health', process, 'down'] };
       if (cdcOwner(world) === process) return { fails: ['no.drain-owner', process] };
-      return { waits: whyNoOwner(world) ?? whyDown(process, world) ?? NOT_YET };
+      return { waits: whyNoOwner(world) ?? whyProcessIsNotUp(process, world) ?? NOT_YET };
     },
   };
 }
@@ -180,7 +180,7 @@ function drain(process: ProcessId, isOwner: boolean): OrderPlan {
  * Returns a changefeed's info and state as they will be once all pending operator requests are carried out. `state` is '' until the
  * changefeed has a state.
  */
-export function expectedChangefeed(
+export function changefeedAfterOpenOrders(
   changefeed: ChangefeedId,
   { world, standing }: ActionSituation,
 ): { readonly info: ChangefeedSpec | null; readonly state: string } {
@@ -205,15 +205,15 @@ export function whyNoSpan(
   key: string,
   at: ActionSituation,
 ): RefusalStatement | null {
-  const { state } = expectedChangefeed(changefeed, at);
+  const { state } = changefeedAfterOpenOrders(changefeed, at);
   if (['stopped', 'failed', 'finished'].includes(state)) return ['no.spans-in-state', changefeed, state];
-  const hasSpans = (ownerRow(changefeed, at.world)?.spans.length ?? 0) > 0;
+  const hasSpans = (changefeedRowAtOwner(changefeed, at.world)?.spans.length ?? 0) > 0;
   return hasSpans && spanAt(changefeed, key, at.world) === undefined ? ['no.span', changefeed, key] : null;
 }
 
-export function whyTakesNoSpans(process: ProcessId, world: World): RefusalStatement | null {
+export function whyCaptureTakesNoSpans(process: ProcessId, world: World): RefusalStatement | null {
   const capture = world.process(process);
-  if (capture.health === 'down') return whyDown(process, world);
+  if (capture.health === 'down') return whyProcessIsNotUp(process, world);
   return captureActor(capture).isDrained ? ['no.capture-drained', process] : null;
 }
 
@@ -260,7 +260,7 @@ function tellOwner(message: ConsoleMessage, world: World): void {
 function spanAt(changefeed: ChangefeedId, key: string, world: World) {
   // Compare encoded keys, as the store does: t3_r10 comes after t3_r9.
   const at = encodeRawKey(key);
-  return ownerRow(changefeed, world)?.spans.find(
+  return changefeedRowAtOwner(changefeed, world)?.spans.find(
     ({ startWords, endWords }) =>
       (startWords === '−∞' || encodeRawKey(startWords) <= at) &&
       (endWords === '+∞' || at < encodeRawKey(endWords)),

@@ -5,31 +5,37 @@ import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import { rangesOverlap } from '../../model/region.ts';
-import { serverKind } from '../../model/servers.ts';
-import { DEFAULT_SINK, parseSinkUri, sameDownstream, serverOf, sinkTraits } from '../../model/sink-uri.ts';
+import { serverTraitsOf } from '../../model/servers.ts';
+import {
+  DEFAULT_SINK,
+  parseSinkUri,
+  sameDownstream,
+  sinkServerOf,
+  sinkTraits,
+} from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { tsOfWire } from '../../model/wire-time.ts';
-import type { WireTs } from '../../model/wire-time.ts';
+import { parseRealTso } from '../../model/wire-time.ts';
+import type { RealTsoText } from '../../model/wire-time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/monitors.ts';
-import { Builder } from '../servers/builder.ts';
+import { WorldBuilder } from '../servers/builder.ts';
 import { captures, cdcOwner, joinCapture, nextCaptureId } from '../servers/captures.ts';
 import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
-import { toolsOf } from '../recovery/index.ts';
+import { recoveryToolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
-import { expectedChangefeed, whyNoSpan, whyTakesNoSpans } from './capture-orders.ts';
-import { filterField, whyNoFilter } from './filters.ts';
-import type { Handlers, ActionSituation } from './handler.ts';
+import { changefeedAfterOpenOrders, whyNoSpan, whyCaptureTakesNoSpans } from './capture-orders.ts';
+import { changefeedFilterField, whyFilterIsRefused } from './filters.ts';
+import type { ActionHandlers, ActionSituation } from './handler.ts';
 import { schemaCopyTs } from './new-target.ts';
 import type { SinkAndFilter } from './new-target.ts';
-import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
+import { whyProcessIsNotUp, whyNoCapture, whyNoZone } from './refusals.ts';
 
 /**
  * Handlers of the actions on changefeeds and captures. An action is validated against the state that pending operator requests will
@@ -43,7 +49,7 @@ export const CHANGEFEED_HANDLERS = {
     ) => {
       const problem =
         whyNoSink(sink ?? DEFAULT_SINK, scenario, world) ??
-        whyNoFilter(changefeed, filter, { scenario, world, standing }) ??
+        whyFilterIsRefused(changefeed, filter, { scenario, world, standing }) ??
         whyNoStart(startTs, targetTs, { scenario, world, standing });
       if (problem !== null) return problem;
       if (standing.changefeeds.has(changefeed)) return ['no.changefeed-twice', changefeed];
@@ -54,11 +60,11 @@ export const CHANGEFEED_HANDLERS = {
     perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs, filter }, on) => {
       const { standing } = on;
       standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
-      const start = startOf(startTs, { sink, ...filterField(filter) }, on);
+      const start = startOf(startTs, { sink, ...changefeedFilterField(filter) }, on);
       const generation = standing.generations.get(changefeed) ?? 0;
       const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
-        ...filterField(filter),
+        ...changefeedFilterField(filter),
         ...(sink === undefined ? {} : { sink }),
         startTs: start,
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
@@ -70,7 +76,9 @@ export const CHANGEFEED_HANDLERS = {
   pauseChangefeed: {
     whyNot: ({ changefeed }, at) =>
       whyNoChangefeed(changefeed, at) ??
-      (expectedChangefeed(changefeed, at).state === 'stopped' ? ['no.changefeed-running', changefeed] : null),
+      (changefeedAfterOpenOrders(changefeed, at).state === 'stopped'
+        ? ['no.changefeed-running', changefeed]
+        : null),
     perform: ({ changefeed }, { give }) => give(['pause', changefeed]),
   },
   resumeChangefeed: {
@@ -100,7 +108,7 @@ export const CHANGEFEED_HANDLERS = {
   },
   updateChangefeed: {
     whyNot: ({ changefeed, sink, targetTs, filter }, at) => {
-      const missing = whyNoChangefeed(changefeed, at) ?? whyNoFilter(changefeed, filter, at);
+      const missing = whyNoChangefeed(changefeed, at) ?? whyFilterIsRefused(changefeed, filter, at);
       if (missing !== null) return missing;
       // Like TiCDC, refuse to update a changefeed unless it is stopped or failed: ErrChangefeedUpdateRefused.
       if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
@@ -116,7 +124,7 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, sink, targetTs, filter }, on) => {
       const change = {
-        ...filterField(filter),
+        ...changefeedFilterField(filter),
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
@@ -137,7 +145,7 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, by, key }, on) => {
       const { world } = on;
-      const before = expectedChangefeed(changefeed, on).info?.splitKeys ?? [];
+      const before = changefeedAfterOpenOrders(changefeed, on).info?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
       on.give(['update', changefeed, { splitKeys }, 0]);
     },
@@ -147,7 +155,7 @@ export const CHANGEFEED_HANDLERS = {
       whyNoTarget(to, at.world, changefeed) ??
       whyNoChangefeed(changefeed, at) ??
       whyNoSpan(changefeed, key, at),
-    whyNotAnew: ({ to }, { world }) => whyTakesNoSpans(to, world),
+    whyNotAnew: ({ to }, { world }) => whyCaptureTakesNoSpans(to, world),
     perform: ({ changefeed, key, to }, { give }) => give(['move', changefeed, key, to]),
   },
   drainCapture: {
@@ -155,7 +163,7 @@ export const CHANGEFEED_HANDLERS = {
       whyNoTarget(process, world) ?? (captures(world).length < 2 ? ['no.other-capture'] : null),
     // TiCDC also refuses to drain the owner (tiflow: cdc/api/v1/api.go).
     whyNotAnew: ({ process }, { world }) =>
-      cdcOwner(world) === process ? ['no.drain-owner', process] : whyTakesNoSpans(process, world),
+      cdcOwner(world) === process ? ['no.drain-owner', process] : whyCaptureTakesNoSpans(process, world),
     perform: ({ process }, { world, give }) => give(['drain', process, cdcOwner(world) === process]),
   },
   addCapture: {
@@ -169,10 +177,10 @@ export const CHANGEFEED_HANDLERS = {
         (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
       );
     },
-    perform: ({ az: zone }, { scenario, world }) => joinCapture(zone, new Builder(scenario, world)),
+    perform: ({ az: zone }, { scenario, world }) => joinCapture(zone, new WorldBuilder(scenario, world)),
     says: ({ az: zone }, world) => ['do.add-named-capture', nextCaptureId(world), zone],
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 function startOf(
   startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,
@@ -186,17 +194,17 @@ function startOf(
 }
 
 /** Converts a time on PD's clock in µs, or a TSO, to a timestamp. */
-function tsOf(moment: number | WireTs): Ts {
-  return typeof moment === 'number' ? tsOfTarget(moment) : must(tsOfWire(moment), 'TSO of this run');
+function tsOf(moment: number | RealTsoText): Ts {
+  return typeof moment === 'number' ? tsOfTarget(moment) : must(parseRealTso(moment), 'TSO of this run');
 }
 
-function isFuture(moment: number | WireTs, world: World): boolean {
+function isFuture(moment: number | RealTsoText, world: World): boolean {
   return (typeof moment === 'number' ? moment : physicalMs(tsOf(moment)) * US_PER_MS) > pdTimeUs(world);
 }
 
 function whyNoStart(
   startTs: ActionOf['createChangefeed']['startTs'],
-  targetTs: number | WireTs | undefined,
+  targetTs: number | RealTsoText | undefined,
   { world, standing }: ActionSituation,
 ): RefusalStatement | null {
   if (startTs === 'backup' && (standing.failover?.backupTs ?? null) === null) return ['no.backup'];
@@ -221,7 +229,7 @@ function whyNoTarget(process: ProcessId, world: World, changefeed?: ChangefeedId
   const missing = whyNoCapture(world, changefeed);
   if (missing !== null) return missing;
   const all = captures(world, changefeed).map(({ id }) => id);
-  return all.includes(process) ? whyDown(process, world) : ['no.capture', process, all.join(', ')];
+  return all.includes(process) ? whyProcessIsNotUp(process, world) : ['no.capture', process, all.join(', ')];
 }
 
 /** Why a changefeed could not write to the sink URI `sink`; null if it could. */
@@ -229,16 +237,16 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   const target = parseSinkUri(sink);
   if (!target.ok) return ['no.sink', target.error];
   if (cluster.recovery === null && target.value.kind === 'tikv') return ['no.downstream'];
-  const restore = toolsOf(world).find(({ tool, working }) => working && tool.name === 'restore');
+  const restore = recoveryToolsOf(world).find(({ tool, working }) => working && tool.name === 'restore');
   if (restore !== undefined && target.value.kind === 'tikv') return ['no.recovery-while-written', restore.id];
-  const server = serverOf(target.value);
+  const server = sinkServerOf(target.value);
   if (server === null || !world.hasProcess(server.id)) return null;
   const { kind } = world.process(server.id);
-  return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverKind(kind).name}`];
+  return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverTraitsOf(kind).name}`];
 }
 
 function hasStopped(changefeed: ChangefeedId, at: ActionSituation): boolean {
-  const { state } = expectedChangefeed(changefeed, at);
+  const { state } = changefeedAfterOpenOrders(changefeed, at);
   return state === 'stopped' || state === 'failed';
 }
 

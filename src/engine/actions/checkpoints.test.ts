@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { physicalMs } from '../../model/ts.ts';
-import { wireTs } from '../../model/wire-time.ts';
-import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
+import { formatRealTso } from '../../model/wire-time.ts';
+import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
 
 const RAW = 'br-restore-then-follow';
 const KAFKA = '"kafka://kafka-1:9092/t?protocol=open-protocol"';
@@ -23,7 +23,7 @@ function arrivals(run: PlayedRun, fromS: number): readonly number[] {
 test.each(['tikv://', KAFKA])(
   'a changefeed to %s that is resumed from a later checkpoint skips the gap, and no check asks for it',
   (sink) => {
-    const run = new PlayedRun(variantOf(RAW, PAUSED(sink)), 4);
+    const run = new PlayedRun(storyVariantOf(RAW, PAUSED(sink)), 4);
     expect(run.type('resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=9s')).toContain(
       'ErrCliCheckpointTsIsInFuture',
     );
@@ -34,14 +34,14 @@ test.each(['tikv://', KAFKA])(
 );
 
 test('one that is resumed from an earlier checkpoint writes changes again', () => {
-  const run = new PlayedRun(variantOf(RAW, PAUSED('tikv://')), 3);
+  const run = new PlayedRun(storyVariantOf(RAW, PAUSED('tikv://')), 3);
   expect(run.type('resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=300ms', 4)).toBe('');
   expect(Math.min(...arrivals(run, 3))).toSatisfy((ms: number) => ms >= 300 && ms < 800);
   expect([run.engine.drained, run.violated]).toEqual([true, []]);
 });
 
 test('a changefeed starts at a moment of the past', () => {
-  const run = new PlayedRun(variantOf(RAW, []), 3);
+  const run = new PlayedRun(storyVariantOf(RAW, []), 3);
   expect(run.type('createChangefeed changefeed=cf-1 startTs=4s')).toContain('smaller than current TSO');
   expect(run.type('createChangefeed changefeed=cf-1 startTs=2s targetTs=1s')).toContain(
     'ErrTargetTsBeforeStartTs',
@@ -55,13 +55,13 @@ test('a changefeed starts at a moment of the past', () => {
 });
 
 test('a changefeed between two timestamps of a topic gets exactly the changes between them', () => {
-  const run = new PlayedRun(variantOf('mq-consumer', [], ['commands=[]']), 3);
+  const run = new PlayedRun(storyVariantOf('mq-consumer', [], ['commands=[]']), 3);
   const written = (changefeed: string) => {
     const all = run.all('queue.appended').filter((event) => event.changefeed === changefeed);
     return [...new Set(all.flatMap(({ tss }) => tss))].toSorted((a, b) => a - b);
   };
   const all = written('cf-1');
-  const [start, target] = [wireTs(must(all[20], 'start')), wireTs(must(all[30], 'target'))];
+  const [start, target] = [formatRealTso(must(all[20], 'start')), formatRealTso(must(all[30], 'target'))];
   const create = 'cdc cli changefeed create -c again --sink-uri=kafka://kafka-1/again?protocol=canal-json';
   expect(run.type(`${create} --start-ts=${target} --target-ts=${start}`)).toContain(
     'ErrTargetTsBeforeStartTs',
@@ -75,7 +75,7 @@ test('a changefeed between two timestamps of a topic gets exactly the changes be
 test('with captureRemoveTtlUs the spans of a dead capture wait so much longer, as in TiCDC', () => {
   const [atOnce = 0, later = 0] = ['0s', '1500ms'].map((ttl) => {
     const run = new PlayedRun(
-      variantOf(
+      storyVariantOf(
         'dr-nothing',
         ['at=1.5s kill process=capture-a'],
         ['workload=[]', `config.ticdc.captureRemoveTtlUs=${ttl}`],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../model/command.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { createEngine } from '../index.ts';
-import { engineAt, engineOf, FIRST_LIGHT, SHORT_STORY, storyOf, refusalText } from '../testing.ts';
+import { engineAt, engineOf, FULL_CLUSTER_SCENARIO, SHORT_STORY, storyOf, refusalText } from '../testing.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -19,7 +19,7 @@ const LIVE: readonly [number, Action][] = [
 ];
 
 test('a document that carries the clicks of a live run replays it exactly', () => {
-  const engine = engineOf(FIRST_LIGHT);
+  const engine = engineOf(FULL_CLUSTER_SCENARIO);
   for (const [moment, action] of LIVE) {
     engine.advance(moment);
     expect(engine.act(action)).toEqual({ ok: true, value: null });
@@ -68,8 +68,11 @@ test('acting at the newest moment keeps what the story still wants to do', () =>
 });
 
 test('a replica moves to a store without one, and the inspector tells who votes', () => {
-  const wide = { ...FIRST_LIGHT.cluster, stores: [...FIRST_LIGHT.cluster.stores, { az: 'az-1' }] };
-  const engine = engineAt({ ...FIRST_LIGHT, cluster: wide }, 2 * S);
+  const wide = {
+    ...FULL_CLUSTER_SCENARIO.cluster,
+    stores: [...FULL_CLUSTER_SCENARIO.cluster.stores, { az: 'az-1' }],
+  };
+  const engine = engineAt({ ...FULL_CLUSTER_SCENARIO, cluster: wide }, 2 * S);
   const region = engine.frame().regions.find((row) => row.id === 2);
   const from = region?.stores[1] ?? 0;
   const to = [1, 2, 3, 4].find((store) => region?.stores.includes(store) === false) ?? 0;
@@ -84,7 +87,7 @@ test('a replica moves to a store without one, and the inspector tells who votes'
 });
 
 test('an impossible action is refused with the reason, and nothing happens', () => {
-  const engine = engineAt(FIRST_LIGHT, 2 * S);
+  const engine = engineAt(FULL_CLUSTER_SCENARIO, 2 * S);
   const before = { print: engine.fingerprint, commands: engine.doc.commands };
   const reasons: readonly [Action, RegExp][] = [
     [{ do: 'splitRegion', region: 99 }, /no Region 99/],

@@ -2,7 +2,7 @@ import type { PdResign } from '../../systems/pd/msg.ts';
 import type { ResignOwner } from '../../systems/ticdc/msg.ts';
 import { cdcOwner } from '../servers/captures.ts';
 import { pdLeader, pdMembers } from '../servers/pd.ts';
-import type { Handlers } from './handler.ts';
+import type { ActionHandlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
 import { whyNoCapture, whyNoOwner, whyNoPd } from './refusals.ts';
 
@@ -25,4 +25,4 @@ export const ELECTION_HANDLERS = {
     },
     says: (_, world) => ['do.resign-pd-member', pdLeader(world)],
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;

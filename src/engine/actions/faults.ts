@@ -3,13 +3,13 @@ import type { FaultKind, FaultParams } from '../../faults/index.ts';
 import { findFault } from '../../faults/index.ts';
 import type { ActionOf } from '../../model/command.ts';
 import type { ProcessId, ZoneId } from '../../model/ids.ts';
-import { errorsOf } from '../../model/target-errors.ts';
+import { injectableErrorsOf } from '../../model/target-errors.ts';
 import type { WriteRefusal } from '../../model/target-errors.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
-import { demandRecovery } from '../liveness/index.ts';
+import { beginRecoveryCheck } from '../liveness/index.ts';
 import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
-import type { Handlers } from './handler.ts';
+import type { ActionHandlers } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 import { rollBackOpenTxns } from './txn.ts';
 import { isEndless } from '../../scenario/workloads/traits.ts';
@@ -62,10 +62,10 @@ export const FAULT_HANDLERS = {
       standing.isContinued || scenario.workload.some(isEndless) ? ['no.endless-load'] : null,
     perform: (_, on) => {
       rollBackOpenTxns(on);
-      demandRecovery(on);
+      beginRecoveryCheck(on);
     },
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 /** Refuses a fault parameter that names a zone or process that does not exist. An endpoint can be either. */
 function whyNoSubject(
@@ -87,9 +87,9 @@ function whyNoError(
   world: World,
 ): RefusalStatement | null {
   const target = world.process(process);
-  const errors = errorsOf(target);
+  const errors = injectableErrorsOf(target);
   if (errors.length === 0) {
-    const targets = [...world.allProcesses()].filter((each) => errorsOf(each).length > 0);
+    const targets = [...world.allProcesses()].filter((each) => injectableErrorsOf(each).length > 0);
     return ['no.target-fault', process, targets.map(({ id }) => id).join(', ')];
   }
   if (!errors.includes(error)) return ['no.target-error', process, error, errors.join(', ')];

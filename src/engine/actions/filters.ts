@@ -6,11 +6,11 @@ import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import type { ActionSituation } from './handler.ts';
 
 /** Converts the `filter` parameter of an action to the `filter` field of a changefeed. */
-export function filterField(text: string | undefined): { readonly filter?: readonly string[] } {
+export function changefeedFilterField(text: string | undefined): { readonly filter?: readonly string[] } {
   return text === undefined ? {} : { filter: splitRules(text) };
 }
 
-export function whyNoFilter(
+export function whyFilterIsRefused(
   changefeed: ChangefeedId,
   text: string | undefined,
   { scenario: { cluster }, world, standing }: ActionSituation,

@@ -2,7 +2,7 @@ import { findFault } from '../../faults/index.ts';
 import type { Action } from '../../model/command.ts';
 import type { Effect } from '../../model/effect.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { serverKind } from '../../model/servers.ts';
+import { serverTraitsOf } from '../../model/servers.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { ETCD } from '../servers/members.ts';
@@ -36,8 +36,10 @@ function whyIdle(effect: Effect, world: World): RefusalStatement | null {
   }
   if (type !== 'disk-slow' && type !== 'disk-stalled') return null;
   if (savesInEtcd(process, world)) return ['no.disk-of', process, ETCD];
-  const disks = all.filter((each) => serverKind(each.kind).diskless !== true && !savesInEtcd(each.id, world));
-  return serverKind(kind).diskless === true
+  const disks = all.filter(
+    (each) => serverTraitsOf(each.kind).diskless !== true && !savesInEtcd(each.id, world),
+  );
+  return serverTraitsOf(kind).diskless === true
     ? ['no.disk-of', process, disks.map(({ id }) => id).join(', ')]
     : null;
 }

@@ -9,10 +9,10 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Failover } from '../recovery/index.ts';
 import type { OrderTracker } from './order-tracker.ts';
-import type { Order } from './plans.ts';
+import type { OperatorOrder } from './plans.ts';
 import type { RollingRestart } from './rolling-restart.ts';
 import type { DdlJob, CommittedDdlJob } from '../../model/catalogue.ts';
-import type { RecoveryDemand } from '../liveness/index.ts';
+import type { PendingRecoveryCheck } from '../liveness/index.ts';
 
 /** A fault that has begun and is not yet healed. */
 export interface ActiveFault {
@@ -43,7 +43,7 @@ export interface CommandState {
   /** The state of disaster recovery; null until the first backup, recovery or switchover. */
   failover: Failover | null;
   /** The pending check that the cluster recovers, begun by an `expectRecovery` command; null if none awaits its verdict. */
-  demand: RecoveryDemand | null;
+  demand: PendingRecoveryCheck | null;
   /** True once a `continueRun` command has made the workloads endless. */
   isContinued: boolean;
 }
@@ -69,11 +69,11 @@ export interface ActionContext extends ActionSituation {
     readonly keysWritten: ReadonlySet<string>;
   };
   /** Sends an operator's request (an order) to a server, and tracks it on behalf of the current command. */
-  readonly give: (order: Order) => void;
+  readonly give: (order: OperatorOrder) => void;
 }
 
 /** Validates and performs one kind of action. The action's syntax and description are declared in `src/model/actions/`. */
-export interface Handler<K extends ActionKind> {
+export interface ActionHandler<K extends ActionKind> {
   /** Why the action cannot be carried out now; null if it can. */
   readonly whyNot: (action: ActionOf[K], at: ActionSituation) => RefusalStatement | null;
   /**
@@ -87,4 +87,4 @@ export interface Handler<K extends ActionKind> {
   readonly says?: (action: ActionOf[K], world: World) => ActionStatement;
 }
 
-export type Handlers = { readonly [K in ActionKind]: Handler<K> };
+export type ActionHandlers = { readonly [K in ActionKind]: ActionHandler<K> };

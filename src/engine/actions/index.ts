@@ -7,10 +7,10 @@ import { READ_HANDLERS } from '../reads/index.ts';
 import { STREAM_HANDLERS } from '../streaming/index.ts';
 import { whyNotInBdrMode } from './bdr.ts';
 import { CHANGEFEED_HANDLERS } from './changefeeds.ts';
-import { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover } from '../recovery/index.ts';
+import { DISASTER_HANDLERS, whyNotDuringRedoDrill, whyNotSinceSwitchover } from '../recovery/index.ts';
 import { ELECTION_HANDLERS } from './elections.ts';
 import { FAULT_HANDLERS } from './faults.ts';
-import type { Handlers, ActionSituation, ActionContext } from './handler.ts';
+import type { ActionHandlers, ActionSituation, ActionContext } from './handler.ts';
 import { MESSAGE_HANDLERS } from './messages.ts';
 import { PD_HANDLERS } from './pd.ts';
 import { PROCESS_HANDLERS } from './processes.ts';
@@ -22,7 +22,7 @@ import { STORE_HANDLERS } from './stores.ts';
 import { TXN_HANDLERS } from './txn.ts';
 
 /** The handler of every kind of action. */
-const HANDLERS: Handlers = {
+const HANDLERS: ActionHandlers = {
   ...REGION_HANDLERS,
   ...PD_HANDLERS,
   ...STORE_HANDLERS,
@@ -45,23 +45,23 @@ export function whyImpossible(action: Action, at: ActionSituation): RefusalState
   return (
     whyNotSinceSwitchover(action.do, at) ??
     whyNotInBdrMode(action, at) ??
-    whyNotDuringDrill(action, at) ??
+    whyNotDuringRedoDrill(action, at) ??
     judged(action.do, action, at)
   );
 }
 
 /** Why a user may not give `action` now, although a document may contain it; null if the user may. */
-export function whyDiscouraged(action: Action, at: ActionSituation): RefusalStatement | null {
+export function whyRefusedFromUser(action: Action, at: ActionSituation): RefusalStatement | null {
   return judgedAnew(action.do, action, at);
 }
 
 /** Describes a valid action, with names looked up in `world`. */
-export function actionStatementIn(action: Action, world: World): ActionStatement {
+export function describeActionInWorld(action: Action, world: World): ActionStatement {
   return saidBy(action.do, action, world) ?? actionStatement(action);
 }
 
 /** Does what an operator of the real system would do. Call only if `whyImpossible` returned null, and inside `world.external`. */
-export function perform(action: Action, on: ActionContext): void {
+export function performAction(action: Action, on: ActionContext): void {
   carryOut(action.do, action, on);
 }
 

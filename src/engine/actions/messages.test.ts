@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { MESSAGE_ACTIONS } from '../../model/actions/messages.ts';
 import type { ActionOf } from '../../model/command.ts';
-import type { FlightRow } from '../../model/frame.ts';
+import type { InFlightMessageRow } from '../../model/frame.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Engine } from '../index.ts';
-import { flightSeq } from '../servers/flights.ts';
+import { messageSeqOfRowId } from '../servers/flights.ts';
 import { engineOf, storyOf, refusalText } from '../testing.ts';
 
 type MessageAction = ActionOf[keyof typeof MESSAGE_ACTIONS];
@@ -16,7 +16,7 @@ function start(commands: readonly MessageAction[] = [], at = AT_US): Engine {
 }
 
 /** Advances to the first moment after `AT_US` at which a wanted message is in flight, and returns that message. */
-function firstFlight(engine: Engine, wanted: (row: FlightRow) => boolean): FlightRow {
+function firstFlight(engine: Engine, wanted: (row: InFlightMessageRow) => boolean): InFlightMessageRow {
   engine.advance(AT_US);
   for (let i = 0; i < 50_000; i++) {
     // A command runs after everything else at its time, so finish this moment before choosing a message.
@@ -28,8 +28,8 @@ function firstFlight(engine: Engine, wanted: (row: FlightRow) => boolean): Fligh
   throw new Error('no such message');
 }
 
-const isAppend = (row: FlightRow): boolean => row.family === 'raft' && row.label === 'append';
-const isAnswer = (row: FlightRow): boolean => row.family === 'client' && row.shape === 'accepted';
+const isAppend = (row: InFlightMessageRow): boolean => row.family === 'raft' && row.label === 'append';
+const isAnswer = (row: InFlightMessageRow): boolean => row.family === 'client' && row.shape === 'accepted';
 
 function dropsAfter(engine: Engine, us: number): readonly TraceEvent[] {
   const seen: TraceEvent[] = [];
@@ -43,7 +43,7 @@ function dropsAfter(engine: Engine, us: number): readonly TraceEvent[] {
 test('a raft message can be missing alone; any other one breaks its connection, as loss on a stream does', () => {
   const raft = start();
   const append = firstFlight(raft, isAppend);
-  expect(raft.act({ do: 'dropMessage', message: flightSeq(append.id) })).toMatchObject({ ok: true });
+  expect(raft.act({ do: 'dropMessage', message: messageSeqOfRowId(append.id) })).toMatchObject({ ok: true });
   expect(raft.frame().flights.find((row) => row.id === append.id)?.doomed).toBe(true);
   expect(raft.inspect(`message:${append.id}`)?.facts).toContainEqual(
     expect.objectContaining({ name: 'arrives', value: 'no: it gets lost on its way' }),
@@ -60,7 +60,7 @@ test('a raft message can be missing alone; any other one breaks its connection, 
 
   const client = start();
   const answer = firstFlight(client, isAnswer);
-  client.act({ do: 'dropMessage', message: flightSeq(answer.id) });
+  client.act({ do: 'dropMessage', message: messageSeqOfRowId(answer.id) });
   const events = dropsAfter(client, 100_000);
   expect(events[0]).toMatchObject({ kind: 'net.dropped', from: answer.from, reason: ['loss.on-the-way'] });
   expect(events).toContainEqual({ kind: 'net.connection-lost', from: answer.from, to: answer.to });
@@ -69,7 +69,7 @@ test('a raft message can be missing alone; any other one breaks its connection, 
 test('what was done to a message is a command: the same document does the same to the same message', () => {
   const by = start();
   const append = firstFlight(by, isAppend);
-  const action: MessageAction = { do: 'delayMessage', message: flightSeq(append.id), byUs: 40_000 };
+  const action: MessageAction = { do: 'delayMessage', message: messageSeqOfRowId(append.id), byUs: 40_000 };
   const at = by.at;
   by.act(action);
   expect(by.frame().flights.find((row) => row.id === append.id)?.dueAt).toBe(append.dueAt + 40_000);
@@ -86,7 +86,7 @@ test('what was done to a message is a command: the same document does the same t
 test('what has arrived, was lost already or cannot come twice is refused with the reason', () => {
   const engine = start();
   const answer = firstFlight(engine, isAnswer);
-  const message = flightSeq(answer.id);
+  const message = messageSeqOfRowId(answer.id);
   expect(refusalText(engine.impossible({ do: 'duplicateMessage', message }))).toBe(
     `${answer.label} travels on a stream that delivers each message once; only Raft messages can be duplicated`,
   );
@@ -104,7 +104,7 @@ test('what has arrived, was lost already or cannot come twice is refused with th
 test('a raft message that comes twice, at once and late, harms nothing', () => {
   const engine = start();
   const append = firstFlight(engine, isAppend);
-  const message = flightSeq(append.id);
+  const message = messageSeqOfRowId(append.id);
   const { flightsTotal } = engine.frame();
   engine.act({ do: 'duplicateMessage', message });
   engine.act({ do: 'duplicateMessage', message, byUs: 200_000 });

@@ -1,11 +1,11 @@
 import type { MessageStatement } from '../../model/actions/messages.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Delivery } from '../../sim/item.ts';
-import { isLoss } from '../../sim/delivery-forecast.ts';
+import { isLossForecast } from '../../sim/delivery-forecast.ts';
 import { delayMessage, dropMessage, duplicateMessage } from '../../sim/tamper.ts';
 import type { World } from '../../sim/world.ts';
-import { labelOf } from '../servers/flights.ts';
-import type { Handlers } from './handler.ts';
+import { messageLabelOf } from '../servers/flights.ts';
+import type { ActionHandlers } from './handler.ts';
 
 /**
  * Handlers that drop, delay or duplicate one message. A single Raft message can go missing, since raftstore discards messages when a queue
@@ -31,12 +31,12 @@ export const MESSAGE_HANDLERS = {
   duplicateMessage: {
     whyNot: ({ message }, { world }) =>
       whyNoFlight(message, world, (flight) =>
-        isRaft(flight) ? null : ['no.message-twice', labelOf(flight.message)],
+        isRaft(flight) ? null : ['no.message-twice', messageLabelOf(flight.message)],
       ),
     perform: ({ message, byUs = 0 }, { world }) => duplicateMessage(world, message, byUs),
     says: ({ message, byUs = 0 }, world) => ['do.duplicate-message', nameOf(message, world), byUs],
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 /** Refuses a message that is not in flight or will be lost anyway. `judge` can refuse a message that will arrive. */
 function whyNoFlight(
@@ -46,7 +46,7 @@ function whyNoFlight(
 ): RefusalStatement | null {
   const flight = world.flight(message);
   if (flight === null) return ['no.message', message];
-  return isLoss(world.prospect(flight)) ? ['no.message-arrives', message] : (judge?.(flight) ?? null);
+  return isLossForecast(world.prospect(flight)) ? ['no.message-arrives', message] : (judge?.(flight) ?? null);
 }
 
 function isRaft(flight: Delivery): boolean {
@@ -57,5 +57,5 @@ function nameOf(message: number, world: World): MessageStatement {
   const flight = world.flight(message);
   return flight === null
     ? ['message.number', message]
-    : ['message.on-its-way', labelOf(flight.message), flight.from, flight.to];
+    : ['message.on-its-way', messageLabelOf(flight.message), flight.from, flight.to];
 }

@@ -1,14 +1,14 @@
 import { initialTables, tablesAt } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { parseSinkUri, serverOf, sqlTargetOf } from '../../model/sink-uri.ts';
-import { chosenTables, filterAccepts } from '../../model/table-filter.ts';
+import { parseSinkUri, sinkServerOf, sqlTargetOf } from '../../model/sink-uri.ts';
+import { tablesPassingFilter, filterAccepts } from '../../model/table-filter.ts';
 import type { TableFilter } from '../../model/table-filter.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
-import { Builder } from '../servers/builder.ts';
+import { WorldBuilder } from '../servers/builder.ts';
 import { infoOfChangefeed, statusOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { addTarget, sqlServerActor } from '../servers/targets.ts';
@@ -30,7 +30,7 @@ export interface SinkAndFilter {
 }
 
 /** Returns the sink and filter of a changefeed after an update; empty if the update changes neither. */
-export function targetAfterUpdate(
+export function sinkAndFilterAfterUpdate(
   changefeed: ChangefeedId,
   change: SinkAndFilter,
   world: World,
@@ -84,7 +84,7 @@ export function withSchemaCopy(
 
 function needsCopy({ sink, filter }: SinkAndFilter, { scenario, world }: ActionSituation): boolean {
   const target = parseSinkUri(sink ?? '');
-  const server = target.ok ? serverOf(target.value) : null;
+  const server = target.ok ? sinkServerOf(target.value) : null;
   return (
     scenario.cluster.tables !== undefined &&
     server?.kind === 'sql-server' &&
@@ -99,8 +99,8 @@ function needsCopy({ sink, filter }: SinkAndFilter, { scenario, world }: ActionS
 function copy({ sink, filter }: SinkAndFilter, start: Start, at: ActionSituation): void {
   if (sink === undefined) return;
   const { scenario, world, standing } = at;
-  const tables = chosenTables(filter, tablesAsOf(start, at));
-  addTarget(sink, new Builder(scenario, world), tables);
+  const tables = tablesPassingFilter(filter, tablesAsOf(start, at));
+  addTarget(sink, new WorldBuilder(scenario, world), tables);
   const server = sqlTargetOf(sink)?.server;
   if (server === undefined || filter === undefined) return;
   const writers = [...standing.changefeeds]

@@ -5,7 +5,7 @@ import { ACTION_KINDS } from '../../model/actions/index.ts';
 import type { Action, ActionKind } from '../../model/command.ts';
 import type { EventOf, TraceKind } from '../../model/trace.ts';
 import type { Engine } from '../api.ts';
-import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
 
 /** Every kind of command is given while owners, PD and etcd die. The trace or PD shows whether the command took effect. */
 
@@ -226,7 +226,7 @@ test.each(ACTION_KINDS.flatMap((kind) => (CASES[kind] === null ? [] : [[kind, CA
           return [`at=${at}us kill process=${who}`, ...restarts];
         }),
       ];
-      const base = variantOf(
+      const base = storyVariantOf(
         story ?? 'ddl-lost-alter',
         script,
         story === undefined ? [...CLUSTER, ...layout] : [],

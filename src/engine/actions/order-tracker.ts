@@ -5,8 +5,8 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
 import type { ActionSituation, ActionContext } from './handler.ts';
 import type { OrderStatus } from './plan.ts';
-import { planOf } from './plans.ts';
-import type { Order } from './plans.ts';
+import { planOfOrder } from './plans.ts';
+import type { OperatorOrder } from './plans.ts';
 
 /**
  * Who asked for an operator's request (an order), and when. `command` is an index into the document's commands, or null if the run made the
@@ -19,7 +19,7 @@ export interface OrderOrigin {
 }
 
 export interface OpenOrder {
-  readonly order: Order;
+  readonly order: OperatorOrder;
   readonly subject: string | null;
   readonly giver: OrderOrigin;
   /** When the request was first sent; null while it waits for an earlier request about the same thing, such as the same changefeed. */
@@ -29,7 +29,7 @@ export interface OpenOrder {
 }
 
 export interface UnfinishedOrder extends OrderOrigin {
-  readonly order: Order;
+  readonly order: OperatorOrder;
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
 }
@@ -66,8 +66,8 @@ export class OrderTracker {
   }
 
   /** Adds an operator's request, and sends it unless an earlier request with the same `subject` is still open. Call inside `world.external`. */
-  give(order: Order, giver: OrderOrigin, on: ActionContext): void {
-    const { subject = null, replaces = false } = planOf(order);
+  give(order: OperatorOrder, giver: OrderOrigin, on: ActionContext): void {
+    const { subject = null, replaces = false } = planOfOrder(order);
     const isRival = (each: OpenOrder) => subject !== null && each.subject === subject;
     if (replaces) this.openNow = this.openNow.filter((each) => !isRival(each));
     const earlier = this.openNow.find(isRival);
@@ -82,7 +82,7 @@ export class OrderTracker {
   hear(event: TraceEvent, now: SimTime): boolean {
     for (const open of this.openNow) {
       const heard =
-        open.sentAt === null || open.heard !== null ? null : (planOf(open.order).hear?.(event) ?? null);
+        open.sentAt === null || open.heard !== null ? null : (planOfOrder(open.order).hear?.(event) ?? null);
       if (heard === null) continue;
       this.update(open, { heard, nextAt: now });
       return true;
@@ -96,7 +96,7 @@ export class OrderTracker {
     const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
     if (due === undefined) return false;
     const { subject, giver } = due;
-    const { repeats = false, onDone } = planOf(due.order);
+    const { repeats = false, onDone } = planOfOrder(due.order);
     const status = statusOf(due, on);
     if (status !== 'done' && 'waits' in status) {
       if (repeats) world.external(() => this.send(due, on));
@@ -141,7 +141,7 @@ export class OrderTracker {
   private send(open: OpenOrder, on: ActionContext): void {
     const { now } = on.world;
     this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
-    planOf(open.order).send(on, open.sentAt === null);
+    planOfOrder(open.order).send(on, open.sentAt === null);
   }
 
   private update(open: OpenOrder, change: Partial<OpenOrder>): void {
@@ -155,6 +155,6 @@ export class OrderTracker {
  */
 function statusOf({ order, sentAt, heard }: OpenOrder, at: ActionSituation): OrderStatus {
   if (heard === 'done') return heard;
-  const seen = planOf(order).look(at, at.world.now - (sentAt ?? at.world.now));
+  const seen = planOfOrder(order).look(at, at.world.now - (sentAt ?? at.world.now));
   return seen === 'done' ? seen : (heard ?? seen);
 }

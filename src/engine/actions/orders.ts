@@ -17,6 +17,6 @@ export function adminRequest(region: RegionId, step: Step | Order): AdminRequest
 }
 
 /** Sends PD a request without tracking the result. Used for the splits, merges and other Region changes that a run makes by itself. */
-export function askPd(region: RegionId, step: Step | Order, world: World): void {
+export function sendPdAdminRequest(region: RegionId, step: Step | Order, world: World): void {
   tell(pdLeader(world), adminRequest(region, step), world);
 }

@@ -1,7 +1,7 @@
-import { alreadyHas } from '../../base/already-has.ts';
+import { isNoOpChange } from '../../base/already-has.ts';
 import type { PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { isJoint, isVoter, peerOnStore, rangeCovers } from '../../model/region.ts';
+import { isInJointConsensus, isVoter, peerOnStore, rangeCovers } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
@@ -15,7 +15,7 @@ import type { OrderPlan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
 /** The plans for requests that `pd-ctl` and `tiup` send to PD: how each is sent, and how its effect is detected. */
-export const PD_PLANS = {
+export const PD_ORDER_PLANS = {
   operator,
   leave,
   evict: (store: StoreId, on: boolean) =>
@@ -38,7 +38,7 @@ export const PD_PLANS = {
     ),
   config: (name: string, settings: SetPdConfig['settings']) =>
     setting(`config/${name}`, { kind: 'pd.set-config', bytes, settings }, ({ schedule }) =>
-      alreadyHas(schedule?.settings ?? {}, settings),
+      isNoOpChange(schedule?.settings ?? {}, settings),
     ),
   /** Waits for a rolling restart to end. The restart's steps are in `rolling-restart.ts`. */
   rolling: (): OrderPlan => ({
@@ -125,7 +125,7 @@ function hasHappened(before: Region, step: Step | Order, world: World): boolean 
 
 function shows(region: Region, before: Region, step: Step | Order): boolean {
   const hasVoter = (store: StoreId) => region.peers.some((peer) => peer.storeId === store && isVoter(peer));
-  const hasNewPeers = region.epoch.confVer > before.epoch.confVer && !isJoint(region);
+  const hasNewPeers = region.epoch.confVer > before.epoch.confVer && !isInJointConsensus(region);
   switch (step.type) {
     case 'split':
       return region.epoch.version > before.epoch.version && !rangeCovers(region, before);

@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import { readPdOption } from '../../model/settings/pd-options.ts';
 import type { RemoveOperator } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
-import type { Handlers } from './handler.ts';
+import type { ActionHandlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
 import { whyNoPd } from './refusals.ts';
 
@@ -43,4 +43,4 @@ export const PD_HANDLERS = {
     perform: ({ name, value }, { give }) =>
       give(['config', name, must(readPdOption(name, value), 'a value that was judged')]),
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;

@@ -1,11 +1,11 @@
 import type { ZoneId, ProcessId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import { isStoreGivenUp } from '../servers/pd.ts';
+import { isStoreDeclaredFailed } from '../servers/pd.ts';
 import { hasDisk } from '../servers/stores.ts';
-import { isLostInDisaster, processesToKill, processesToRestart, zoneIds } from '../servers/zones.ts';
+import { isLostInDisaster, processesToKillInZone, processesToRestart, zoneIds } from '../servers/zones.ts';
 import { whyNoToolRestart } from '../recovery/index.ts';
-import type { Handlers, ActionSituation } from './handler.ts';
+import type { ActionHandlers, ActionSituation } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 
 /** Handlers that kill, restart, pause and resume a process, or cut and restore the power of a zone. */
@@ -25,7 +25,7 @@ export const PROCESS_HANDLERS = {
         : null) ??
       whyNoToolRestart(process, { scenario, world, standing }) ??
       (hasDisk(world.process(process)) ? null : ['no.disk', process]) ??
-      (isStoreGivenUp(process, world) ? ['no.store-given-up', process] : null),
+      (isStoreDeclaredFailed(process, world) ? ['no.store-given-up', process] : null),
     perform: ({ process }, { world }) => world.restart(process),
   },
   pause: {
@@ -46,9 +46,9 @@ export const PROCESS_HANDLERS = {
   killAz: {
     whyNot: ({ az: zone }, at) =>
       whyNoZone(zone, zoneIds(at.scenario, at.world)) ??
-      (processesToKill(zone, at.world).length === 0 ? ['no.zone-all-down', zone] : null),
+      (processesToKillInZone(zone, at.world).length === 0 ? ['no.zone-all-down', zone] : null),
     perform: ({ az: zone }, { world }) => {
-      for (const { id } of processesToKill(zone, world)) world.powerOff(id);
+      for (const { id } of processesToKillInZone(zone, world)) world.powerOff(id);
     },
   },
   restartAz: {
@@ -59,7 +59,7 @@ export const PROCESS_HANDLERS = {
       for (const { id } of comingBack(zone, at)) at.world.restart(id);
     },
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 /** Returns the processes that restart when a zone's power returns. Processes lost with the upstream cluster stay down. */
 function comingBack(zone: ZoneId, { scenario, world, standing }: ActionSituation): readonly Process[] {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { parseTimed } from '../../scenario/actions/parse-action.ts';
+import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { createEngine } from '../index.ts';
 
@@ -9,7 +9,7 @@ function answers(...typed: string[]): string[] {
   const scenario = libraryDoc('rawkv-case-3-3-transfer');
   if (scenario === null) throw new Error('no story');
   const commands = typed.map((text, i): ScenarioCommand => {
-    const timed = parseTimed(`at=${1_000 + i * 100}ms ${text}`);
+    const timed = parseTimedCommand(`at=${1_000 + i * 100}ms ${text}`);
     if (!timed.ok) throw new Error(timed.error);
     return { at: timed.value.at, ...timed.value.action };
   });

@@ -11,10 +11,10 @@ import type {
   ScanSpec,
   SingleSpec,
 } from '../../systems/client/index.ts';
-import { CLIENT } from '../servers/clients.ts';
-import type { Handler, Handlers } from './handler.ts';
+import { FIRST_CLIENT_ID } from '../servers/clients.ts';
+import type { ActionHandler, ActionHandlers } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
-import { whyDown } from './refusals.ts';
+import { whyProcessIsNotUp } from './refusals.ts';
 
 /** Handlers of the RawKV operations that a user types in the console. Each is passed to the client. */
 export const RAW_HANDLERS = {
@@ -39,20 +39,20 @@ export const RAW_HANDLERS = {
     ...{ op: 'scan', from, to, limit },
     ...{ reverse: reverse === 'yes', keyOnly: keyOnly === 'yes' },
   })),
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 /** Returns a handler that passes an operation to the client, and refuses it unless the client is up. */
 function sends<K extends keyof typeof RAW_ACTIONS>(
   specOf: (action: ActionOf[K]) => SingleSpec | CasSpec | BatchSpec | ScanSpec,
-): Handler<K> {
+): ActionHandler<K> {
   return {
-    whyNot: (_, { world }) => whyDown(CLIENT, world),
+    whyNot: (_, { world }) => whyProcessIsNotUp(FIRST_CLIENT_ID, world),
     perform: (action, { world, give }) => {
       const order: ClientDo = {
         ...{ kind: 'client.do', bytes: ORDER_BYTES },
         ...{ spec: specOf(action), typed: typedActionText(action) },
       };
-      give(['typed', order, world.process(CLIENT).incarnation]);
+      give(['typed', order, world.process(FIRST_CLIENT_ID).incarnation]);
     },
   };
 }

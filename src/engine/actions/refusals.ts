@@ -7,7 +7,7 @@ import { embeddedEtcd, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
 
 /** Why `process` cannot take a request; null if it is up. Like the other refusals in this file, it is shared by several kinds of action. */
 
-export function whyDown(process: ProcessId, world: World): RefusalStatement | null {
+export function whyProcessIsNotUp(process: ProcessId, world: World): RefusalStatement | null {
   const { health } = world.process(process);
   return health === 'up' ? null : ['no.process-health', process, health];
 }
@@ -17,11 +17,11 @@ export function whyNoPd(world: World): RefusalStatement | null {
   const members = pdMembers(world);
   const leads = world.process(leader).health !== 'down' && pdOf(world, leader).leading;
   if (members.length > 1 && !leads) {
-    const running = members.filter((member) => whyDown(member, world) === null).length;
+    const running = members.filter((member) => whyProcessIsNotUp(member, world) === null).length;
     const hasMajority = embeddedEtcd(world, leader) === null || running * 2 > members.length;
     return hasMajority ? ['no.pd-leader'] : ['no.pd-majority', running, members.length];
   }
-  return whyDown(leader, world) ?? (leads ? null : ['no.pd-leader']);
+  return whyProcessIsNotUp(leader, world) ?? (leads ? null : ['no.pd-leader']);
 }
 
 export function whyNoProcess(process: ProcessId, world: World): RefusalStatement | null {

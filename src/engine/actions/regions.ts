@@ -8,8 +8,8 @@ import type { World } from '../../sim/world.ts';
 import type { Order, Step } from '../../systems/pd/msg.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 import { pdOf } from '../servers/pd.ts';
-import type { Handlers, ActionSituation, ActionContext } from './handler.ts';
-import { whyDown, whyNoPd } from './refusals.ts';
+import type { ActionHandlers, ActionSituation, ActionContext } from './handler.ts';
+import { whyProcessIsNotUp, whyNoPd } from './refusals.ts';
 
 /** Handlers of the actions that ask PD to change a Region, as `pd-ctl operator add` does. */
 export const REGION_HANDLERS = {
@@ -17,7 +17,7 @@ export const REGION_HANDLERS = {
     whyNot: ({ region: id, key }, { world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
-      const region = regionOf(id, world);
+      const region = regionKnownToPd(id, world);
       if (region !== null && key !== undefined && !isInside(region, encodeRawKey(key)))
         return keyOutside(key, region);
 
@@ -29,7 +29,7 @@ export const REGION_HANDLERS = {
     whyNot: ({ region, target }, { world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
-      if (regionOf(region, world) === null) return ['no.region', region];
+      if (regionKnownToPd(region, world) === null) return ['no.region', region];
       const into = targetOf(region, target, world);
       if (into === null) return target === undefined ? ['no.region-after', region] : ['no.region', target];
       return whyPd(region, { type: 'merge', target: into }, world);
@@ -41,18 +41,19 @@ export const REGION_HANDLERS = {
     says: ({ region, target }, world) => [
       'do.merge-region',
       region,
-      target ?? must(mergeTarget(region, world), 'target').id,
+      target ?? must(defaultMergeTarget(region, world), 'target').id,
     ],
   },
   transferLeader: {
     whyNot: ({ region: id, store }, { world }) => {
       const down = whyNoPd(world);
       if (down !== null) return down;
-      const region = regionOf(id, world);
+      const region = regionKnownToPd(id, world);
       if (region === null) return ['no.region', id];
       if (peerOnStore(region, store) === null) return ['no.peer', id, store];
       return (
-        whyDown(storeProcess(store), world) ?? whyPd(id, { type: 'transfer-leader', toStore: store }, world)
+        whyProcessIsNotUp(storeProcess(store), world) ??
+        whyPd(id, { type: 'transfer-leader', toStore: store }, world)
       );
     },
     perform: ({ region, store }, on) => ask(region, { type: 'transfer-leader', toStore: store }, on),
@@ -69,15 +70,15 @@ export const REGION_HANDLERS = {
     whyNot: ({ region, from, to }, at) => whyChangePeers(region, { type: 'move-peer', from, to }, to, at),
     perform: ({ region, from, to }, on) => ask(region, { type: 'move-peer', from, to }, on),
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 function ask(id: RegionId, step: Step | Order, { world, give }: ActionContext): void {
-  give(['operator', must(regionOf(id, world), 'a Region that PD knows'), step]);
+  give(['operator', must(regionKnownToPd(id, world), 'a Region that PD knows'), step]);
 }
 
 /** Returns the default target of a merge, which is the next Region in key order; null if there is none. */
-export function mergeTarget(id: RegionId, world: World): Region | null {
-  const source = regionOf(id, world);
+export function defaultMergeTarget(id: RegionId, world: World): Region | null {
+  const source = regionKnownToPd(id, world);
   if (source === null || source.endKey === '') return null;
   const after = pdOf(world)
     .state.regions()
@@ -86,11 +87,11 @@ export function mergeTarget(id: RegionId, world: World): Region | null {
 }
 
 function targetOf(id: RegionId, target: RegionId | undefined, world: World): Region | null {
-  return target === undefined ? mergeTarget(id, world) : regionOf(target, world);
+  return target === undefined ? defaultMergeTarget(id, world) : regionKnownToPd(target, world);
 }
 
 /** Returns a Region as PD knows it; null if PD does not. */
-export function regionOf(id: RegionId, world: World): Region | null {
+export function regionKnownToPd(id: RegionId, world: World): Region | null {
   return pdOf(world).state.regionById(id)?.region ?? null;
 }
 
@@ -107,12 +108,12 @@ function whyChangePeers(
 ): RefusalStatement | null {
   const down = whyNoPd(world);
   if (down !== null) return down;
-  const region = regionOf(id, world);
+  const region = regionKnownToPd(id, world);
   if (region === null) return ['no.region', id];
   if (target !== null && peerOnStore(region, target) === null) {
     if (!storeIds(world).includes(target)) return ['no.store', target];
     // A new replica on a store that cannot answer would never catch up.
-    const away = whyDown(storeProcess(target), world);
+    const away = whyProcessIsNotUp(storeProcess(target), world);
     if (away !== null) return away;
   }
   return whyPd(id, order, world);

@@ -1,15 +1,15 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { frontendOf } from '../../model/streaming/spec.ts';
+import { frontendProcessOf } from '../../model/streaming/spec.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { ClientDo, ClientStatement, ReadOnce, SubmitDdl } from '../../systems/client/msg.ts';
-import { CLIENT } from '../servers/clients.ts';
+import { FIRST_CLIENT_ID } from '../servers/clients.ts';
 import type { OrderPlan } from './plan.ts';
-import { whyDown } from './refusals.ts';
+import { whyProcessIsNotUp } from './refusals.ts';
 
 /** The plans for requests whose answer appears as a trace record. `incarnation` is the process's incarnation when the request is sent. */
 export const REQUEST_PLANS = {
-  typed: (message: ClientDo | ClientStatement | ReadOnce, incarnation: number, client = CLIENT) =>
+  typed: (message: ClientDo | ClientStatement | ReadOnce, incarnation: number, client = FIRST_CLIENT_ID) =>
     request(
       client,
       message,
@@ -18,7 +18,7 @@ export const REQUEST_PLANS = {
     ),
   ddl: (message: SubmitDdl) =>
     request(
-      CLIENT,
+      FIRST_CLIENT_ID,
       message,
       null,
       (event) => event.kind === 'ddl.done' && event.version === message.job.version,
@@ -29,7 +29,9 @@ export const REQUEST_PLANS = {
       message,
       incarnation,
       (event) =>
-        event.kind === 'stream.answered' && frontendOf(event.stream) === process && event.text === text,
+        event.kind === 'stream.answered' &&
+        frontendProcessOf(event.stream) === process &&
+        event.text === text,
     ),
 };
 
@@ -47,7 +49,7 @@ function request(
       const asked = world.process(process);
       if (incarnation !== null && (asked.health === 'down' || asked.incarnation !== incarnation))
         return { fails: ['no.answer-before-crash', process] };
-      return { waits: whyDown(process, world) ?? ['no.answer-yet', process] };
+      return { waits: whyProcessIsNotUp(process, world) ?? ['no.answer-yet', process] };
     },
   };
 }

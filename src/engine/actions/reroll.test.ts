@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { reachable } from '../../base/reachable.ts';
+import { reachableObjects } from '../../base/reachable.ts';
 import type { Rng } from '../../base/rng.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { createCore } from '../core.ts';
+import { createEngineCore } from '../core.ts';
 
 const S = US_PER_S;
 const STORY = must(libraryDoc('pd-failover-and-back'), 'the story');
@@ -16,7 +16,7 @@ function isStream(value: unknown): value is Rng {
 }
 
 function coreOf(commands: ScenarioDoc['commands'], history = false) {
-  const built = createCore({ ...STORY, commands }, { history });
+  const built = createEngineCore({ ...STORY, commands }, { history });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }
@@ -39,8 +39,8 @@ test('it reaches every stream of the world, and none that a copy shares', () => 
   const core = coreOf([]);
   core.advance(S);
   const { world } = core.runAtCursor;
-  const shared = reachable(world.clone());
-  const streams = [...reachable(world)].filter(isStream);
+  const shared = reachableObjects(world.clone());
+  const streams = [...reachableObjects(world)].filter(isStream);
   const before = streams.map((stream) => stream.clone().next());
   world.reroll(1);
   const unchanged = streams.map((stream, i) => stream.clone().next() === before[i]);

@@ -11,7 +11,7 @@ const ROLES = new Map<unknown, (world: World) => ProcessId | undefined>([
 ]);
 
 /** Returns the action with each role name replaced by the process that has the role now. */
-export function withRolesFilled(action: Action, world: World): Action {
+export function resolveProcessRoles(action: Action, world: World): Action {
   const filled = <T>(value: T) => ROLES.get(value)?.(world) ?? value;
   if ('process' in action && ROLES.has(action.process)) return { ...action, process: filled(action.process) };
   if (action.do !== 'fault' || !Object.values(action.with).some((value) => ROLES.has(value))) return action;

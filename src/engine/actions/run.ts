@@ -2,14 +2,14 @@ import { must } from '../../base/assert.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { type KeyRange, rangeContains } from '../../model/region.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { lightLoadOf, steadyWorkloadsOf } from '../../scenario/workloads/steady.ts';
+import { fallbackWorkloadOf, steadyWorkloadsOf } from '../../scenario/workloads/steady.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientBurst, ClientContinue } from '../../systems/client/index.ts';
-import { CLIENT, clientProcesses } from '../servers/clients.ts';
-import type { Handlers } from './handler.ts';
+import { FIRST_CLIENT_ID, clientProcesses } from '../servers/clients.ts';
+import type { ActionHandlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
-import { whyDown, whyNoPd } from './refusals.ts';
-import { regionOf } from './regions.ts';
+import { whyProcessIsNotUp, whyNoPd } from './refusals.ts';
+import { regionKnownToPd } from './regions.ts';
 
 export const RUN_HANDLERS = {
   continueRun: {
@@ -28,20 +28,20 @@ export const RUN_HANDLERS = {
     whyNot: ({ region: id }, { world, standing }) => {
       if (standing.lost) return ['no.upstream-left'];
       if (standing.demand !== null) return ['no.recovery-demanded'];
-      const down = whyDown(CLIENT, world) ?? whyNoPd(world);
+      const down = whyProcessIsNotUp(FIRST_CLIENT_ID, world) ?? whyNoPd(world);
       if (down !== null) return down;
-      const region = regionOf(id, world);
+      const region = regionKnownToPd(id, world);
       if (region === null) return ['no.region', id];
       return prefixIn(region) === undefined ? ['no.raw-keys-in', id] : null;
     },
     perform: ({ region, perSecond, forUs }, { world, progress }) => {
-      const prefix = must(prefixIn(must(regionOf(region, world), 'the hot Region')), 'a prefix');
+      const prefix = must(prefixIn(must(regionKnownToPd(region, world), 'the hot Region')), 'a prefix');
       const order: ClientBurst = { kind: 'client.burst', bytes: ORDER_BYTES, prefix, perSecond, forUs };
       progress.expectBurst();
-      tell(CLIENT, order, world);
+      tell(FIRST_CLIENT_ID, order, world);
     },
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 /** Returns a prefix whose raw keys all lie in the range. Changefeeds often begin at `a`, so a prefix that starts there is preferred. */
 function prefixIn(range: KeyRange): string | undefined {
@@ -54,7 +54,7 @@ function prefixIn(range: KeyRange): string | undefined {
 export function continueLoads(scenario: ScenarioDoc, world: World): void {
   const workloads = steadyWorkloadsOf(scenario);
   for (const { id, health } of clientProcesses(world)) {
-    const added = id === CLIENT ? lightLoadOf(scenario) : null;
+    const added = id === FIRST_CLIENT_ID ? fallbackWorkloadOf(scenario) : null;
     const order: ClientContinue = { kind: 'client.continue', bytes: ORDER_BYTES, workloads, added };
     if (health === 'up') tell(id, order, world);
   }

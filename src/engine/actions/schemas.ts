@@ -1,22 +1,22 @@
 import { assert } from '../../base/assert.ts';
 import { ddlStatement } from '../../formats/ddl.ts';
-import { planJob, schemaAfter } from '../../model/schema.ts';
+import { planDdlJob, schemaAfter } from '../../model/schema.ts';
 import type { SubmitDdl } from '../../systems/client/msg.ts';
-import { CLIENT } from '../servers/clients.ts';
-import type { Handlers } from './handler.ts';
+import { FIRST_CLIENT_ID } from '../servers/clients.ts';
+import type { ActionHandlers } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
-import { whyDown } from './refusals.ts';
+import { whyProcessIsNotUp } from './refusals.ts';
 
 /** The handler of `ddl`. The first client plays the TiDB server that runs schema changes. */
 export const SCHEMA_HANDLERS = {
   ddl: {
     whyNot: (action, { scenario, world, standing }) => {
       if (scenario.cluster.tables === undefined) return ['no.job-table'];
-      const job = planJob(standing.schema, action);
-      return job.ok ? whyDown(CLIENT, world) : job.error;
+      const job = planDdlJob(standing.schema, action);
+      return job.ok ? whyProcessIsNotUp(FIRST_CLIENT_ID, world) : job.error;
     },
     perform: (action, { standing, give }) => {
-      const planned = planJob(standing.schema, action);
+      const planned = planDdlJob(standing.schema, action);
       assert(planned.ok, 'a job that was not refused');
       const job = planned.value;
       standing.schema = schemaAfter(standing.schema, job);
@@ -25,4 +25,4 @@ export const SCHEMA_HANDLERS = {
       give(['ddl', order]);
     },
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;

@@ -8,7 +8,7 @@ import type { RemoveFailedStores } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { joinStore, storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { zoneIds } from '../servers/zones.ts';
-import type { Handlers } from './handler.ts';
+import type { ActionHandlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
 import { whyNoPd } from './refusals.ts';
 import { beginRollingRestart } from './rolling-restart.ts';
@@ -91,7 +91,7 @@ export const STORE_HANDLERS = {
     },
     perform: ({ store }, { world }) => wipe(store, world),
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 function wipe(store: StoreId, world: World): void {
   const process = world.process(storeProcess(store));

@@ -1,25 +1,25 @@
 import { typedActionText } from '../../model/actions/raw.ts';
 import type { ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import { recordKey } from '../../model/record-key.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { BankWorkload } from '../../scenario/workloads/bank.ts';
 import type { ClientStatement } from '../../systems/client/index.ts';
-import { CLIENT, clientProcesses } from '../servers/clients.ts';
-import type { Handlers, ActionSituation, ActionContext } from './handler.ts';
+import { FIRST_CLIENT_ID, clientProcesses } from '../servers/clients.ts';
+import type { ActionHandlers, ActionSituation, ActionContext } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
-import { whyDown } from './refusals.ts';
+import { whyProcessIsNotUp } from './refusals.ts';
 
 /** Handlers of the statements of named transactions. Each is passed to the transaction's client. */
 export const TXN_HANDLERS = {
   txnBegin: {
-    whyNot: ({ txn, process = CLIENT }, at) =>
+    whyNot: ({ txn, process = FIRST_CLIENT_ID }, at) =>
       whyNoClient(process, at) ??
-      (at.standing.txns.has(txn) ? ['no.txn-name', txn] : whyDown(process, at.world)),
+      (at.standing.txns.has(txn) ? ['no.txn-name', txn] : whyProcessIsNotUp(process, at.world)),
     perform: (action, on) => {
-      const { txn, mode = 'pessimistic', process = CLIENT } = action;
+      const { txn, mode = 'pessimistic', process = FIRST_CLIENT_ID } = action;
       on.standing.txns = new Map(on.standing.txns).set(txn, { process, isEnded: false });
       send(action, { type: 'begin', mode }, on);
     },
@@ -28,7 +28,7 @@ export const TXN_HANDLERS = {
     whyNot: (action, at) => whyNotOpen(action.txn, at) ?? whyNotUpdate(action, at),
     perform: (action, on) => {
       const { rowBytes: noteBytes = 0, amount } = action;
-      const keys = accountsOf(action).map((account) => recordKey(ACCOUNTS.id, account));
+      const keys = accountsOf(action).map((account) => recordKey(ACCOUNTS_TABLE.id, account));
       send(action, { type: 'update', keys, noteBytes, ...(amount !== undefined && { amount }) }, on);
     },
   },
@@ -40,7 +40,7 @@ export const TXN_HANDLERS = {
     whyNot: ({ txn }, at) => whyNotOpen(txn, at),
     perform: (action, on) => end(action, 'rollback', on),
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 /**
  * Rolls back every open named transaction. An open transaction may legitimately hold its locks for an hour, so progress could not be
@@ -79,7 +79,7 @@ function send(
 }
 
 function clientOf(txn: string, { standing }: ActionSituation): ProcessId {
-  return standing.txns.get(txn)?.process ?? CLIENT;
+  return standing.txns.get(txn)?.process ?? FIRST_CLIENT_ID;
 }
 
 function accountsOf({ account, rows = 1, to }: ActionOf['txnUpdate']): number[] {
@@ -96,7 +96,7 @@ function banksOf(process: ProcessId, { scenario, world }: ActionSituation): Bank
 function whyNoClient(process: ProcessId, at: ActionSituation): RefusalStatement | null {
   const clients = clientProcesses(at.world)
     .map(({ id }) => id)
-    .filter((id) => !isReader(id) && banksOf(id, at).length > 0);
+    .filter((id) => !isReadClient(id) && banksOf(id, at).length > 0);
   if (clients.length === 0) return ['no.bank'];
   return clients.includes(process) ? null : ['no.txn-client', process, clients.join(', ')];
 }
@@ -104,7 +104,7 @@ function whyNoClient(process: ProcessId, at: ActionSituation): RefusalStatement 
 function whyNotOpen(txn: string, { standing, world }: ActionSituation): RefusalStatement | null {
   const known = standing.txns.get(txn);
   if (known === undefined) return ['no.txn', txn];
-  return known.isEnded ? ['no.txn-ended', txn] : whyDown(known.process, world);
+  return known.isEnded ? ['no.txn-ended', txn] : whyProcessIsNotUp(known.process, world);
 }
 
 function whyNotUpdate(action: ActionOf['txnUpdate'], at: ActionSituation): RefusalStatement | null {

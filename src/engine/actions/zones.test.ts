@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { engineAt, FIRST_LIGHT, refusalText } from '../testing.ts';
+import { engineAt, FULL_CLUSTER_SCENARIO, refusalText } from '../testing.ts';
 
 test('a zone goes down and comes up as a whole, clients excepted; what changes nothing is refused', () => {
-  const engine = engineAt(FIRST_LIGHT, 2_000_000);
+  const engine = engineAt(FULL_CLUSTER_SCENARIO, 2_000_000);
   const health = () =>
     engine
       .frame()

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { maxAnalysisCopies } from './analysis-history.ts';
-import { engineOf, FIRST_LIGHT, storyOf } from '../testing.ts';
-import { indexToDrop } from '../history/thinning.ts';
+import { engineOf, FULL_CLUSTER_SCENARIO, storyOf } from '../testing.ts';
+import { snapshotIndexToDrop } from '../history/thinning.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -10,12 +10,12 @@ const BROKEN = storyOf('rawkv-case-3-3-transfer', { rules: { off: ['R-FLUSH-LEAD
 
 describe('what is known of a run', () => {
   test('a report and a picture of the past are those of a run that never went further', () => {
-    const engine = engineOf(FIRST_LIGHT);
+    const engine = engineOf(FULL_CLUSTER_SCENARIO);
     engine.advance(14 * S);
     // The trace is longer than the gap between two copies of the analysis, so a seek resumes from a copy.
     expect(engine.traceLength).toBeGreaterThan(8_000);
     for (const moment of [13_579 * MS, 2_345 * MS, 13_600 * MS]) {
-      const straight = engineOf(FIRST_LIGHT);
+      const straight = engineOf(FULL_CLUSTER_SCENARIO);
       straight.advance(moment);
       engine.seek(moment);
       expect(engine.report()).toEqual(straight.report());
@@ -73,7 +73,8 @@ test('however long a run is, a copy of the analysis stays on the way: not all is
   const places = [0];
   for (let length = between; length <= 16_000_000; length += between) {
     places.push(length);
-    while (places.length > maxAnalysisCopies(404, length)) places.splice(indexToDrop(places, between), 1);
+    while (places.length > maxAnalysisCopies(404, length))
+      places.splice(snapshotIndexToDrop(places, between), 1);
     expect(places.length).toBeGreaterThanOrEqual(Math.min(3, length / between + 1));
   }
   const [, onTheWay] = places;

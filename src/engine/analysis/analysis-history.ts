@@ -4,15 +4,15 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { lostChangesOf } from '../outcome/delivery.ts';
+import { lostChangeCount } from '../outcome/delivery.ts';
 import type { CheckTotals } from '../outcome/effects.ts';
-import { Analysis } from './analysis.ts';
+import { RunAnalysis } from './analysis.ts';
 import type { CheckResults } from './findings.ts';
-import { Findings } from './findings.ts';
+import { CheckResultLog } from './findings.ts';
 import type { Keyframes } from '../history/keyframes.ts';
 import type { Run, RunChecker } from '../run/run.ts';
-import { SAMPLE_US } from '../run/rates.ts';
-import { indexToDrop } from '../history/thinning.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import { snapshotIndexToDrop } from '../history/thinning.ts';
 
 /** The number of trace records between two saved copies of the analysis. Checking this many records again takes well under a second. */
 const RECORDS_BETWEEN = 8_000;
@@ -51,10 +51,10 @@ const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
  * When the future is discarded, the analysis is recomputed from a copy made before that point.
  */
 export class AnalysisHistory implements RunChecker {
-  private now: Analysis;
-  private readonly findings = new Findings();
+  private now: RunAnalysis;
+  private readonly findings = new CheckResultLog();
   /** Copies of the analysis, oldest first; the first has read no record. Empty if the run keeps no history. */
-  private readonly copies: Analysis[] = [];
+  private readonly copies: RunAnalysis[] = [];
   private readonly peers: number;
 
   constructor(
@@ -62,7 +62,7 @@ export class AnalysisHistory implements RunChecker {
     private readonly history: boolean,
     checks?: readonly string[],
   ) {
-    this.now = new Analysis(scenario, history, checks);
+    this.now = new RunAnalysis(scenario, history, checks);
     const { splitKeys, replicas, recovery } = scenario.cluster;
     this.peers = (splitKeys.length + 1) * (replicas + (recovery?.replicas ?? 0));
     if (history) this.copies.push(this.now.clone());
@@ -70,7 +70,7 @@ export class AnalysisHistory implements RunChecker {
   }
 
   /** The analysis up to the newest record, wherever the playhead is. */
-  get analysis(): Analysis {
+  get analysis(): RunAnalysis {
     return this.now;
   }
 
@@ -102,7 +102,7 @@ export class AnalysisHistory implements RunChecker {
 
   harmAt(at: SimTime): CheckTotals {
     const { checks, caveats } = this.findings.standingAt(at);
-    return { checks, lost: lostChangesOf(caveats) };
+    return { checks, lost: lostChangeCount(caveats) };
   }
 
   violations({ world }: Run): readonly Violation[] {
@@ -127,7 +127,7 @@ export class AnalysisHistory implements RunChecker {
     copies.push(now.clone());
     while (copies.length > maxAnalysisCopies(this.peers, now.length))
       copies.splice(
-        indexToDrop(
+        snapshotIndexToDrop(
           copies.map(({ length }) => length),
           RECORDS_BETWEEN,
         ),
@@ -136,15 +136,15 @@ export class AnalysisHistory implements RunChecker {
   }
 
   /** Returns the analysis at the run's current position. For a position in the past, it is recomputed by a replay from the nearest copy. */
-  chronicleAt(run: Run, keyframes: Keyframes): Analysis {
+  chronicleAt(run: Run, keyframes: Keyframes): RunAnalysis {
     const length = run.world.traceLength;
     if (this.now.length === length && this.now.sampledAt === run.sampledAt) return this.now;
     let place = this.copies.length - 1;
-    while (place > 0 && !isBefore(this.copies[place] as Analysis, run)) place--;
-    const analysis = (this.copies[place] as Analysis).clone();
+    while (place > 0 && !isBefore(this.copies[place] as RunAnalysis, run)) place--;
+    const analysis = (this.copies[place] as RunAnalysis).clone();
     const { findings } = this;
     // Of two keyframes at the same record, start from the one that precedes the analysis's next sample.
-    const samplesNextAt = analysis.sampledAt + SAMPLE_US;
+    const samplesNextAt = analysis.sampledAt + SAMPLE_INTERVAL_US;
     const replay = keyframes.before(
       analysis.length + 1,
       Math.min(run.world.now, samplesNextAt - 1),
@@ -169,7 +169,7 @@ export class AnalysisHistory implements RunChecker {
   cut(run: Run, keyframes: Keyframes): void {
     this.now = this.chronicleAt(run, keyframes);
     this.findings.truncate(run.world.traceLength);
-    while (this.copies.length > 1 && !isBefore(this.copies[this.copies.length - 1] as Analysis, run))
+    while (this.copies.length > 1 && !isBefore(this.copies[this.copies.length - 1] as RunAnalysis, run))
       this.copies.pop();
   }
 
@@ -185,6 +185,6 @@ export function maxAnalysisCopies(peers: number, records: number): number {
   return Math.min(COPIES_MAX, Math.max(COPIES_MIN, Math.floor(COPIES_BYTES_MAX / oneBytes)));
 }
 
-function isBefore(analysis: Analysis, { world, sampledAt }: Run): boolean {
+function isBefore(analysis: RunAnalysis, { world, sampledAt }: Run): boolean {
   return analysis.length <= world.traceLength && analysis.sampledAt <= sampledAt;
 }

@@ -9,8 +9,8 @@ import {
 } from '../../checks/index.ts';
 import type { CheckSpec, Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import type { MarkRow } from '../../model/series.ts';
-import { isReader } from '../../model/reads.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
+import { isReadClient } from '../../model/reads.ts';
 import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -18,20 +18,20 @@ import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import {
-  hasReaders,
+  hasReadWorkloads,
   hasTransactions,
-  readersOf,
+  readWorkloadsOf,
   writesRawKeys,
   writesRows,
 } from '../../scenario/workloads/traits.ts';
-import { sampleReaders } from '../reads/index.ts';
+import { sampleReadLatencies } from '../reads/index.ts';
 import { crossZoneBytesOf } from '../run/rates.ts';
 import { CaptionTracker } from '../run/caption-tracker.ts';
-import { farthestUs } from '../../scenario/document/distances.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { longestRoundTripUs } from '../../scenario/document/distances.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { configDeviationsOf } from '../../scenario/document/deviations.ts';
-import { Alerts } from '../metrics/alerts.ts';
-import { Collector } from '../metrics/collector.ts';
+import { AlertEvaluator } from '../metrics/alerts.ts';
+import { MetricsCollector } from '../metrics/collector.ts';
 import {
   AckedWrites,
   changefeedIntoDatabase,
@@ -41,17 +41,17 @@ import {
 import { StreamStats } from '../streaming/index.ts';
 import type { CheckResults } from './findings.ts';
 import { HeatMapRecorder } from './heat.ts';
-import { ImportedClusterCounter } from './imported-counter.ts';
+import { ImportedRegionCounter } from './imported-counter.ts';
 import { CheckRunner } from './check-runner.ts';
 import { CrossZoneLagMeter } from './cross-zone-lag.ts';
-import { Series } from './series.ts';
+import { MetricSeries } from './series.ts';
 import { TransactionMeter } from './transactions.ts';
-import { Totals } from './totals.ts';
-import { lagUs, pdTimeUs } from '../run/monitors.ts';
+import { RunTotals } from './totals.ts';
+import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
 import type { ReaderTotals } from '../reads/index.ts';
-import { Observations } from '../figures/observations.ts';
+import { TimedObservations } from '../figures/observations.ts';
 import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
 
@@ -66,22 +66,22 @@ const INCIDENTS_MAX = 500;
  * The checks, measurements and timeline marks of a whole run, up to the newest record. Reads each record and each sample once, in order,
  * and never changes the run.
  */
-export class Analysis {
+export class RunAnalysis {
   readonly judges: CheckRunner;
-  readonly series: Series;
+  readonly series: MetricSeries;
   readonly heat: HeatMapRecorder;
-  readonly totals: Totals;
+  readonly totals: RunTotals;
   /** Answered operations, and the latencies of change capture and of replication. Collected only for the web UI. */
-  readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', Observations>>;
-  readonly collector: Collector;
-  readonly alerts: Alerts;
+  readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', TimedObservations>>;
+  readonly collector: MetricsCollector;
+  readonly alerts: AlertEvaluator;
   readonly streams: StreamStats | null;
   readonly transactions: TransactionMeter;
   /** When each open transaction got its start ts, by request id; removed at its first read. */
   private readonly reading: Map<number, SimTime>;
   /** Counts the Regions and replicas of a cluster imported from a real one, for the web UI; null in any other run. */
-  readonly counter: ImportedClusterCounter | null;
-  marks: readonly MarkRow[] = [];
+  readonly counter: ImportedRegionCounter | null;
+  marks: readonly TimeAxisMark[] = [];
   incidents: readonly { readonly at: SimTime; readonly event: TraceEvent }[] = [];
   /** The number of trace records read. */
   length = 0;
@@ -107,20 +107,20 @@ export class Analysis {
     scenario: ScenarioDoc,
     forPage: boolean,
     private readonly checks?: readonly string[],
-    from: Analysis | null = null,
+    from: RunAnalysis | null = null,
   ) {
     this.scenario = scenario;
     this.forPage = forPage;
     this.judges = from?.judges.clone() ?? createCheckRunner(scenario, checks);
     const { basis } = this.judges;
     this.counter =
-      forPage && isImported(scenario) ? new ImportedClusterCounter(scenario, from?.counter) : null;
+      forPage && isImportedScenario(scenario) ? new ImportedRegionCounter(scenario, from?.counter) : null;
     this.freshness = new CrossZoneLagMeter(
       scenario.cluster.stores.map(({ az: zone }) => zone),
       basis.rows,
     );
-    const copy = (name: keyof Analysis['observations']) =>
-      from?.observations[name].clone() ?? new Observations();
+    const copy = (name: keyof RunAnalysis['observations']) =>
+      from?.observations[name].clone() ?? new TimedObservations();
     this.observations = {
       reads: copy('reads'),
       answers: copy('answers'),
@@ -134,11 +134,11 @@ export class Analysis {
     if (from === null) {
       this.streams = scenario.cluster.streaming === undefined ? null : new StreamStats(scenario);
       this.beats = CaptionTracker.of(scenario.beats);
-      this.series = new Series();
+      this.series = new MetricSeries();
       this.heat = new HeatMapRecorder();
-      this.totals = new Totals();
-      this.collector = new Collector(hasRawKeys(scenario));
-      this.alerts = new Alerts(configDeviationsOf(scenario.config).factor);
+      this.totals = new RunTotals();
+      this.collector = new MetricsCollector(hasRawKeys(scenario));
+      this.alerts = new AlertEvaluator(configDeviationsOf(scenario.config).factor);
       this.losses = new DisasterLosses(
         new AckedWrites(basis, changefeedIntoDatabase(scenario)?.id),
         changefeedWithSyncpoints(scenario)?.id ?? null,
@@ -163,8 +163,8 @@ export class Analysis {
     this.readers = from.readers;
   }
 
-  clone(): Analysis {
-    return new Analysis(this.scenario, this.forPage, this.checks, this);
+  clone(): RunAnalysis {
+    return new RunAnalysis(this.scenario, this.forPage, this.checks, this);
   }
 
   /**
@@ -209,7 +209,7 @@ export class Analysis {
     };
   }
 
-  /** Samples lags, outages and traffic. Called every `SAMPLE_US` of simulated time. */
+  /** Samples lags, outages and traffic. Called every `SAMPLE_INTERVAL_US` of simulated time. */
   sample(run: Run): void {
     const { world, watch } = run;
     const { lags, patience, rehearsal, service } = watch;
@@ -217,8 +217,8 @@ export class Analysis {
     const { now } = world;
     this.sampledAt = now;
     this.streams?.sample(world, this.series);
-    if (hasReaders(this.scenario))
-      this.readers = sampleReaders(this.scenario, world, patience.waitsUs, this.series, this.readers);
+    if (hasReadWorkloads(this.scenario))
+      this.readers = sampleReadLatencies(this.scenario, world, patience.waitsUs, this.series, this.readers);
     const [outage, ...more] = service.outages.all.filter(
       ({ hasMajority, noticedAt }) => hasMajority && noticedAt === now,
     );
@@ -234,7 +234,7 @@ export class Analysis {
     }
     if (this.forPage) {
       const pdNowUs = pdTimeUs(world);
-      this.heat.sample(now, (ts) => Math.max(0, lagUs(pdNowUs, ts)) / US_PER_MS);
+      this.heat.sample(now, (ts) => Math.max(0, tsLagUs(pdNowUs, ts)) / US_PER_MS);
     }
     for (const { ageUs } of changefeedLags(run).values()) this.series.onLags(now, resolvedUs, ageUs);
     if (checkpointUs < 0) return;
@@ -313,7 +313,7 @@ export class Analysis {
 
   /** Counts a transaction's read. The latency of a dedicated read client is left out, because each such client has its own statistics. */
   private onTxnRead({ client, request, keys }: EventOf<'txn.read'>, at: SimTime): void {
-    if (isReader(client)) {
+    if (isReadClient(client)) {
       this.onAnswer(at);
       this.onRead(at);
     } else if (keys.length > 0) this.totals.read.add(at - (this.reading.get(request) ?? at));
@@ -411,8 +411,8 @@ export class Analysis {
 
   private mark(
     at: SimTime,
-    kind: MarkRow['kind'],
-    says: MarkRow['says'],
+    kind: TimeAxisMark['kind'],
+    says: TimeAxisMark['says'],
     command: number | null = null,
   ): void {
     if (this.marks.length < MARKS_MAX) this.marks = [...this.marks, { at, kind, says, command }];
@@ -428,7 +428,7 @@ export class Analysis {
 const TOLD_BY_EFFECT: readonly string[] = ['fault', 'heal', 'kill', 'restart', 'pause', 'resume'];
 
 /** The kind of timeline mark for actions that break or repair a process. Any other action is marked as an operator's command. */
-const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
+const MARK_OF: Readonly<Partial<Record<string, TimeAxisMark['kind']>>> = {
   kill: 'fault',
   disaster: 'fault',
   pause: 'fault',
@@ -448,8 +448,10 @@ export function createCheckRunner(scenario: ScenarioDoc, checks?: readonly strin
       hasPoints(scenario),
       scenario.cluster.changefeeds,
       scenario.cluster.tables,
-      hasReaders(scenario) ? Math.max(...readersOf(scenario).map(({ stalenessUs }) => stalenessUs)) : null,
-      farthestUs(scenario),
+      hasReadWorkloads(scenario)
+        ? Math.max(...readWorkloadsOf(scenario).map(({ stalenessUs }) => stalenessUs))
+        : null,
+      longestRoundTripUs(scenario),
     ),
     checksOf(scenario, checks),
   );
@@ -463,7 +465,7 @@ function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): re
     ...COMMON_CHECKS,
     ...(cluster.tables !== undefined ? SCHEMA_CHECKS : []),
     ...(cluster.streaming !== undefined ? STREAM_CHECKS : []),
-    ...(hasReaders(scenario) ? [safeTsSound] : []),
+    ...(hasReadWorkloads(scenario) ? [safeTsSound] : []),
     ...(hasTransactions(scenario) ? TXN_CHECKS : []),
   ];
 }

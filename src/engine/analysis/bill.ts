@@ -6,10 +6,10 @@ const CENTS_PER_USD = 100;
 const S_PER_MONTH = 30 * 86_400;
 
 /** The cost in US dollars of sending `bytes` between zones. */
-export function usdOf(bytes: number, { config }: ScenarioDoc): number {
+export function crossZoneCostUsd(bytes: number, { config }: ScenarioDoc): number {
   return (bytes / BYTES_PER_GB) * (config.replication.centsPerGb / CENTS_PER_USD);
 }
 
 export function usdPerMonth(bytesPerS: number, scenario: ScenarioDoc): number {
-  return usdOf(bytesPerS * S_PER_MONTH, scenario);
+  return crossZoneCostUsd(bytesPerS * S_PER_MONTH, scenario);
 }

@@ -1,5 +1,5 @@
 import { QuantileSketch } from '../../base/sketch.ts';
-import type { AgeId, ReadId } from '../../model/series.ts';
+import type { ViewAgeSeriesId, ReadSeriesId } from '../../model/series.ts';
 import { MIN_WRITES_FOR_MEAN } from '../../model/figure-table.ts';
 
 /** Bytes sent between zones and writes answered, as totals since the run began. */
@@ -15,7 +15,7 @@ export function bytesPerWrite(before: TrafficTotals | null, after: TrafficTotals
 }
 
 /** The measurements of one interval of simulated time. */
-export class Bucket {
+export class MetricsBucket {
   writes = 0;
   reads = 0;
   write = new QuantileSketch();
@@ -30,15 +30,15 @@ export class Bucket {
   atRiskUs = -1;
   sent: TrafficTotals | null = null;
   /** The largest age of each materialized view, and the largest latency of each read client, in µs. */
-  peaks: Map<AgeId | ReadId, number> | null = null;
+  peaks: Map<ViewAgeSeriesId | ReadSeriesId, number> | null = null;
 
-  onPeak(id: AgeId | ReadId, us: number): void {
+  onPeak(id: ViewAgeSeriesId | ReadSeriesId, us: number): void {
     this.peaks ??= new Map();
     this.peaks.set(id, Math.max(us, this.peaks.get(id) ?? 0));
   }
 
   /** Adds the measurements of `other`, which must be the later bucket. */
-  merge(other: Bucket): void {
+  merge(other: MetricsBucket): void {
     this.writes += other.writes;
     this.reads += other.reads;
     this.write.merge(other.write);
@@ -52,8 +52,8 @@ export class Bucket {
     this.sent = other.sent ?? this.sent;
   }
 
-  clone(): Bucket {
-    const copy = new Bucket();
+  clone(): MetricsBucket {
+    const copy = new MetricsBucket();
     copy.merge(this);
     return copy;
   }

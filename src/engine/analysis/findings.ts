@@ -1,5 +1,5 @@
 import type { TargetBacklog, KeyComparison, TargetComparison, Violation } from '../../checks/index.ts';
-import type { ImportedCounts } from '../../model/imported-counts.ts';
+import type { ImportedRegionCounts } from '../../model/imported-counts.ts';
 import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -26,7 +26,7 @@ export interface CheckResults {
   /** Why the most recent recovery tool gave up; null if none did. */
   readonly gaveUp: ToolError | null;
   readonly isRecoveringUnsafely: boolean;
-  readonly counts: ImportedCounts | null;
+  readonly counts: ImportedRegionCounts | null;
 }
 
 const NOTHING: Omit<CheckResults, 'checks'> = {
@@ -63,7 +63,7 @@ interface Stood {
  * The violations and check results of a run, by position in the trace. Replays and frames of the past read them instead of running the
  * checks again.
  */
-export class Findings {
+export class CheckResultLog {
   private found: RecordViolations[] = [];
   private stood: Stood[] = [];
   /** For each saved check result in `stood`, the counts of all checks: evaluations, then violations. */

@@ -1,14 +1,14 @@
-import { samePlain } from '../../base/same.ts';
-import type { ImportedCounts, CountPoint } from '../../model/imported-counts.ts';
+import { isDeepEqual } from '../../base/same.ts';
+import type { ImportedRegionCounts, OutageProgressPoint } from '../../model/imported-counts.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import type { RehearsalProgress } from '../../model/rehearsal.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rehearsesRestart, storesAtStart, realRegionCountOf } from '../../scenario/document/imported.ts';
+import { rehearsesRestart, initialStoreCounts, realRegionCountOf } from '../../scenario/document/imported.ts';
 import type { World } from '../../sim/world.ts';
 import { whyNoPd } from '../actions/refusals.ts';
-import type { GapInterval } from '../outcome/gaps.ts';
+import type { ServiceGapInterval } from '../outcome/gaps.ts';
 import { pdOf } from '../servers/pd.ts';
 import { regionExistsAmong, regionsOf } from '../servers/regions.ts';
 import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
@@ -20,21 +20,21 @@ import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
 const PATIENCE_US = 2 * US_PER_S;
 
 /** Counts the Regions, replicas and leaders of an imported cluster at every sample. */
-export class ImportedClusterCounter {
-  counts: ImportedCounts;
+export class ImportedRegionCounter {
+  counts: ImportedRegionCounts;
   /** The points of the progress curve, one for each change of a count. */
-  private points: CountPoint[] = [{ at: 0, stopped: 0, done: 0 }];
+  private points: OutageProgressPoint[] = [{ at: 0, stopped: 0, done: 0 }];
 
   constructor(
     private readonly scenario: ScenarioDoc,
-    from: ImportedClusterCounter | null = null,
+    from: ImportedRegionCounter | null = null,
   ) {
     this.counts = from?.counts ?? firstCounts(scenario);
     if (from === null) return;
     this.points = from.points.slice();
   }
 
-  sample(world: World, gaps: readonly GapInterval[], rehearsal: RehearsalProgress | null): void {
+  sample(world: World, gaps: readonly ServiceGapInterval[], rehearsal: RehearsalProgress | null): void {
     const { scenario, counts: before } = this;
     const { now } = world;
     const { regions, leaders } = survey(world);
@@ -75,14 +75,14 @@ export class ImportedClusterCounter {
       obstacle,
     };
     // The counts of every sample are kept for seeking back, so unchanged counts reuse the previous object.
-    if (!samePlain(before, counts))
-      this.counts = samePlain(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
+    if (!isDeepEqual(before, counts))
+      this.counts = isDeepEqual(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
     const last = this.points.at(-1);
     if (last?.stopped !== count || last.done !== done) this.points.push({ at: now, stopped: count, done });
   }
 
   /** Returns the curve of the whole run in about `max` points. Thinning preserves the peaks. */
-  curve(max: number): readonly CountPoint[] {
+  curve(max: number): readonly OutageProgressPoint[] {
     const { points } = this;
     if (points.length <= max) return points.slice();
     const step = Math.ceil((2 * points.length) / Math.max(2, max));
@@ -96,8 +96,8 @@ export class ImportedClusterCounter {
   }
 }
 
-function firstCounts(scenario: ScenarioDoc): ImportedCounts {
-  const stores = storesAtStart(scenario);
+function firstCounts(scenario: ScenarioDoc): ImportedRegionCounts {
+  const stores = initialStoreCounts(scenario);
   return {
     regions: (scenario.cluster.regions ?? []).reduce((sum, { standsFor = 1 }) => sum + standsFor, 0),
     stores: stores.filter(({ replicas }) => replicas > 0),
@@ -127,7 +127,7 @@ function countStores(
   regions: readonly Region[],
   leaders: ReadonlyMap<RegionId, StoreId>,
   scenario: ScenarioDoc,
-): ImportedCounts['stores'] {
+): ImportedRegionCounts['stores'] {
   const stores = new Map<StoreId, { id: StoreId; replicas: number; leaders: number }>();
   for (const { id, peers } of regions)
     for (const { storeId } of peers) {
@@ -144,10 +144,10 @@ function weigh(regions: readonly { readonly id: RegionId }[], scenario: Scenario
 }
 
 function outageAfter(
-  before: ImportedCounts['outage'],
+  before: ImportedRegionCounts['outage'],
   stopped: number,
   now: number,
-): ImportedCounts['outage'] {
+): ImportedRegionCounts['outage'] {
   if (before?.until !== null) return stopped === 0 ? before : { since: now, until: null, peak: stopped };
   return stopped === 0 ? { ...before, until: now } : { ...before, peak: Math.max(before.peak, stopped) };
 }

@@ -3,7 +3,7 @@ import type { Quantiles } from '../../model/quantiles.ts';
 import type { ReplicationReport } from '../../model/report.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
-import { usdOf } from './bill.ts';
+import { crossZoneCostUsd } from './bill.ts';
 import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
 
 const NO_TRAFFIC = { payloadBytes: 0, ackBytes: 0, heartbeatBytes: 0, snapshotBytes: 0, restBytes: 0 };
@@ -70,7 +70,7 @@ export function replicationReportOf(
     agents: Object.fromEntries([...agents].sort(byName)),
     targetLag,
     links: [...links].sort(byName).map(([, link]) => link),
-    costUsd: usdOf(crossZoneBytes, scenario),
+    costUsd: crossZoneCostUsd(crossZoneBytes, scenario),
   };
 }
 

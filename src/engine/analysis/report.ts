@@ -5,22 +5,22 @@ import type { Report } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { timersReport } from '../../scenario/document/timers.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import { readerReports, withReadersLatency } from '../reads/index.ts';
 import { rehearsalProgressOf } from '../run/rehearsal.ts';
-import type { Analysis } from './analysis.ts';
+import type { RunAnalysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
-import { clients, unansweredAgesIn } from '../servers/clients.ts';
+import { clients, unansweredRequestAges } from '../servers/clients.ts';
 import { replicationReportOf } from './replication.ts';
-import { lagUs, pdTimeUs } from '../run/monitors.ts';
-import { caveatWarnings, reportedCaveats, warningsOf } from './warnings.ts';
+import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
+import { caveatWarnings, reportedCaveats, runWarnings } from './warnings.ts';
 
 const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;
 
 /** Builds the report that `run --json` prints, from a run and its analysis so far. The caller fills in `wallMs`. */
-export function reportOf(run: Run, analysis: Analysis): Report {
+export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
   const { judges, totals, incidents, streams } = analysis;
   const { scenario, world, watch } = run;
   const { progress } = watch;
@@ -51,13 +51,13 @@ export function reportOf(run: Run, analysis: Analysis): Report {
     workload: workloadOf(world),
     latency: {
       write: quantilesOf(totals.write),
-      read: quantilesOf(hasReaders(scenario) ? withReadersLatency(totals.read, run) : totals.read),
+      read: quantilesOf(hasReadWorkloads(scenario) ? withReadersLatency(totals.read, run) : totals.read),
       prePropose: quantilesOf(totals.prePropose),
       cdc: quantilesOf(totals.cdc),
       resolvedTsLag: quantilesOf(totals.resolvedLag),
       checkpointLag: quantilesOf(totals.checkpointLag),
     },
-    unanswered: quantilesOf(unansweredAgesIn(world)),
+    unanswered: quantilesOf(unansweredRequestAges(world)),
     changefeeds: lagsOf(run),
     throughput: totals.throughput(),
     downstream:
@@ -77,11 +77,11 @@ export function reportOf(run: Run, analysis: Analysis): Report {
     recovery: standing.recovery,
     rehearsal: rehearsalOf(run),
     streaming: streams?.report(world, english) ?? null,
-    reads: hasReaders(scenario) ? readerReports(run) : null,
+    reads: hasReadWorkloads(scenario) ? readerReports(run) : null,
     transactions: analysis.transactions.report(world.now),
     drained: watch.rest.drained,
     incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
-    warnings: [...warningsOf(run, outcome), ...caveatWarnings(caveats, scenario)],
+    warnings: [...runWarnings(run, outcome), ...caveatWarnings(caveats, scenario)],
   };
 }
 
@@ -95,7 +95,7 @@ function rehearsalOf({ scenario: { rehearsal: plan }, watch }: Run): Report['reh
 function lagsOf({ world, watch, conductor }: Run): Report['changefeeds'] {
   return [...conductor.changefeeds].map((id) => {
     const position = watch.positions.changefeeds.get(id);
-    const us = position === undefined ? -1 : lagUs(pdTimeUs(world), position.checkpoint);
+    const us = position === undefined ? -1 : tsLagUs(pdTimeUs(world), position.checkpoint);
     return { id, checkpointLagMs: us < 0 ? null : us / US_PER_MS };
   });
 }

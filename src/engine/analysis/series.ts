@@ -1,18 +1,24 @@
-import type { AgeId, LineId, ReadId, SeriesId, SeriesWindow } from '../../model/series.ts';
+import type {
+  ViewAgeSeriesId,
+  ChartLineId,
+  ReadSeriesId,
+  SeriesId,
+  SeriesWindow,
+} from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { SAMPLE_US } from '../run/rates.ts';
-import { Bucket, bytesPerWrite } from './bucket.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import { MetricsBucket, bytesPerWrite } from './bucket.ts';
 import type { TrafficTotals } from './bucket.ts';
 
 /** Above this many buckets, adjacent pairs are merged into buckets twice as long, since a chart has fewer pixels than that. */
 const BUCKETS_MAX = 4_096;
 
 /** Measurements in buckets of simulated time. Only the newest bucket ever changes; clones share the others. */
-export class Series {
+export class MetricSeries {
   /** The simulated time per bucket; initially one sample interval. */
-  private bucketUs = SAMPLE_US;
-  private buckets: Bucket[] = [];
+  private bucketUs = SAMPLE_INTERVAL_US;
+  private buckets: MetricsBucket[] = [];
 
   onWriteAcked(at: SimTime, latencyUs: number): void {
     const bucket = this.at(at);
@@ -58,7 +64,7 @@ export class Series {
     bucket.waitingUs = Math.max(bucket.waitingUs, us ?? -1);
   }
 
-  onPeak(at: SimTime, id: AgeId | ReadId, us: number): void {
+  onPeak(at: SimTime, id: ViewAgeSeriesId | ReadSeriesId, us: number): void {
     this.at(at).onPeak(id, us);
   }
 
@@ -69,13 +75,15 @@ export class Series {
     const step = Math.max(1, Math.ceil((end - first) / Math.max(1, points)));
     const length = Math.ceil((end - first) / step);
     const starts = new Float64Array(length);
-    const values: Record<LineId | ReadId, Float64Array> = emptyColumns(length);
+    const values: Record<ChartLineId | ReadSeriesId, Float64Array> = emptyColumns(length);
     const bucketUs = this.bucketUs * step;
     for (let i = 0; i < length; i++) {
       const start = first + i * step;
       starts[i] = start * this.bucketUs;
       const merged =
-        step === 1 ? (this.buckets[start] as Bucket) : this.mergedFrom(start, Math.min(end, start + step));
+        step === 1
+          ? (this.buckets[start] as MetricsBucket)
+          : this.mergedFrom(start, Math.min(end, start + step));
       fill(values, i, merged, bucketUs);
       values['cross-zone-bytes'][i] = this.crossZoneBytesAt(Math.min(end, start + step) - 1);
       for (const [id, us] of merged.peaks ?? [])
@@ -84,8 +92,8 @@ export class Series {
     return { bucketUs, t: starts, values };
   }
 
-  clone(): Series {
-    const copy = new Series();
+  clone(): MetricSeries {
+    const copy = new MetricSeries();
     copy.bucketUs = this.bucketUs;
     copy.buckets = this.buckets.slice();
     const last = copy.buckets.pop();
@@ -101,24 +109,24 @@ export class Series {
     return bytesPerWrite(this.buckets[before]?.sent ?? null, this.buckets[index]?.sent ?? null) ?? NaN;
   }
 
-  private mergedFrom(start: number, end: number): Bucket {
-    const merged = new Bucket();
-    for (let i = start; i < end; i++) merged.merge(this.buckets[i] as Bucket);
+  private mergedFrom(start: number, end: number): MetricsBucket {
+    const merged = new MetricsBucket();
+    for (let i = start; i < end; i++) merged.merge(this.buckets[i] as MetricsBucket);
     return merged;
   }
 
-  private at(at: SimTime): Bucket {
+  private at(at: SimTime): MetricsBucket {
     let index = Math.floor(at / this.bucketUs);
     while (index >= BUCKETS_MAX) {
       this.coarsen();
       index = Math.floor(at / this.bucketUs);
     }
-    while (this.buckets.length <= index) this.buckets.push(new Bucket());
-    return this.buckets[index] as Bucket;
+    while (this.buckets.length <= index) this.buckets.push(new MetricsBucket());
+    return this.buckets[index] as MetricsBucket;
   }
 
   private coarsen(): void {
-    const merged: Bucket[] = [];
+    const merged: MetricsBucket[] = [];
     for (let i = 0; i < this.buckets.length; i += 2)
       merged.push(this.mergedFrom(i, Math.min(i + 2, this.buckets.length)));
     this.buckets = merged;
@@ -147,7 +155,12 @@ function emptyColumns(length: number): Record<SeriesId, Float64Array> {
   return columns as Record<SeriesId, Float64Array>;
 }
 
-function fill(columns: Record<SeriesId, Float64Array>, i: number, bucket: Bucket, bucketUs: number): void {
+function fill(
+  columns: Record<SeriesId, Float64Array>,
+  i: number,
+  bucket: MetricsBucket,
+  bucketUs: number,
+): void {
   columns['write-p50'][i] = ms(bucket.write.quantile(50));
   columns['write-p99'][i] = ms(bucket.write.quantile(99));
   columns['oldest-waiting'][i] = ms(bucket.waitingUs < 0 ? null : bucket.waitingUs);

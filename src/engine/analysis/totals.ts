@@ -4,7 +4,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 
 /** Counts and latencies over a whole run. Times are in µs. */
-export class Totals {
+export class RunTotals {
   write = new QuantileSketch();
   /** The latency of gets and of transactions' reads, except transactions of dedicated read clients. */
   read = new QuantileSketch();
@@ -21,8 +21,8 @@ export class Totals {
   /** The time from a leader's append until the entry is on the disk of a replica in another zone. */
   targetLag = new QuantileSketch();
 
-  clone(): Totals {
-    const copy = new Totals();
+  clone(): RunTotals {
+    const copy = new RunTotals();
     copy.write = this.write.clone();
     copy.read = this.read.clone();
     copy.gets = this.gets;

@@ -2,7 +2,7 @@ import { QuantileSketch } from '../../base/sketch.ts';
 import type { SharedCheckState } from '../../checks/index.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -43,7 +43,7 @@ export class TransactionMeter {
         if (event.statement === 'begin') this.onNamed(event);
         return;
       case 'txn.begun':
-        this.hasAny ||= !isReader(event.client);
+        this.hasAny ||= !isReadClient(event.client);
         this.change(event, { startTs: event.startTs });
         return;
       case 'txn.waits':
@@ -65,7 +65,7 @@ export class TransactionMeter {
         return;
       }
       case 'txn.aborted': {
-        const error = isReader(event.client) ? null : abortReasonOf(event.error);
+        const error = isReadClient(event.client) ? null : abortReasonOf(event.error);
         if (error !== null) this.aborted[error]++;
         this.endWait(event.startTs, at);
         this.change(event, { state: 'aborted', error, endedAtMs: at / US_PER_MS });

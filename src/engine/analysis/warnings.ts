@@ -1,27 +1,27 @@
-import { isStuck } from '../../model/outcome.ts';
-import type { Delivery, NotCarriedOut, Outcome } from '../../model/outcome.ts';
+import { isDeliveryStuck } from '../../model/outcome.ts';
+import type { Delivery, UnfulfilledCommand, Outcome } from '../../model/outcome.ts';
 import { caveatLines } from '../../model/report.ts';
 import type { CaveatReport, Report } from '../../model/report.ts';
-import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
+import { formatDuration, formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import { countWithNoun, formatRoundedMs } from '../../model/words/amounts.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
-import { formatTimed } from '../../scenario/actions/index.ts';
+import { formatTimedCommand } from '../../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { filterWarnings } from '../../scenario/document/filters.ts';
 import { sinkWarnings } from '../../scenario/document/sinks.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { whyFaultIsFutile } from '../actions/futile.ts';
-import { withRolesFilled } from '../actions/roles.ts';
+import { resolveProcessRoles } from '../actions/roles.ts';
 import { readerWarnings } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import type { Outage } from '../outcome/outages.ts';
 
 /** Returns a report's warnings: facts that violate no guarantee but are worth knowing, such as outages and commands that had no effect. */
-export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): string[] {
+export function runWarnings(run: Run, { delivery, notCarriedOut }: Outcome): string[] {
   const { scenario, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
     outageWarning(
@@ -30,27 +30,28 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
     ),
   );
   for (const command of scenario.commands.slice(0, conductor.executed)) {
-    const reason = whyFaultIsFutile(withRolesFilled(command, world), world);
+    const reason = whyFaultIsFutile(resolveProcessRoles(command, world), world);
     if (reason !== null)
       warnings.push(
-        `${formatTimed({ at: command.at, action: command })} changed nothing: ${formatStatement(reason, english)}`,
+        `${formatTimedCommand({ at: command.at, action: command })} changed nothing: ${formatStatement(reason, english)}`,
       );
   }
   for (const { at, action, reason } of conductor.discouraged)
     warnings.push(
-      `${formatTimed({ at, action })} would be refused as a new action: ${formatStatement(reason, english)}`,
+      `${formatTimedCommand({ at, action })} would be refused as a new action: ${formatStatement(reason, english)}`,
     );
   warnings.push(...notCarriedOut.map((each) => commandWarning(each, scenario)));
   for (const { store, replicas, sinceUs, reason } of conductor.lost
     ? []
     : pdOf(world).state.stalled(world.now))
     warnings.push(
-      `store ${store} is Offline and has made no progress since ${formatMoment(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${formatStatement(reason, english)}`}`,
+      `store ${store} is Offline and has made no progress since ${formatTimeToMs(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${formatStatement(reason, english)}`}`,
     );
   if (!conductor.lost) warnings.push(...slowStoreWarning(run));
   for (const each of delivery)
-    if (each.kind === 'changefeed' && isStuck(each)) warnings.push(stuckWarning(each));
-  if (hasReaders(scenario)) warnings.push(...readerWarnings(run, (cause) => formatStatement(cause, english)));
+    if (each.kind === 'changefeed' && isDeliveryStuck(each)) warnings.push(stuckWarning(each));
+  if (hasReadWorkloads(scenario))
+    warnings.push(...readerWarnings(run, (cause) => formatStatement(cause, english)));
   warnings.push(...sinkWarnings(scenario, conductor.executed));
   warnings.push(...filterWarnings(scenario, conductor.executed));
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])
@@ -58,7 +59,7 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
   if (run.state === 'full')
     warnings.push(
-      `stopped at ${formatMoment(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,
+      `stopped at ${formatTimeToMs(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with fewer threads, shorter values or pauses between operations`,
     );
   return warnings;
 }
@@ -100,7 +101,7 @@ export function reportedCaveats(
   });
   const typed = ({ cause }: Caveat): string | null => {
     const command = scenario.commands[cause?.command ?? -1];
-    return command === undefined ? null : formatTimed({ at: command.at, action: command });
+    return command === undefined ? null : formatTimedCommand({ at: command.at, action: command });
   };
   return {
     damage: caveats
@@ -113,20 +114,20 @@ export function reportedCaveats(
 }
 
 function commandWarning(
-  { command, atMs, says, state, why }: NotCarriedOut,
+  { command, atMs, says, state, why }: UnfulfilledCommand,
   { commands }: ScenarioDoc,
 ): string {
   const action = commands[command ?? -1];
   const what =
     action === undefined
-      ? `the order at ${formatMoment(Math.round(atMs * US_PER_MS))} to ${formatStatement(says, english)}`
-      : formatTimed({ at: action.at, action });
+      ? `the order at ${formatTimeToMs(Math.round(atMs * US_PER_MS))} to ${formatStatement(says, english)}`
+      : formatTimedCommand({ at: action.at, action });
   return `${what} was not carried out${state === 'waiting' ? ' yet' : ''}: ${formatStatement(why, english)}`;
 }
 
 function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): string {
   const lag = `${formatRoundedMs(lagMs ?? 0)} behind`;
-  const since = `since ${formatMoment(Math.round((sinceMs ?? 0) * US_PER_MS))}`;
+  const since = `since ${formatTimeToMs(Math.round((sinceMs ?? 0) * US_PER_MS))}`;
   const reason = why === null ? '' : `: ${formatStatement(why, english)}`;
   if (sinceMs === null) return `changefeed ${id} is ${lag}${reason}`;
   if (state !== 'behind')
@@ -146,6 +147,6 @@ function outageWarning(outages: readonly Outage[], now: SimTime): string[] {
     : 'without a majority of its voters';
   const others = outages.length > 1 ? ` (the longest of ${outages.length} such outages)` : '';
   return [
-    `from ${formatMoment(since)} on Region ${region} had no working leader ${length}, ${voters}${others}`,
+    `from ${formatTimeToMs(since)} on Region ${region} had no working leader ${length}, ${voters}${others}`,
   ];
 }

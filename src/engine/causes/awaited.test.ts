@@ -7,10 +7,10 @@ import { composeTs } from '../../model/ts.ts';
 import type { OpenTxn } from '../../model/txn.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
-import { awaitedObstacle, lockObstacle } from './awaited.ts';
-import type { RunMoment } from './run-moment.ts';
+import { awaitedRepliesObstacle, lockObstacle } from './awaited.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import { overrideResult, formatCause, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from './testing.ts';
-import type { Script } from './testing.ts';
+import type { TestScript } from './testing.ts';
 
 const READER = { kind: 'reads', az: 'az-3', threads: 1, startAtUs: '500s' };
 const workload = [
@@ -33,8 +33,8 @@ const WRITE = {
 const READ = { ...WRITE, isRead: true };
 const PD = { on: 'pd', member: 'pd-1', sentAt: 0, isBackingOff: false } as const;
 
-const causeOf = (awaited: AwaitedReply, ...script: Script) =>
-  formatCause(awaitedObstacle('client-1', [awaited], after(...script)));
+const causeOf = (awaited: AwaitedReply, ...script: TestScript) =>
+  formatCause(awaitedRepliesObstacle('client-1', [awaited], after(...script)));
 
 test('a backoff is the cause only where nothing else is in the way', () => {
   expect([causeOf(PD), causeOf(WRITE)]).toEqual([null, null]);
@@ -62,7 +62,7 @@ describe('a reader', () => {
 
   test('needs its own way to the leader only if it may read no follower', () => {
     const causes = ['reader-leader', 'reader-follower', 'reader-stale'].map((reader) =>
-      formatCause(awaitedObstacle(reader, [{ ...READ, store: null }], after(CUT(reader)))),
+      formatCause(awaitedRepliesObstacle(reader, [{ ...READ, store: null }], after(CUT(reader)))),
     );
     expect(causes).toEqual([
       'region 1 > link-cut reader-leader store-1 (heal)',
@@ -71,8 +71,8 @@ describe('a reader', () => {
     ]);
   });
 
-  const atFollower = (at: RunMoment) =>
-    formatCause(awaitedObstacle('reader-follower', [{ ...READ, store: 'store-3' }], at));
+  const atFollower = (at: CauseSearchContext) =>
+    formatCause(awaitedRepliesObstacle('reader-follower', [{ ...READ, store: 'store-3' }], at));
 
   test('waits for its follower to reach the leader, and to apply what that has', () => {
     expect(atFollower(after(CUT('reader-follower')))).toBeNull();
@@ -88,7 +88,11 @@ describe('a lock', () => {
   const LOCK = { on: 'lock', key: 'a', startTs: START_TS } as const;
 
   /** Store 1 has a lock on `a`, whose primary is in Region 2. Its transaction is on `client-1`, unless `awaited` is null. */
-  function locked(awaited: AwaitedReply[] | null, txn: Partial<OpenTxn> = { name: null }, ...script: Script) {
+  function locked(
+    awaited: AwaitedReply[] | null,
+    txn: Partial<OpenTxn> = { name: null },
+    ...script: TestScript
+  ) {
     const at = after(...script);
     const lock = { startTs: START_TS, primary: encodeRawKey('z') };
     Object.assign(storeActor(at.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
@@ -98,7 +102,7 @@ describe('a lock', () => {
     });
     return at;
   }
-  function rootOf(at: RunMoment) {
+  function rootOf(at: CauseSearchContext) {
     const { chain, ...found } = must(lockObstacle('a', START_TS, at), 'cause');
     return formatCause({ ...found, chain: chain.filter(([kind]) => kind !== 'via.lock') });
   }

@@ -1,9 +1,9 @@
 import { unreachable } from '../../base/assert.ts';
 import type { AwaitedReply } from '../../model/awaited.ts';
-import { needsAction } from '../../model/cause.ts';
+import { waitNeedsUserAction } from '../../model/cause.ts';
 import type { ClusterName, ProcessId, RegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import type { Region } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -13,16 +13,16 @@ import { STORAGE_LANE } from '../../systems/tikv/index.ts';
 import { readerActor } from '../reads/readers.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
-import { waitsAtStores } from '../servers/transactions.ts';
+import { lockWaitsAtStores } from '../servers/transactions.ts';
 import {
-  endedBy,
+  markEndedBy,
   obstacleFrom,
-  heaviest,
-  ifLateOrStop,
-  lightest,
-  withChainLink,
-  WEIGHT_US,
-  normalWork,
+  worstObstacle,
+  keepIfLateOrBlocking,
+  mildestObstacle,
+  prependCauseLink,
+  OBSTACLE_WEIGHT_US,
+  normalWorkObstacle,
 } from './wait-obstacle.ts';
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import {
@@ -33,7 +33,7 @@ import {
   workerObstacle,
 } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import {
   applyObstacle,
   mergeObstacle,
@@ -50,19 +50,24 @@ const LOCKS_MAX = 4;
 type Holders = readonly Ts[];
 
 /** Returns what most delays the replies that `asker` awaits; null if nothing does. */
-export function awaitedObstacle(
+export function awaitedRepliesObstacle(
   asker: ProcessId,
   all: readonly AwaitedReply[],
-  at: RunMoment,
+  at: CauseSearchContext,
   locks: Holders = [],
 ): MaybeObstacle {
-  return heaviest(...all.map((each) => ofOne(asker, each, at, locks)));
+  return worstObstacle(...all.map((each) => ofOne(asker, each, at, locks)));
 }
 
-function ofOne(asker: ProcessId, awaited: AwaitedReply, at: RunMoment, locks: Holders): MaybeObstacle {
+function ofOne(
+  asker: ProcessId,
+  awaited: AwaitedReply,
+  at: CauseSearchContext,
+  locks: Holders,
+): MaybeObstacle {
   switch (awaited.on) {
     case 'pd':
-      return heaviest(
+      return worstObstacle(
         pdRequestObstacle(asker, awaited.member, at),
         awaited.isBackingOff ? backoff(asker) : null,
       );
@@ -71,7 +76,7 @@ function ofOne(asker: ProcessId, awaited: AwaitedReply, at: RunMoment, locks: Ho
     case 'lock':
       return lockObstacle(awaited.key, awaited.startTs, at, locks) ?? backoff(asker);
     case 'grant':
-      return heaviest(
+      return worstObstacle(
         ...lockWaitsOf(at)
           .filter(({ startTs }) => startTs === awaited.startTs)
           .map(({ key, holderTs }) => lockObstacle(key, holderTs, at, locks)),
@@ -83,18 +88,18 @@ function ofOne(asker: ProcessId, awaited: AwaitedReply, at: RunMoment, locks: Ho
   }
 }
 
-function lockWaitsOf(at: RunMoment): readonly LockWaitRow[] {
-  return at.once('lock waits', () => waitsAtStores(at.world));
+function lockWaitsOf(at: CauseSearchContext): readonly LockWaitRow[] {
+  return at.once('lock waits', () => lockWaitsAtStores(at.world));
 }
 
 function backoff(asker: ProcessId): WaitObstacle {
-  return { ...normalWork(['cause.backoff', asker], [asker]), end: 'retry' };
+  return { ...normalWorkObstacle(['cause.backoff', asker], [asker]), end: 'retry' };
 }
 
 function ofCall(
   asker: ProcessId,
   { key, pd, store, region: routed, isRead }: Extract<AwaitedReply, { on: 'region' }>,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const region = at.regions(at.world.process(pd).cluster).find(key)?.region;
   const waiting = store === null ? backoff(asker) : null;
@@ -102,7 +107,7 @@ function ofCall(
   // A read needs no disk, but waits for entries that are committed and not yet applied.
   const atLeader = (leader: ProcessId) =>
     isRead
-      ? heaviest(applyObstacle(leader, region.id, at), mergeObstacle(leader, region.id, at))
+      ? worstObstacle(applyObstacle(leader, region.id, at), mergeObstacle(leader, region.id, at))
       : ofWritingOnce(leader, region, at);
   const { leader } = regionLeadership(region, at);
   const found =
@@ -111,12 +116,12 @@ function ofCall(
       : requestObstacle(asker, store, region, at, atLeader);
   // A former leader rejects a write only once its storage worker reaches it.
   const queued = isRead || store === null ? null : workerObstacle(store, STORAGE_LANE, routed, at);
-  const astray = endedBy('timeout', heaviest(staleEpochObstacle(store, routed, at), queued));
-  return withChainLink(['via.region', region.id], heaviest(found, astray, waiting));
+  const astray = markEndedBy('timeout', worstObstacle(staleEpochObstacle(store, routed, at), queued));
+  return prependCauseLink(['via.region', region.id], worstObstacle(found, astray, waiting));
 }
 
-function mayReadFollowers(client: ProcessId, { world }: RunMoment): boolean {
-  const policy = isReader(client) ? readerActor(world.process(client)).reads.policy : null;
+function mayReadFollowers(client: ProcessId, { world }: CauseSearchContext): boolean {
+  const policy = isReadClient(client) ? readerActor(world.process(client)).reads.policy : null;
   return policy !== null && (policy.replicaRead !== 'leader' || policy.stalenessUs > 0);
 }
 
@@ -129,34 +134,39 @@ function ofReplicaRead(
   store: ProcessId | null,
   leader: ProcessId,
   { id, peers }: Region,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const ofReplica = (each: ProcessId) =>
-    heaviest(
+    worstObstacle(
       roundTripObstacle(reader, each, at),
       roundTripObstacle(each, leader, at),
       applyObstacle(each, id, at),
     );
-  const best = lightest(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
+  const best = mildestObstacle(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
   if (store === null) return best;
   const isBehind = appliedAt(store, id, at) < appliedAt(leader, id, at);
-  return heaviest(
-    endedBy('timeout', ofReplica(store)),
+  return worstObstacle(
+    markEndedBy('timeout', ofReplica(store)),
     best,
-    isBehind ? normalWork(['cause.applying', store, id], [store]) : null,
+    isBehind ? normalWorkObstacle(['cause.applying', store, id], [store]) : null,
   );
 }
 
-function appliedAt(store: ProcessId, region: RegionId, { world }: RunMoment): number {
+function appliedAt(store: ProcessId, region: RegionId, { world }: CauseSearchContext): number {
   return storeActor(world.process(store)).replica(region)?.appliedIndex ?? 0;
 }
 
 /** Returns what keeps the transaction that holds a lock from ending; null if the lock is gone. */
-export function lockObstacle(key: string, startTs: Ts, at: RunMoment, locks: Holders = []): MaybeObstacle {
+export function lockObstacle(
+  key: string,
+  startTs: Ts,
+  at: CauseSearchContext,
+  locks: Holders = [],
+): MaybeObstacle {
   return at.once(`lock ${startTs} ${locks.join()} ${key}`, () => followLock(key, startTs, at, locks));
 }
 
-function followLock(key: string, startTs: Ts, at: RunMoment, locks: Holders): MaybeObstacle {
+function followLock(key: string, startTs: Ts, at: CauseSearchContext, locks: Holders): MaybeObstacle {
   const { world } = at;
   for (const process of world.allProcesses()) {
     const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
@@ -167,20 +177,20 @@ function followLock(key: string, startTs: Ts, at: RunMoment, locks: Holders): Ma
     const regions = [encodeRawKey(key), led.lock.primary].map((each) =>
       ofWritingKey(each, process.cluster, at),
     );
-    const found = heaviest(ofHolder(key, startTs, since, at, locks) ?? abandoned, ...regions);
-    return withChainLink(['via.lock', key, led.region, storeActor(process).storeId, since], found);
+    const found = worstObstacle(ofHolder(key, startTs, since, at, locks) ?? abandoned, ...regions);
+    return prependCauseLink(['via.lock', key, led.region, storeActor(process).storeId, since], found);
   }
   return null;
 }
 
-function ofWritingKey(key: string, cluster: ClusterName, at: RunMoment): MaybeObstacle {
+function ofWritingKey(key: string, cluster: ClusterName, at: CauseSearchContext): MaybeObstacle {
   const region = at.regions(cluster).find(key)?.region;
   if (region === undefined) return null;
   const { leader, lost } = regionLeadership(region, at);
   return leader === null ? lost : ofWritingOnce(leader, region, at);
 }
 
-function ofWritingOnce(leader: ProcessId, region: Region, at: RunMoment): MaybeObstacle {
+function ofWritingOnce(leader: ProcessId, region: Region, at: CauseSearchContext): MaybeObstacle {
   return at.once(`writing ${leader} ${region.id}`, () => writeObstacle(leader, region, at));
 }
 
@@ -188,7 +198,13 @@ function ofWritingOnce(leader: ProcessId, region: Region, at: RunMoment): MaybeO
  * Returns what delays the transaction that holds a lock; null if no client runs it any more. Other transactions end a stuck one once its
  * locks have expired.
  */
-function ofHolder(key: string, startTs: Ts, since: SimTime, at: RunMoment, locks: Holders): MaybeObstacle {
+function ofHolder(
+  key: string,
+  startTs: Ts,
+  since: SimTime,
+  at: CauseSearchContext,
+  locks: Holders,
+): MaybeObstacle {
   for (const process of clientProcesses(at.world)) {
     const { id } = process;
     const client = clientActor(process);
@@ -197,12 +213,14 @@ function ofHolder(key: string, startTs: Ts, since: SimTime, at: RunMoment, locks
     if (locks.includes(startTs)) return obstacleFrom(['cause.deadlock', key], [id], { end: 'timeout' });
     const stuck =
       processObstacle(id, at) ??
-      (locks.length < LOCKS_MAX ? awaitedObstacle(id, awaited, at, [...locks, startTs]) : null);
+      (locks.length < LOCKS_MAX ? awaitedRepliesObstacle(id, awaited, at, [...locks, startTs]) : null);
     // A transaction that only waits for another keeps its locks alive with heartbeats, so they do not expire.
     const expiring =
-      stuck !== null && needsAction(stuck) && stuck.end !== 'commit' ? endedBy('lock-ttl', stuck) : stuck;
+      stuck !== null && waitNeedsUserAction(stuck) && stuck.end !== 'commit'
+        ? markEndedBy('lock-ttl', stuck)
+        : stuck;
     const txn = client.transaction(startTs);
-    return heaviest(expiring?.end === 'commit' ? expiring : null, heldBy(txn, key, id, since), expiring);
+    return worstObstacle(expiring?.end === 'commit' ? expiring : null, heldBy(txn, key, id, since), expiring);
   }
   return null;
 }
@@ -214,7 +232,10 @@ function ofHolder(key: string, startTs: Ts, since: SimTime, at: RunMoment, locks
 function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimTime): WaitObstacle {
   const name = txn?.name ?? null;
   if (txn === null || name === null)
-    return obstacleFrom(['cause.lock-held', key, client], [client], { since, weightUs: WEIGHT_US.work });
+    return obstacleFrom(['cause.lock-held', key, client], [client], {
+      since,
+      weightUs: OBSTACLE_WEIGHT_US.work,
+    });
   if (txn.phase === 'idle')
     return obstacleFrom(['cause.txn-idle', name, key], [client], { since, end: 'commit' });
   return obstacleFrom(
@@ -227,14 +248,14 @@ function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimT
 function ofTarget(
   asker: ProcessId,
   { server, error, retryAt }: Extract<AwaitedReply, { on: 'target' }>,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const way = serverObstacle(asker, server, at);
   if (error?.[0] === 'sink.error') {
     const refusal = refusalObstacle(server, error[1], retryAt, at);
-    return heaviest(way, ifLateOrStop(retryAt !== null, refusal));
+    return worstObstacle(way, keepIfLateOrBlocking(retryAt !== null, refusal));
   }
-  return heaviest(
+  return worstObstacle(
     way,
     retryAt === null
       ? null
@@ -243,6 +264,6 @@ function ofTarget(
 }
 
 /** Returns what keeps `asker` from writing to a server with one disk. */
-export function serverObstacle(asker: ProcessId, server: ProcessId, at: RunMoment): MaybeObstacle {
-  return heaviest(roundTripObstacle(asker, server, at), diskObstacle(server, at));
+export function serverObstacle(asker: ProcessId, server: ProcessId, at: CauseSearchContext): MaybeObstacle {
+  return worstObstacle(roundTripObstacle(asker, server, at), diskObstacle(server, at));
 }

@@ -5,29 +5,33 @@ import { captureActor, captures, cdcOwner } from '../servers/captures.ts';
 import { etcdLeases, etcdRow } from '../servers/etcd.ts';
 import { serverObstacle } from './awaited.ts';
 import {
-  endedBy,
+  markEndedBy,
   obstacleFrom,
-  heaviest,
-  ifLateOrStop,
-  isStop,
-  lightest,
+  worstObstacle,
+  keepIfLateOrBlocking,
+  blocksAllProgress,
+  mildestObstacle,
   allMembersObstacle,
-  withChainLink,
-  WEIGHT_US,
+  prependCauseLink,
+  OBSTACLE_WEIGHT_US,
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { processObstacle } from './obstacles.ts';
 import { etcdWriteObstacle, etcdObstacle, etcdPathObstacle } from './pd.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 
-export function captureWaits(process: ProcessId, changefeed: ChangefeedId, at: RunMoment): CaptureWaits {
+export function captureWaits(
+  process: ProcessId,
+  changefeed: ChangefeedId,
+  at: CauseSearchContext,
+): CaptureWaits {
   return at.once(`${process} ${changefeed}`, () => captureActor(at.world.process(process)).waits(changefeed));
 }
 
 /** Returns the owner of a changefeed's capture cluster, or else why there is no working owner. */
 export function captureOwnership(
   changefeed: ChangefeedId,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): { readonly owner: ProcessId | null; readonly lost: MaybeObstacle } {
   const none = (lost: MaybeObstacle) => ({ owner: null, lost });
   const all = captures(at.world, changefeed);
@@ -35,18 +39,18 @@ export function captureOwnership(
   if (!away.includes(null)) return none(allMembersObstacle(away));
   // The downstream cluster has a capture and an etcd of its own.
   const isUpstream = all[0]?.cluster === 'upstream';
-  const etcd = isUpstream ? withChainLink(['via.etcd'], etcdObstacle(at)) : null;
-  if (isStop(etcd)) return none(etcd);
+  const etcd = isUpstream ? prependCauseLink(['via.etcd'], etcdObstacle(at)) : null;
+  if (blocksAllProgress(etcd)) return none(etcd);
   const elected = isUpstream ? (etcdRow(at.world)?.owner ?? null) : null;
   const lapsing = elected === null ? null : sessionObstacle(elected, changefeed, at);
-  if (lapsing !== null) return none(withChainLink(['via.owner'], lapsing));
+  if (lapsing !== null) return none(prependCauseLink(['via.owner'], lapsing));
   const owner = cdcOwner(at.world, changefeed);
   if (owner !== undefined && ofAbsence(owner, at) === null) return { owner, lost: null };
   const candidates = elected === null ? all.map(({ id }) => id) : [processOfCapture(elected)];
   return none(
-    withChainLink(
+    prependCauseLink(
       ['via.owner'],
-      lightest(candidates.map((id) => processObstacle(id, at) ?? ofCampaign(id, changefeed, at))),
+      mildestObstacle(candidates.map((id) => processObstacle(id, at) ?? ofCampaign(id, changefeed, at))),
     ),
   );
 }
@@ -55,11 +59,11 @@ export function captureOwnership(
 export function captureEtcdObstacle(
   process: ProcessId,
   changefeed: ChangefeedId,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const { etcd } = captureWaits(process, changefeed, at);
   const isUpstream = at.world.process(process).cluster === 'upstream';
-  return withChainLink(
+  return prependCauseLink(
     ['via.etcd'],
     isUpstream ? etcdWriteObstacle(process, etcd, at) : serverObstacle(process, etcd, at),
   );
@@ -69,32 +73,40 @@ export function captureEtcdObstacle(
  * Returns what keeps a capture from renewing its etcd session; null if the session is healthy. The other captures wait until the session
  * has expired.
  */
-export function sessionObstacle(capture: CaptureId, changefeed: ChangefeedId, at: RunMoment): MaybeObstacle {
+export function sessionObstacle(
+  capture: CaptureId,
+  changefeed: ChangefeedId,
+  at: CauseSearchContext,
+): MaybeObstacle {
   const process = processOfCapture(capture);
   const absence = ofAbsence(process, at);
   if (absence === null && captureWaits(process, changefeed, at).capture === capture) return null;
   const found =
-    absence ?? obstacleFrom(['cause.old-session', process], [process], { weightUs: WEIGHT_US.stop });
+    absence ?? obstacleFrom(['cause.old-session', process], [process], { weightUs: OBSTACLE_WEIGHT_US.stop });
   const lease = etcdLeases(at.world).leases.find(({ owner }) => owner === process);
-  return endedBy(
+  return markEndedBy(
     'lease',
     found,
     lease !== undefined && lease.expiresAtUs > at.world.now ? lease.expiresAtUs : null,
   );
 }
 
-function ofAbsence(process: ProcessId, at: RunMoment): MaybeObstacle {
+function ofAbsence(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
   const isUpstream = at.world.process(process).cluster === 'upstream';
   return (
-    processObstacle(process, at) ?? (isUpstream ? ifLateOrStop(false, etcdPathObstacle(process, at)) : null)
+    processObstacle(process, at) ??
+    (isUpstream ? keepIfLateOrBlocking(false, etcdPathObstacle(process, at)) : null)
   );
 }
 
-function ofCampaign(process: ProcessId, changefeed: ChangefeedId, at: RunMoment): MaybeObstacle {
+function ofCampaign(process: ProcessId, changefeed: ChangefeedId, at: CauseSearchContext): MaybeObstacle {
   if (captureActor(at.world.process(process)).isDrained)
-    return obstacleFrom(['cause.drained', process], [process], { weightUs: WEIGHT_US.stop, end: 'restart' });
+    return obstacleFrom(['cause.drained', process], [process], {
+      weightUs: OBSTACLE_WEIGHT_US.stop,
+      end: 'restart',
+    });
   const hasSession = captureWaits(process, changefeed, at).capture !== null;
-  return heaviest(
+  return worstObstacle(
     captureEtcdObstacle(process, changefeed, at),
     obstacleFrom(hasSession ? ['cause.no-owner'] : ['cause.joining', process], [process]),
   );

@@ -8,13 +8,13 @@ import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
 import { captureOwnership } from './captures.ts';
 import {
-  changefeedCause,
+  changefeedLagCause,
   isStartDelayed,
-  lateUsOf,
+  changefeedLagLimitUs,
   changefeedObstacle,
-  preparingObstacle,
+  spanPreparationObstacle,
 } from './changefeed.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import { overrideResult, formatCause, scriptRunnerFor, SETTLED_AT, tinyScenario } from './testing.ts';
 
 const after = scriptRunnerFor(tinyScenario());
@@ -23,10 +23,10 @@ const withSink = scriptRunnerFor(tinyScenario({ changefeeds: [{ id: 'cf', spans:
 const FIRST = 'span [−∞, n) capture-a';
 const SECOND = 'span [n, +∞) capture-b';
 
-const causeIn = (at: RunMoment) => formatCause(changefeedObstacle('cf', at));
-const captureOf = (at: RunMoment, id: string) => captureActor(at.world.process(id));
+const causeIn = (at: CauseSearchContext) => formatCause(changefeedObstacle('cf', at));
+const captureOf = (at: CauseSearchContext, id: string) => captureActor(at.world.process(id));
 
-function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after()): RunMoment {
+function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after()): CauseSearchContext {
   const own = must(captureOf(at, 'capture-a').waits('cf').owner, 'owner');
   overrideResult(captureOf(at, 'capture-a'), 'waits', { owner: { ...own, ...changes(own) } });
   return at;
@@ -36,7 +36,7 @@ function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after
  * Gives the span of `capture-b` these waits, or removes it if `changes` is null. With `isSlowest` this span holds the checkpoint back,
  * otherwise the other span.
  */
-function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, at = after()): RunMoment {
+function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, at = after()): CauseSearchContext {
   const { spans } = captureOf(at, 'capture-b').waits('cf');
   overrideResult(captureOf(at, 'capture-b'), 'waits', {
     spans: changes === null ? [] : spans.map((span) => ({ ...span, ...changes })),
@@ -53,9 +53,9 @@ describe('a changefeed is late', () => {
     const isLate = (times: number, ageUs: number) => {
       const at = after();
       Object.assign(at.run.conductor, {
-        askedAt: new Map([['cf', SETTLED_AT - ageUs * lateUsOf('cf', at)]]),
+        askedAt: new Map([['cf', SETTLED_AT - ageUs * changefeedLagLimitUs('cf', at)]]),
       });
-      return changefeedCause('cf', times * lateUsOf('cf', at), at) !== null;
+      return changefeedLagCause('cf', times * changefeedLagLimitUs('cf', at), at) !== null;
     };
     expect([isLate(1, 2), isLate(1.1, 2), isLate(2, 1.9), isLate(2.1, 1.9)]).toEqual([
       false,
@@ -71,7 +71,7 @@ describe('a changefeed is late', () => {
       'slow-link from=capture-a to=capture-b',
       'kill process=client-1',
     ];
-    expect(lines.map((line) => formatCause(changefeedCause('cf', 0, after(line))))).toEqual([
+    expect(lines.map((line) => formatCause(changefeedLagCause('cf', 0, after(line))))).toEqual([
       `${SECOND} > down capture-b (lease)`,
       null,
       null,
@@ -85,8 +85,11 @@ describe('a changefeed is late', () => {
       const own = must(range, 'range');
       const subscription = { ...must(own.subscription, 'subscription'), resolved: composeTs(1, 0) };
       return (
-        changefeedCause('cf', 0, withSpan({ state, ranges: [own, { ...own, subscription }] }, true, at)) !==
-        null
+        changefeedLagCause(
+          'cf',
+          0,
+          withSpan({ state, ranges: [own, { ...own, subscription }] }, true, at),
+        ) !== null
       );
     };
     expect([isLate('Replicating'), isLate('Preparing')]).toEqual([true, false]);
@@ -94,7 +97,7 @@ describe('a changefeed is late', () => {
 
   test('in its start after the usual lag and three ticks of the owner, or if its path has stopped', () => {
     const early = scriptRunnerFor(tinyScenario(), S);
-    const usualUs = lateUsOf('cf', early()) + 3 * tinyScenario().config.ticdc.ownerTickUs;
+    const usualUs = changefeedLagLimitUs('cf', early()) + 3 * tinyScenario().config.ticdc.ownerTickUs;
     const moments = [early(usualUs - S), early(usualUs - S + 1), early('kill process=capture-a')];
     expect(moments.map((at) => isStartDelayed('cf', at))).toEqual([false, true, true]);
   });
@@ -109,7 +112,7 @@ describe('its state', () => {
       error,
       restarts: 0,
     });
-    return formatCause(changefeedCause('cf', 0, at));
+    return formatCause(changefeedLagCause('cf', 0, at));
   }
   const REFUSED = ['feed.sink-failed', 'capture-b#1', ['sink.error', 'Full']] as const;
 
@@ -192,7 +195,7 @@ describe('its owner', () => {
   });
 
   test('is catching up only if the checkpoint has just moved, or every span is resolved beyond it', () => {
-    const stalled = (at: RunMoment) => {
+    const stalled = (at: CauseSearchContext) => {
       at.run.watch.positions.changefeeds.set('cf', {
         checkpoint: composeTs(1, 0),
         resolved: TS_ZERO,
@@ -253,7 +256,7 @@ describe('a span', () => {
     const preparing = (ms: number, state: SpanWaits['state'] = 'Preparing') => {
       const at = withSpan({ state, since: SETTLED_AT - ms * MS });
       overrideResult(storeActor(at.world.process('store-2')), 'resolverWaits', { scanSince: SETTLED_AT });
-      return preparingObstacle('cf', 'capture-b', at)?.says[0];
+      return spanPreparationObstacle('cf', 'capture-b', at)?.says[0];
     };
     expect([preparing(600), preparing(601), preparing(601, 'Replicating')]).toEqual([
       'cause.takeover',
@@ -261,7 +264,7 @@ describe('a span', () => {
       undefined,
     ]);
     expect(
-      preparingObstacle(
+      spanPreparationObstacle(
         'cf',
         'capture-b',
         withSpan({ state: 'Preparing' }, true, after('pause process=capture-b')),

@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest';
 import type { GapCause } from '../../model/outcome.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import { readerActor } from '../reads/readers.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
-import { readerCause, slowRequests, writeWaits } from './clients.ts';
-import type { RunMoment } from './run-moment.ts';
+import { readClientWaitCause, slowRequests, writeWaitCauses } from './clients.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import { overrideResult, formatCause, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from './testing.ts';
-import type { Script } from './testing.ts';
+import type { TestScript } from './testing.ts';
 
 const after = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), S);
 const [PUT_A, PUT_Z] = ['put key=a value=v', 'put key=z value=v'];
 const STALL = 'stall-lane process=store-1 lane=storage';
 
 describe('writes', () => {
-  const waitsIn = (at: RunMoment) =>
-    writeWaits(at).map(({ regions, cause, refused }) => [
+  const waitsIn = (at: CauseSearchContext) =>
+    writeWaitCauses(at).map(({ regions, cause, refused }) => [
       regions,
       formatCause(cause),
       ...(refused ? ['refused'] : []),
     ]);
-  const waitsAfter = (...script: Script) => waitsIn(after(...script));
+  const waitsAfter = (...script: TestScript) => waitsIn(after(...script));
 
   test('wait in a Region without a leader, whether or not anybody writes to it', () => {
     expect(waitsAfter('kill process=store-3')).toEqual([]);
@@ -51,7 +51,7 @@ describe('writes', () => {
         awaited: () => [call],
       });
       Object.assign(at.run.watch.service, { isUnserved: () => isUnserved });
-      return writeWaits(at).length;
+      return writeWaitCauses(at).length;
     };
     expect([
       slowed(30, 240 * MS),
@@ -71,7 +71,7 @@ describe('writes', () => {
   });
 
   test('are refused while their leader is out of timestamps', () => {
-    const refusing = (isOutOfTimestamps: boolean, ...script: Script) => {
+    const refusing = (isOutOfTimestamps: boolean, ...script: TestScript) => {
       const at = after(...script);
       Object.assign(at.run.watch.service, { refusals: [{ key: '', cluster: 'upstream', from: 0 }] });
       overrideResult(storeActor(at.world.process('store-1')), 'waits', { isOutOfTimestamps });
@@ -106,7 +106,7 @@ describe('writes', () => {
 });
 
 describe('slow requests', () => {
-  const slowIn = (at: RunMoment) => slowRequests(at.world.process('client-1'), at);
+  const slowIn = (at: CauseSearchContext) => slowRequests(at.world.process('client-1'), at);
 
   test('are listed oldest first', () => {
     expect(slowIn(after(STALL, PUT_A, 'put key=b value=v', 100 * MS, 'put key=c value=v'))).toMatchObject([
@@ -137,16 +137,16 @@ describe('a reader', () => {
     { kind: 'reads', id: 'r', az: 'az-3', threads: 1, replicaRead: 'leader', thinkUs: '50ms' },
   ];
   const reading = scriptRunnerFor(tinyScenario({ ...NO_CHANGEFEED, splitKeys: [] }, { workload }), S);
-  const causeAfter = (...script: Script) => {
+  const causeAfter = (...script: TestScript) => {
     const at = reading(...script);
-    return formatCause(readerCause(at.world.process('reader-r'), at));
+    return formatCause(readClientWaitCause(at.world.process('reader-r'), at));
   };
 
   test('has no cause while it is answered', () => {
     expect(causeAfter()).toBeNull();
   });
 
-  test.each<[Failure, string]>([
+  test.each<[ClientFailure, string]>([
     [['failure.no-timestamp'], 'pd > down pd-1 (restart)'],
     [['failure.no-replica'], 'read-fails failure.no-replica (retry)'],
   ])('whose reads fail at once names the failure, or PD if it needs that: %j', (trouble, cause) => {
@@ -157,7 +157,7 @@ describe('a reader', () => {
       recent: { value: { ended: [{ trouble }] } },
       tally: { value: { silentSinceUs: 0 } },
     });
-    expect(formatCause(readerCause(process, at))).toBe(cause);
+    expect(formatCause(readClientWaitCause(process, at))).toBe(cause);
   });
 
   test('is its own cause while it is stopped', () => {

@@ -2,35 +2,36 @@ import { innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { GapCause, Service } from '../../model/outcome.ts';
-import { silentAfterUs } from '../../model/read-rows.ts';
+import { readOutageThresholdUs } from '../../model/read-rows.ts';
 import type { Process } from '../../sim/process.ts';
 import { readerActor } from '../reads/readers.ts';
 import { isRecovering } from '../recovery/index.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
-import { awaitedObstacle } from './awaited.ts';
+import { awaitedRepliesObstacle } from './awaited.ts';
 import {
-  causeOf,
+  causeOfObstacle,
   obstacleFrom,
-  heaviest,
-  ifLateOrStop,
-  isStop,
-  WEIGHT_US,
-  normalWork,
+  worstObstacle,
+  keepIfLateOrBlocking,
+  blocksAllProgress,
+  OBSTACLE_WEIGHT_US,
+  normalWorkObstacle,
 } from './wait-obstacle.ts';
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import { processObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import { writeObstacle, regionLeadership, replicaWaitsAt } from './region.ts';
 
 /** The most requests examined per client. Only the oldest determine the cause, and an overloaded client has thousands. */
 const REQUESTS_MAX = 32;
 
 /** Returns why writes wait, with the Regions that share each cause. A stopped Region counts even if no client writes to it. */
-export function writeWaits(at: RunMoment): Service['waits'] {
+export function writeWaitCauses(at: CauseSearchContext): Service['waits'] {
   const { service } = at.run.watch;
   const { moving } = service;
-  if (moving !== null) return [{ regions: [], cause: causeOf(ofMoving(moving.cause, at), moving.from) }];
+  if (moving !== null)
+    return [{ regions: [], cause: causeOfObstacle(ofMoving(moving.cause, at), moving.from) }];
   const clients = clientProcesses(at.world).filter((process) => service.counts(process));
   const waits = new Map<string, { regions: Set<RegionId>; cause: Cause; refused: boolean }>();
   for (const [region, cause, refused = false] of [
@@ -50,7 +51,7 @@ export function writeWaits(at: RunMoment): Service['waits'] {
   }));
 }
 
-function ofMoving(why: GapCause, { run, world }: RunMoment): WaitObstacle {
+function ofMoving(why: GapCause, { run, world }: CauseSearchContext): WaitObstacle {
   if (why === 'switchover') return obstacleFrom(['cause.switchover'], []);
   return obstacleFrom(['cause.disaster'], [], {
     end: isRecovering(run.conductor.failover, world) ? 'step' : 'recovery',
@@ -59,7 +60,7 @@ function ofMoving(why: GapCause, { run, world }: RunMoment): WaitObstacle {
 
 type Waiting = readonly [region: RegionId | null, cause: Cause, refused?: boolean];
 
-function refusingRegions(at: RunMoment): Waiting[] {
+function refusingRegions(at: CauseSearchContext): Waiting[] {
   return at.run.watch.service.refusals.flatMap(({ key, cluster, from }): Waiting[] => {
     const region = at.regions(cluster).find(key)?.region;
     const leader = region === undefined ? null : regionLeadership(region, at).leader;
@@ -69,11 +70,11 @@ function refusingRegions(at: RunMoment): Waiting[] {
     if (waits?.isOutOfTimestamps !== true) return [];
     const found =
       pdRequestObstacle(leader, waits.pd, at) ?? obstacleFrom(['cause.finding-pd', leader], [leader]);
-    return [[region.id, causeOf(found, from), true]];
+    return [[region.id, causeOfObstacle(found, from), true]];
   });
 }
 
-function stoppedRegions(at: RunMoment): Waiting[] {
+function stoppedRegions(at: CauseSearchContext): Waiting[] {
   const { service } = at.run.watch;
   if (!service.isServedUpstream || (!at.isDisturbed && service.outages.gaps.length === 0)) return [];
   const stoppedAt = new Map(
@@ -84,30 +85,35 @@ function stoppedRegions(at: RunMoment): Waiting[] {
     const { leader, lost } = regionLeadership(region, at);
     const found = leader !== null && since !== undefined ? writeObstacle(leader, region, at) : lost;
     // The list of outages dates from the last sample, so require an obstacle that exists now.
-    return ifLateOrStop(since !== undefined && (found?.weightUs ?? 0) >= WEIGHT_US.work, found) === null
+    return keepIfLateOrBlocking(
+      since !== undefined && (found?.weightUs ?? 0) >= OBSTACLE_WEIGHT_US.work,
+      found,
+    ) === null
       ? []
-      : [[region.id, causeOf(found, since ?? at.world.now)]];
+      : [[region.id, causeOfObstacle(found, since ?? at.world.now)]];
   });
 }
 
-function lateWrites(client: Process, at: RunMoment): Waiting[] {
+function lateWrites(client: Process, at: CauseSearchContext): Waiting[] {
   const { world, run } = at;
   const stopped = processObstacle(client.id, at);
-  if (stopped !== null) return clientActor(client).hasWorkLeft ? [[null, causeOf(stopped, world.now)]] : [];
+  if (stopped !== null)
+    return clientActor(client).hasWorkLeft ? [[null, causeOfObstacle(stopped, world.now)]] : [];
   return slowRequests(client, at).flatMap(({ request, since, found }): Waiting[] => {
     const isHindered =
-      world.now - since > silentAfterUs(run.watch.patience.waitsUs) &&
-      (found?.weightUs ?? 0) > WEIGHT_US.work;
+      world.now - since > readOutageThresholdUs(run.watch.patience.waitsUs) &&
+      (found?.weightUs ?? 0) > OBSTACLE_WEIGHT_US.work;
     // Lock waits are normal in a healthy cluster, so a slow request alone is not reported.
-    if (!isStop(found) && !isHindered && !run.watch.service.isUnserved(request, world.now)) return [];
+    if (!blocksAllProgress(found) && !isHindered && !run.watch.service.isUnserved(request, world.now))
+      return [];
     const [first] = found?.chain ?? [];
     const locked = first?.[0] === 'via.lock' ? first[2] : null;
-    return [[first?.[0] === 'via.region' ? first[1] : locked, causeOf(found, since)]];
+    return [[first?.[0] === 'via.region' ? first[1] : locked, causeOfObstacle(found, since)]];
   });
 }
 
 /** Returns a client's requests that have taken longer than distance explains, oldest first. */
-export function slowRequests(client: Process, at: RunMoment) {
+export function slowRequests(client: Process, at: CauseSearchContext) {
   const actor = clientActor(client);
   const lateAt = at.world.now - at.run.watch.patience.waitsUs;
   return actor
@@ -119,39 +125,39 @@ export function slowRequests(client: Process, at: RunMoment) {
       const awaited = actor.awaited(slot);
       const isMoving =
         awaited.length > 0 && awaited.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
-      const found = heaviest(
-        awaitedObstacle(client.id, awaited, at),
-        isMoving ? normalWork(['cause.retrying', client.id], [client.id]) : null,
+      const found = worstObstacle(
+        awaitedRepliesObstacle(client.id, awaited, at),
+        isMoving ? normalWorkObstacle(['cause.retrying', client.id], [client.id]) : null,
       );
       return { request: slot.request, since: slot.invokedAtUs, isOfWorkload: workload !== null, found };
     });
 }
 
 /** Returns why a read client gets no answer; null while it gets answers, or has nothing left to read. */
-export function readerCause(reader: Process, at: RunMoment): Cause | null {
+export function readClientWaitCause(reader: Process, at: CauseSearchContext): Cause | null {
   const { world, run } = at;
   const actor = readerActor(reader);
   const stopped = processObstacle(reader.id, at);
-  if (stopped !== null) return actor.hasWorkLeft ? causeOf(stopped, world.now) : null;
+  if (stopped !== null) return actor.hasWorkLeft ? causeOfObstacle(stopped, world.now) : null;
   const slow = slowRequests(reader, at);
   const since = Math.min(
     slow[0]?.since ?? world.now,
     actor.hasWorkLeft ? (actor.tally.silentSinceUs ?? world.now) : world.now,
   );
-  const found = heaviest(...slow.map((each) => each.found), ofLastRead(reader, at));
-  return isStop(found) || world.now - since > silentAfterUs(run.watch.patience.waitsUs)
-    ? causeOf(found, since)
+  const found = worstObstacle(...slow.map((each) => each.found), ofLastRead(reader, at));
+  return blocksAllProgress(found) || world.now - since > readOutageThresholdUs(run.watch.patience.waitsUs)
+    ? causeOfObstacle(found, since)
     : null;
 }
 
 /** Returns why a read client's last read failed. A read that is rejected at once leaves no open request to examine. */
-function ofLastRead(reader: Process, at: RunMoment): MaybeObstacle {
+function ofLastRead(reader: Process, at: CauseSearchContext): MaybeObstacle {
   const actor = readerActor(reader);
   const failure = actor.recent.ended.at(-1)?.trouble ?? null;
   if (failure === null || !actor.hasWorkLeft) return null;
-  const found = normalWork(['cause.read-fails', failure], [reader.id]);
+  const found = normalWorkObstacle(['cause.read-fails', failure], [reader.id]);
   const needsPd = failure[0] === 'failure.safe-point-unknown' || failure[0] === 'failure.no-timestamp';
-  return heaviest(needsPd ? pdRequestObstacle(reader.id, actor.pdMember, at) : null, {
+  return worstObstacle(needsPd ? pdRequestObstacle(reader.id, actor.pdMember, at) : null, {
     ...found,
     end: failure[0] === 'failure.gc-too-early' ? 'change' : 'retry',
   });

@@ -4,7 +4,7 @@ import { withTimers } from '../../scenario/document/with-timers.ts';
 import { orderObstacle } from './command.ts';
 import { statementObstacle } from './statement.ts';
 import { formatCause, regionOf, scriptRunnerFor, tinyScenario } from './testing.ts';
-import type { Script } from './testing.ts';
+import type { TestScript } from './testing.ts';
 
 test('an operator needs the stores that its step names, beyond a majority', () => {
   const at = scriptRunnerFor(tinyScenario(), S)('kill process=store-3');
@@ -32,7 +32,8 @@ test('a statement waits for its frontend, a query for storage, and a flush for m
   };
   const workload = [{ kind: 'bank', id: 'bank', threads: 1, accounts: 2, thinkUs: '1s' }];
   const after = scriptRunnerFor(withTimers(tinyScenario(cluster, { workload }), 'watchable'), 3 * S);
-  const causeAfter = (...script: Script) => formatCause(statementObstacle('mv-frontend', after(...script)));
+  const causeAfter = (...script: TestScript) =>
+    formatCause(statementObstacle('mv-frontend', after(...script)));
   expect(causeAfter('pause process=mv-meta')).toBeNull();
   expect(causeAfter('sql text=FLUSH', 'pause process=mv-frontend')).toBe('paused mv-frontend (resume)');
   expect(causeAfter('pause process=mv-s3', 'sql text="SELECT * FROM v"', 10 * MS)).toBe(

@@ -1,28 +1,28 @@
 import { unreachable } from '../../base/assert.ts';
 import type { ChangefeedId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
-import type { Order } from '../actions/plans.ts';
+import type { OperatorOrder } from '../actions/plans.ts';
 import type { Order as PdOrder, Step } from '../../systems/pd/index.ts';
-import { CLIENT } from '../servers/clients.ts';
+import { FIRST_CLIENT_ID } from '../servers/clients.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { storeProcess } from '../servers/stores.ts';
 import { serverObstacle } from './awaited.ts';
 import { captureEtcdObstacle, captureOwnership } from './captures.ts';
-import { changefeedObstacle, preparingObstacle } from './changefeed.ts';
+import { changefeedObstacle, spanPreparationObstacle } from './changefeed.ts';
 import { slowRequests } from './clients.ts';
-import { heaviest, withChainLink } from './wait-obstacle.ts';
+import { worstObstacle, prependCauseLink } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, processObstacle, workerObstacle } from './obstacles.ts';
 import { pdObstacle } from './pd.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import { applyObstacle, requestObstacle, writeObstacle } from './region.ts';
 import { statementObstacle } from './statement.ts';
 
 /** Returns what keeps an operator's request from being carried out. */
-export function orderObstacle(order: Order, at: RunMoment): MaybeObstacle {
+export function orderObstacle(order: OperatorOrder, at: CauseSearchContext): MaybeObstacle {
   switch (order[0]) {
     case 'operator':
-      return heaviest(pdObstacle(at), ofOperator(order[1].id, order[2], at));
+      return worstObstacle(pdObstacle(at), ofOperator(order[1].id, order[2], at));
     case 'leave':
     case 'evict':
     case 'label':
@@ -39,17 +39,17 @@ export function orderObstacle(order: Order, at: RunMoment): MaybeObstacle {
     case 'remove':
       return ofOwner(order[1], null, at);
     case 'move':
-      return heaviest(
+      return worstObstacle(
         ofOwner(order[1], order[3], at),
-        preparingObstacle(order[1], order[3], at),
+        spanPreparationObstacle(order[1], order[3], at),
         changefeedObstacle(order[1], at),
       );
     case 'drain':
       return ofOwner('', order[1], at);
     case 'typed':
-      return ofClient(order[3] ?? CLIENT, at);
+      return ofClient(order[3] ?? FIRST_CLIENT_ID, at);
     case 'ddl':
-      return ofClient(CLIENT, at);
+      return ofClient(FIRST_CLIENT_ID, at);
     case 'sql':
       return statementObstacle(order[1], at);
     default:
@@ -57,24 +57,27 @@ export function orderObstacle(order: Order, at: RunMoment): MaybeObstacle {
   }
 }
 
-function ofOwner(changefeed: ChangefeedId, capture: ProcessId | null, at: RunMoment): MaybeObstacle {
+function ofOwner(changefeed: ChangefeedId, capture: ProcessId | null, at: CauseSearchContext): MaybeObstacle {
   const { owner, lost } = captureOwnership(changefeed, at);
   return owner === null
     ? lost
-    : heaviest(captureEtcdObstacle(owner, changefeed, at), roundTripObstacle(owner, capture ?? owner, at));
+    : worstObstacle(
+        captureEtcdObstacle(owner, changefeed, at),
+        roundTripObstacle(owner, capture ?? owner, at),
+      );
 }
 
-function ofClient(client: ProcessId, at: RunMoment): MaybeObstacle {
+function ofClient(client: ProcessId, at: CauseSearchContext): MaybeObstacle {
   const typed = () => slowRequests(at.world.process(client), at).filter(({ isOfWorkload }) => !isOfWorkload);
-  return processObstacle(client, at) ?? heaviest(...typed().map(({ found }) => found));
+  return processObstacle(client, at) ?? worstObstacle(...typed().map(({ found }) => found));
 }
 
 /** Returns what delays a PD operator. PD sends each step to the Region's leader. */
-function ofOperator(id: RegionId, step: Step | PdOrder, at: RunMoment): MaybeObstacle {
+function ofOperator(id: RegionId, step: Step | PdOrder, at: CauseSearchContext): MaybeObstacle {
   const region = at.regions('upstream').byId(id)?.region;
   if (region === undefined) return null;
   return requestObstacle(pdLeader(at.world), null, region, at, (leader) =>
-    heaviest(ofStep(step, region, leader, at), writeObstacle(leader, region, at)),
+    worstObstacle(ofStep(step, region, leader, at), writeObstacle(leader, region, at)),
   );
 }
 
@@ -86,17 +89,20 @@ function ofStep(
   step: Step | PdOrder,
   { id, peers }: Region,
   leader: ProcessId,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const ofStore = (store: StoreId) => serverObstacle(leader, storeProcess(store), at);
   switch (step.type) {
     case 'merge':
-      return withChainLink(['via.replicas', id], heaviest(...peers.map(({ storeId }) => ofStore(storeId))));
+      return prependCauseLink(
+        ['via.replicas', id],
+        worstObstacle(...peers.map(({ storeId }) => ofStore(storeId))),
+      );
     case 'transfer-leader':
-      return heaviest(ofStore(step.toStore), applyObstacle(storeProcess(step.toStore), id, at));
+      return worstObstacle(ofStore(step.toStore), applyObstacle(storeProcess(step.toStore), id, at));
     case 'add-peer':
     case 'move-peer':
-      return heaviest(
+      return worstObstacle(
         ofStore(step.type === 'add-peer' ? step.store : step.to),
         workerObstacle(leader, 'snapshot', id, at),
       );

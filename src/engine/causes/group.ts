@@ -1,8 +1,8 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { heaviest, isStop, lightest, majorityObstacle } from './wait-obstacle.ts';
+import { worstObstacle, blocksAllProgress, mildestObstacle, majorityObstacle } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, diskObstacle, processObstacle } from './obstacles.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 
 /** A Raft group: the replicas of a Region, or the members of etcd. */
 export interface RaftGroup {
@@ -12,7 +12,7 @@ export interface RaftGroup {
   readonly leader: ProcessId | null;
 }
 
-export interface Leadership {
+export interface RaftLeadership {
   /** The leader that a majority follows; null if the group has none. */
   readonly leader: ProcessId | null;
   /**
@@ -23,48 +23,52 @@ export interface Leadership {
   readonly lost: MaybeObstacle;
 }
 
-export function leadershipOf(group: RaftGroup, at: RunMoment): Leadership {
+export function leadershipOf(group: RaftGroup, at: CauseSearchContext): RaftLeadership {
   const { voters, leader } = group;
   const unheard = leader === null ? null : (processObstacle(leader, at) ?? quorumObstacle(group, leader, at));
-  if (leader !== null && !isStop(unheard)) return { leader, heirs: [], lost: null };
+  if (leader !== null && !blocksAllProgress(unheard)) return { leader, heirs: [], lost: null };
   // A vote counts only once it is on disk.
   const disk = (voter: ProcessId) => diskObstacle(voter, at);
   const running = voters.filter((voter) => processObstacle(voter, at) === null);
-  const campaigns = running.map((voter) => heaviest(quorumObstacle(group, voter, at, disk), disk(voter)));
-  const heirs = running.filter((_, i) => !isStop(campaigns[i] ?? null));
+  const campaigns = running.map((voter) =>
+    worstObstacle(quorumObstacle(group, voter, at, disk), disk(voter)),
+  );
+  const heirs = running.filter((_, i) => !blocksAllProgress(campaigns[i] ?? null));
   const [heir] = heirs;
   if (heir === undefined) {
     const lost =
-      lightest(campaigns) ??
+      mildestObstacle(campaigns) ??
       majorityObstacle(voters, (voter) => processObstacle(voter, at), group.isMajority);
     return { leader: null, heirs, lost };
   }
   // Sort the most recently lost member first: one that has been unreachable for longer was not the leader.
   const away = voters
     .map((voter) => roundTripObstacle(heir, voter, at))
-    .filter(isStop)
+    .filter(blocksAllProgress)
     .sort((a, b) => (b?.since ?? 0) - (a?.since ?? 0));
-  return { leader: null, heirs, lost: unheard ?? away[0] ?? lightest(campaigns) };
+  return { leader: null, heirs, lost: unheard ?? away[0] ?? mildestObstacle(campaigns) };
 }
 
 /** Returns what keeps `asker` from hearing from a majority. `also` returns any further obstacle to a voter's answer. */
 export function quorumObstacle(
   { voters, isMajority }: RaftGroup,
   asker: ProcessId,
-  at: RunMoment,
+  at: CauseSearchContext,
   also: (voter: ProcessId) => MaybeObstacle = () => null,
 ): MaybeObstacle {
   // The disk of a stopped process does not matter.
   const ofVoter = (voter: ProcessId) =>
-    processObstacle(voter, at) ?? heaviest(roundTripObstacle(asker, voter, at), also(voter));
+    processObstacle(voter, at) ?? worstObstacle(roundTripObstacle(asker, voter, at), also(voter));
   return majorityObstacle(voters, ofVoter, isMajority);
 }
 
 /** Returns what keeps `asker` from reaching the leader, or any member that may lead next. */
 export function leaderPathObstacle(
   asker: ProcessId,
-  { leader, heirs }: Leadership,
-  at: RunMoment,
+  { leader, heirs }: RaftLeadership,
+  at: CauseSearchContext,
 ): MaybeObstacle {
-  return lightest((leader === null ? heirs : [leader]).map((each) => roundTripObstacle(asker, each, at)));
+  return mildestObstacle(
+    (leader === null ? heirs : [leader]).map((each) => roundTripObstacle(asker, each, at)),
+  );
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
-import { checkpointLateUs, regionLateUs, spanLateUs } from './lateness.ts';
+import { checkpointLagLimitUs, regionLagLimitUs, spanLagLimitUs } from './lateness.ts';
 import { tinyScenario } from './testing.ts';
 
 const { config, ...TINY } = tinyScenario();
@@ -23,16 +23,16 @@ const RAW: ScenarioDoc = {
 const [REPORT_US, WRITE_US] = [20 + 30 + 1, 200 + 300 + 1_000];
 
 test('a Region may be behind by its cached timestamps, two rounds and two writes, and a span by the safe interval more', () => {
-  expect([regionLateUs(RAW), spanLateUs(RAW)]).toEqual([122_000, 522_000]);
+  expect([regionLagLimitUs(RAW), spanLagLimitUs(RAW)]).toEqual([122_000, 522_000]);
 });
 
 test('a checkpoint also waits for its rows to be written and reported', () => {
-  expect(checkpointLateUs(RAW, null)).toBe(522_000 + WRITE_US + REPORT_US);
+  expect(checkpointLagLimitUs(RAW, null)).toBe(522_000 + WRITE_US + REPORT_US);
 });
 
 test('tables, files, a redo log and syncpoints each add their own delay', () => {
   const added = (spec: object, scenario = RAW) =>
-    checkpointLateUs(scenario, spec as ChangefeedSpec) - checkpointLateUs(RAW, null);
+    checkpointLagLimitUs(scenario, spec as ChangefeedSpec) - checkpointLagLimitUs(RAW, null);
   expect(added({}, { ...RAW, cluster: { ...RAW.cluster, tables: [] } })).toBe(REPORT_US);
   expect(added({ sink: 's3://bucket/a?protocol=csv&flush-interval=2s' })).toBe(2_000_000);
   expect(added({ redo: { flushUs: 7_000, metaFlushUs: 600 } })).toBe(7_600 + 2 * REPORT_US);

@@ -10,28 +10,28 @@ import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
  * The lag above which a Region's resolved ts is late. A resolved ts is published once a round, may miss a round in a split or a transfer,
  * and waits for a majority and for the writes in flight. Raw writes take their timestamps from a batch, which is older than PD's clock.
  */
-export function regionLateUs(scenario: ScenarioDoc): number {
+export function regionLagLimitUs(scenario: ScenarioDoc): number {
   return (
     rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitThresholdUs(scenario)
   );
 }
 
 /** The lag above which a span's resolved ts is late. A capture stays a safe interval below what its Regions have resolved. */
-export function spanLateUs(scenario: ScenarioDoc): number {
-  return regionLateUs(scenario) + rawDelaysUs(scenario).safeIntervalUs;
+export function spanLagLimitUs(scenario: ScenarioDoc): number {
+  return regionLagLimitUs(scenario) + rawDelaysUs(scenario).safeIntervalUs;
 }
 
 /**
  * The lag above which a changefeed's checkpoint is late. Resolved rows wait for each tick on their way, and each barrier takes a round trip
  * through the owner.
  */
-export function checkpointLateUs(scenario: ScenarioDoc, spec: ChangefeedSpec | null): number {
+export function checkpointLagLimitUs(scenario: ScenarioDoc, spec: ChangefeedSpec | null): number {
   const { ownerTickUs, processorTickUs, heartbeatUs, sorterFlushUs, sinkTickUs } = scenario.config.ticdc;
   const reportUs = ownerTickUs + Math.max(ownerTickUs, heartbeatUs) + processorTickUs;
   const writeUs = sorterFlushUs + sinkTickUs + waitThresholdUs(scenario);
   const sink = parseSinkUri(spec?.sink ?? DEFAULT_SINK);
   const delays = [
-    spanLateUs(scenario) + writeUs + reportUs,
+    spanLagLimitUs(scenario) + writeUs + reportUs,
     scenario.cluster.tables === undefined ? 0 : reportUs,
     sink.ok && sink.value.kind === 's3' ? sink.value.flushIntervalUs : 0,
     spec?.redo === undefined ? 0 : spec.redo.flushUs + spec.redo.metaFlushUs + 2 * reportUs,

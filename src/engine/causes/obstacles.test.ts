@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
-import { WEIGHT_US } from './wait-obstacle.ts';
+import { OBSTACLE_WEIGHT_US } from './wait-obstacle.ts';
 import {
   roundTripObstacle,
   clockObstacle,
@@ -12,7 +12,7 @@ import {
   workerObstacle,
 } from './obstacles.ts';
 import { formatCause, scriptRunnerFor, tinyScenario } from './testing.ts';
-import type { Script } from './testing.ts';
+import type { TestScript } from './testing.ts';
 
 const FROM = 1_000 * MS;
 const changefeeds = [{ id: 'cf', sink: 'kafka://kafka-1:9092/t?protocol=canal-json' }];
@@ -32,7 +32,7 @@ describe('a process', () => {
     expect(processObstacle('store-1', at)).toMatchObject({
       who: ['store-1'],
       since: FROM + MS,
-      weightUs: WEIGHT_US.stop,
+      weightUs: OBSTACLE_WEIGHT_US.stop,
     });
   });
 
@@ -45,7 +45,7 @@ describe('a process', () => {
 
 describe('a link', () => {
   const LINK = 'from=store-1 to=store-2 ways=one';
-  const linkAfter = (...script: Script) => linkObstacle('store-1', 'store-2', after(...script));
+  const linkAfter = (...script: TestScript) => linkObstacle('store-1', 'store-2', after(...script));
 
   test('has only the faults of its own direction, but an answer needs both', () => {
     const at = after(`cut-link ${LINK}`, 'stall-disk process=store-3');
@@ -85,7 +85,7 @@ describe('a link', () => {
   });
 
   /** Returns the obstacle on a link after `changes` were made directly to its connection's state. */
-  function linkWith(changes: object, ...script: Script) {
+  function linkWith(changes: object, ...script: TestScript) {
     const at = after(...script);
     Object.assign(must(at.world.process('store-1').out.get('store-2'), 'connection'), changes);
     return formatCause(linkObstacle('store-1', 'store-2', at));
@@ -166,16 +166,16 @@ test('a wrong clock weighs its error, but less than any step of a recovery', () 
 });
 
 test('a target’s error lasts until its fault is healed only if all writes get it', () => {
-  const refusal = (server: string, ...script: Script) =>
+  const refusal = (server: string, ...script: TestScript) =>
     refusalObstacle(server, 'Full', 99, after(...script));
   const retried = { says: ['cause.refused', 'kafka-1', 'Full'], end: 'retry', endsAt: 99 };
   expect(refusal('kafka-1', 'target-error process=kafka-1')).toMatchObject({
-    weightUs: WEIGHT_US.stop,
+    weightUs: OBSTACLE_WEIGHT_US.stop,
     end: 'heal',
   });
   expect(refusal('kafka-1', 'target-error process=kafka-1 percent=50')).toMatchObject({
     ...retried,
-    weightUs: 2 * WEIGHT_US.step,
+    weightUs: 2 * OBSTACLE_WEIGHT_US.step,
   });
   expect(refusal('kafka-1', 'stall-disk process=kafka-1')).toMatchObject({ ...retried, fault: null });
   expect(refusal('s3', 'target-error process=kafka-1').fault).toBeNull();

@@ -1,4 +1,4 @@
-import { regionTag } from '../../model/effect.ts';
+import { regionWorkTag } from '../../model/effect.ts';
 import type { Effect } from '../../model/effect.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -6,9 +6,15 @@ import type { CauseStatement } from '../../model/words/causes.ts';
 import { matchesEndpoint } from '../../sim/condition.ts';
 import { isReconnecting } from '../../sim/delivery-forecast.ts';
 import { hasDisk } from '../servers/stores.ts';
-import { obstacleFrom, heaviest, isStop, WEIGHT_US, normalWork } from './wait-obstacle.ts';
+import {
+  obstacleFrom,
+  worstObstacle,
+  blocksAllProgress,
+  OBSTACLE_WEIGHT_US,
+  normalWorkObstacle,
+} from './wait-obstacle.ts';
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 
 /** Functions that return what is wrong with one process, link, disk or worker, or null if nothing is. */
 
@@ -22,30 +28,30 @@ const LOSS_US_PER_PPM = 20;
 /** A fault that adds less delay than this is never named as the cause of a wait. */
 const SLOW_MIN_US = 5_000;
 
-export function processObstacle(id: ProcessId, { world, run }: RunMoment): MaybeObstacle {
+export function processObstacle(id: ProcessId, { world, run }: CauseSearchContext): MaybeObstacle {
   const process = world.process(id);
   const { health, stoppedAt, cluster } = process;
   if (health === 'up') return null;
   const isGone = !hasDisk(process) || (run.conductor.lost && cluster === 'upstream');
   const wayBack = health === 'down' ? 'restart' : 'resume';
   return obstacleFrom([`cause.${health}`, id], [id], {
-    weightUs: WEIGHT_US.stop,
+    weightUs: OBSTACLE_WEIGHT_US.stop,
     since: stoppedAt,
     end: isGone ? 'recovery' : wayBack,
   });
 }
 
 /** Returns what keeps `from` from getting an answer from `to`. */
-export function roundTripObstacle(from: ProcessId, to: ProcessId, at: RunMoment): MaybeObstacle {
+export function roundTripObstacle(from: ProcessId, to: ProcessId, at: CauseSearchContext): MaybeObstacle {
   if (from === to) return processObstacle(to, at);
   return at.once(
     `${from}>${to}`,
-    () => processObstacle(to, at) ?? heaviest(linkObstacle(from, to, at), linkObstacle(to, from, at)),
+    () => processObstacle(to, at) ?? worstObstacle(linkObstacle(from, to, at), linkObstacle(to, from, at)),
   );
 }
 
 /** Returns what is wrong with the link from `from` to `to`, in that direction only. */
-export function linkObstacle(from: ProcessId, to: ProcessId, at: RunMoment): MaybeObstacle {
+export function linkObstacle(from: ProcessId, to: ProcessId, at: CauseSearchContext): MaybeObstacle {
   const [sender, receiver] = [at.world.process(from), at.world.process(to)];
   const broken = ofFaults([from, to], at, (effect, fault) => {
     if (
@@ -59,27 +65,27 @@ export function linkObstacle(from: ProcessId, to: ProcessId, at: RunMoment): May
     if (effect.type === 'link-lossy')
       return [['cause.link-lossy', from, to], LOSS_US_PER_PPM * effect.lossPpm];
     const says = at.run.conductor.faults.find(({ id }) => id === fault)?.says;
-    if (says?.[0] !== 'fault.zone-cut-off') return [['cause.link-cut', from, to], WEIGHT_US.stop];
-    return [['cause.zone-cut-off', says[1], sender.zone === says[1] ? from : to], WEIGHT_US.stop];
+    if (says?.[0] !== 'fault.zone-cut-off') return [['cause.link-cut', from, to], OBSTACLE_WEIGHT_US.stop];
+    return [['cause.zone-cut-off', says[1], sender.zone === says[1] ? from : to], OBSTACLE_WEIGHT_US.stop];
   });
   if (broken?.says[0] === 'cause.zone-cut-off') return { ...broken, who: [broken.says[2]] };
   const direction = sender.out.get(to);
   if (direction === undefined || broken?.says[0] === 'cause.link-lossy') return broken;
   const stop = (says: CauseStatement, end: WaitObstacle['end']) =>
-    heaviest(broken, obstacleFrom(says, [from, to], { weightUs: WEIGHT_US.stop, end }));
+    worstObstacle(broken, obstacleFrom(says, [from, to], { weightUs: OBSTACLE_WEIGHT_US.stop, end }));
   if (isReconnecting(at.world, sender, receiver, direction))
     return stop(['cause.reconnecting', from, to], 'retry');
   if (direction.state === 'dead' || direction.state === 'half-open')
     return stop(['cause.connection', from, to], 'timeout');
   const isDelayed =
     direction.backlog.length > 0 || direction.lastDueAt - at.world.now > at.run.watch.patience.waitsUs;
-  return broken ?? (isDelayed ? normalWork(['cause.in-transit', from, to], [from, to]) : null);
+  return broken ?? (isDelayed ? normalWorkObstacle(['cause.in-transit', from, to], [from, to]) : null);
 }
 
-export function diskObstacle(process: ProcessId, at: RunMoment): MaybeObstacle {
+export function diskObstacle(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
   return ofFaults([process], at, (effect) => {
     if (effect.type === 'disk-stalled' && effect.process === process)
-      return [['cause.disk-stalled', process], WEIGHT_US.stop];
+      return [['cause.disk-stalled', process], OBSTACLE_WEIGHT_US.stop];
     if (effect.type !== 'disk-slow' || effect.process !== process) return null;
     return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
   });
@@ -93,23 +99,23 @@ export function workerObstacle(
   process: ProcessId,
   lane: string,
   region: RegionId,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const found = ofFaults([process], at, (effect) => {
     if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
     if (effect.type === 'lane-slow')
       return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
-    const isMeant = effect.tag === undefined || effect.tag === regionTag(region);
-    return isMeant ? [['cause.worker-stalled', process, lane], WEIGHT_US.stop] : null;
+    const isMeant = effect.tag === undefined || effect.tag === regionWorkTag(region);
+    return isMeant ? [['cause.worker-stalled', process, lane], OBSTACLE_WEIGHT_US.stop] : null;
   });
   const disk = found && diskObstacle(process, at);
   return disk?.fault === found?.fault ? disk : found;
 }
 
-export function clockObstacle(process: ProcessId, at: RunMoment): MaybeObstacle {
+export function clockObstacle(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
   const offsetUs = Math.abs(at.world.conditions.clockOffsetUs(process, at.world.now));
   // Timestamps continue from wherever the clock is, so a clock error explains a delay only if no recovery step does.
-  const weightUs = Math.min(offsetUs, 2 * WEIGHT_US.work);
+  const weightUs = Math.min(offsetUs, 2 * OBSTACLE_WEIGHT_US.work);
   return ofFaults([process], at, (effect) =>
     effect.type === 'clock-skew' && effect.process === process ? [['cause.clock', process], weightUs] : null,
   );
@@ -120,20 +126,20 @@ export function refusalObstacle(
   server: ProcessId,
   error: string,
   retryAt: SimTime | null,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): WaitObstacle {
   const says: CauseStatement = ['cause.refused', server, error];
   const lasting = ofFaults([server], at, (effect) => {
     if (effect.type !== 'writes-refused' || effect.process !== server) return null;
-    return [says, effect.percent === 100 ? WEIGHT_US.stop : 2 * WEIGHT_US.step];
+    return [says, effect.percent === 100 ? OBSTACLE_WEIGHT_US.stop : 2 * OBSTACLE_WEIGHT_US.step];
   });
-  if (lasting !== null && isStop(lasting)) return lasting;
+  if (lasting !== null && blocksAllProgress(lasting)) return lasting;
   return { ...(lasting ?? obstacleFrom(says, [server])), end: 'retry', endsAt: retryAt };
 }
 
 function ofFaults(
   who: readonly ProcessId[],
-  { world }: RunMoment,
+  { world }: CauseSearchContext,
   judge: (effect: Effect, fault: string) => readonly [says: CauseStatement, weightUs: number] | null,
 ): MaybeObstacle {
   let found: MaybeObstacle = null;
@@ -141,13 +147,13 @@ function ofFaults(
     for (const effect of effects) {
       const [says, weightUs = 0] = judge(effect, id) ?? [];
       if (says !== undefined && weightUs >= PASSES * SLOW_MIN_US)
-        found = heaviest(
+        found = worstObstacle(
           found,
           obstacleFrom(says, who, {
             fault: id,
             since,
             weightUs,
-            end: weightUs === WEIGHT_US.stop ? 'heal' : 'heal-delay',
+            end: weightUs === OBSTACLE_WEIGHT_US.stop ? 'heal' : 'heal-delay',
           }),
         );
     }

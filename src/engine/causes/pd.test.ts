@@ -9,7 +9,7 @@ import {
   pdTimeObstacle,
   etcdPathObstacle,
 } from './pd.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import {
   overrideResult,
   formatCause,
@@ -20,7 +20,7 @@ import {
 } from './testing.ts';
 
 /** Makes the saved timestamp window of `pd-1` reach `leftMs` beyond the present. */
-function withWindow(leftMs: number, at: RunMoment): RunMoment {
+function withWindow(leftMs: number, at: CauseSearchContext): CauseSearchContext {
   const nowMs = (at.world.now + at.world.wallOffsetUs(at.world.process('pd-1'))) / MS;
   overrideResult(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
   return at;

@@ -4,7 +4,7 @@ import { US_PER_S as S } from '../../model/time.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { storeActor } from '../servers/stores.ts';
 import { obstacleFrom } from './wait-obstacle.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import {
   applyObstacle,
   checkLeaderObstacle,
@@ -22,20 +22,20 @@ import {
   scriptRunnerFor,
   tinyScenario,
 } from './testing.ts';
-import type { Script } from './testing.ts';
+import type { TestScript } from './testing.ts';
 
 const after = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), S);
 
-const storeOf = (at: RunMoment, id: string) => storeActor(at.world.process(id));
+const storeOf = (at: CauseSearchContext, id: string) => storeActor(at.world.process(id));
 
 /** Makes the replicas of `store` report these waits. */
-function waiting(store: string, waits: Partial<ReplicaWaits>, at: RunMoment): RunMoment {
+function waiting(store: string, waits: Partial<ReplicaWaits>, at: CauseSearchContext): CauseSearchContext {
   overrideResult(storeOf(at, store), 'waits', waits);
   return at;
 }
 
 describe('the leadership of a Region', () => {
-  const leadership = (at: RunMoment) => {
+  const leadership = (at: CauseSearchContext) => {
     const { leader, heirs, lost } = regionLeadership(regionOf(at, 1), at);
     return [leader, heirs, formatCause(lost)];
   };
@@ -75,7 +75,7 @@ describe('the leadership of a Region', () => {
   });
 
   /** Makes the replica on `store` consider itself leader, in a term that differs by `terms` from the real leader's. */
-  function withRival(store: string, terms: number, at = after()): RunMoment {
+  function withRival(store: string, terms: number, at = after()): CauseSearchContext {
     const { raft } = must(storeOf(at, 'store-1').replica(1), 'leader');
     overrideResult(storeOf(at, store), 'replica', {
       isLeader: true,
@@ -100,7 +100,7 @@ describe('the leadership of a Region', () => {
 });
 
 test('a request needs the way to the leader and its work there, and gives another store up after a timeout', () => {
-  const request = (store: string | null, ...script: Script) => {
+  const request = (store: string | null, ...script: TestScript) => {
     const at = after(...script);
     return formatCause(
       requestObstacle('client-1', store, regionOf(at, 1), at, (leader) =>
@@ -117,7 +117,7 @@ test('a request needs the way to the leader and its work there, and gives anothe
 });
 
 describe('a write at the leader', () => {
-  const writing = (at: RunMoment) => formatCause(writeObstacle('store-1', regionOf(at, 1), at));
+  const writing = (at: CauseSearchContext) => formatCause(writeObstacle('store-1', regionOf(at, 1), at));
 
   test('needs the disks of a majority, and the storage worker', () => {
     expect(writing(after('stall-disk process=store-3'))).toBeNull();
@@ -137,7 +137,7 @@ describe('a write at the leader', () => {
 
   test('gets around a stalled disk only if PD evicts slow stores', () => {
     const EVICTS = ['pdScheduler name=evict-slow-store state=on', S / 10];
-    const applying = (...script: Script) =>
+    const applying = (...script: TestScript) =>
       writing(waiting('store-1', { isApplying: true }, after(...script)));
     expect(applying('stall-disk process=store-1 io=all')).toBe('disk-stalled store-1 (heal)');
     expect(applying(...EVICTS, 'stall-disk process=store-1 io=all')).toBe('disk-stalled store-1 (eviction)');
@@ -149,7 +149,7 @@ describe('a write at the leader', () => {
 
 describe('applying', () => {
   const STALL = 'stall-lane process=store-3 lane=apply';
-  const applying = (waits: Partial<ReplicaWaits>, at: RunMoment) =>
+  const applying = (waits: Partial<ReplicaWaits>, at: CauseSearchContext) =>
     formatCause(applyObstacle('store-3', 1, waiting('store-3', waits, at)));
 
   test('is stopped by a stalled worker only if there is something to apply, but always delayed by a slow one', () => {
@@ -190,7 +190,7 @@ test('a leader needs the check-leader worker of a follower, and not its own', ()
 });
 
 test('a merge is a step, which also needs a leader in the other Region', () => {
-  const merge = (mergesWith: number, ...script: Script) =>
+  const merge = (mergesWith: number, ...script: TestScript) =>
     formatCause(mergeObstacle('store-1', 1, waiting('store-1', { mergesWith }, after(...script))));
   expect([merge(0), merge(2), merge(2, 'kill process=store-2')]).toEqual([
     null,

@@ -5,28 +5,38 @@ import { STORAGE_LANE } from '../../systems/tikv/index.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
-import { endedBy, obstacleFrom, heaviest, isStop, withChainLink, normalWork } from './wait-obstacle.ts';
+import {
+  markEndedBy,
+  obstacleFrom,
+  worstObstacle,
+  blocksAllProgress,
+  prependCauseLink,
+  normalWorkObstacle,
+} from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { leadershipOf, quorumObstacle, leaderPathObstacle } from './group.ts';
-import type { RaftGroup, Leadership } from './group.ts';
+import type { RaftGroup, RaftLeadership } from './group.ts';
 import { roundTripObstacle, diskObstacle, workerObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 
 /** Returns a Region's leader, or else why it has none. */
-export function regionLeadership(region: Region, at: RunMoment): Leadership {
+export function regionLeadership(region: Region, at: CauseSearchContext): RaftLeadership {
   return at.once(`region ${region.id}`, () => {
     const leadership = leadershipOf(groupOf(region, at), at);
     const { leader, heirs, lost } = leadership;
     const { id } = region;
     if (leader !== null) return leadership;
-    if (heirs.length === 0) return { ...leadership, lost: withChainLink(['via.majority', id], lost) };
+    if (heirs.length === 0) return { ...leadership, lost: prependCauseLink(['via.majority', id], lost) };
     const timers = heirs.flatMap((heir) => replicaWaitsAt(heir, id, at)?.electionLeftUs ?? []);
     const endsAt = timers.length === 0 ? null : at.world.now + Math.min(...timers);
     const election = obstacleFrom(['cause.no-leader', id], [], { end: 'election', endsAt });
     return {
       ...leadership,
-      lost: heaviest(withChainLink(['via.leader', id], endedBy('election', lost, endsAt)), election),
+      lost: worstObstacle(
+        prependCauseLink(['via.leader', id], markEndedBy('election', lost, endsAt)),
+        election,
+      ),
     };
   });
 }
@@ -39,25 +49,25 @@ export function requestObstacle(
   asker: ProcessId,
   store: ProcessId | null,
   region: Region,
-  at: RunMoment,
+  at: CauseSearchContext,
   atLeader: (leader: ProcessId) => MaybeObstacle,
 ): MaybeObstacle {
   const leadership = regionLeadership(region, at);
   const { leader, lost } = leadership;
   const way = leaderPathObstacle(asker, leadership, at);
-  if (leader === null) return heaviest(lost, way);
-  const found = heaviest(way, atLeader(leader));
+  if (leader === null) return worstObstacle(lost, way);
+  const found = worstObstacle(way, atLeader(leader));
   if (store === null || store === leader) return found;
-  const astray = endedBy(
+  const astray = markEndedBy(
     'timeout',
-    heaviest(
+    worstObstacle(
       roundTripObstacle(asker, store, at),
       roundTripObstacle(store, leader, at),
       applyObstacle(store, region.id, at),
     ),
   );
   const isDeposed = storeActor(at.world.process(store)).replica(region.id)?.isLeader === true;
-  return heaviest(
+  return worstObstacle(
     found,
     astray,
     isDeposed ? obstacleFrom(['cause.former-leader', store, region.id], [store], { end: 'timeout' }) : null,
@@ -65,34 +75,38 @@ export function requestObstacle(
 }
 
 /** Returns what keeps a leader from timestamping, committing and applying a write. */
-export function writeObstacle(leader: ProcessId, region: Region, at: RunMoment): MaybeObstacle {
+export function writeObstacle(leader: ProcessId, region: Region, at: CauseSearchContext): MaybeObstacle {
   const { id } = region;
   const waits = replicaWaitsAt(leader, id, at);
-  return heaviest(
-    withChainLink(
+  return worstObstacle(
+    prependCauseLink(
       ['via.majority', id],
       quorumObstacle(groupOf(region, at), leader, at, (voter) => diskObstacle(voter, at)),
     ),
     workerObstacle(leader, STORAGE_LANE, id, at),
-    endedByEviction(applyObstacle(leader, id, at), at),
+    markEndedByEviction(applyObstacle(leader, id, at), at),
     waits?.lacksTimestamps === true ? pdRequestObstacle(leader, waits.pd, at) : null,
     mergeObstacle(leader, id, at),
   );
 }
 
-export function applyObstacle(store: ProcessId, region: RegionId, at: RunMoment): MaybeObstacle {
+export function applyObstacle(store: ProcessId, region: RegionId, at: CauseSearchContext): MaybeObstacle {
   const waits = replicaWaitsAt(store, region, at);
   const worker = workerObstacle(store, 'apply', region, at);
-  if (waits?.isApplying !== true) return isStop(worker) ? null : worker;
+  if (waits?.isApplying !== true) return blocksAllProgress(worker) ? null : worker;
   const isAtWork = at.world.process(store).lanes.get('apply')?.busy === true;
   return (
-    heaviest(worker, waits.waitsForDisk ? diskObstacle(store, at) : null) ??
-    (isAtWork ? normalWork(['cause.applying', store, region], [store]) : null)
+    worstObstacle(worker, waits.waitsForDisk ? diskObstacle(store, at) : null) ??
+    (isAtWork ? normalWorkObstacle(['cause.applying', store, region], [store]) : null)
   );
 }
 
 /** If a store's replica has an outdated epoch, returns what keeps it from applying the split, merge or peer change that it lacks. */
-export function staleEpochObstacle(store: ProcessId | null, id: RegionId, at: RunMoment): MaybeObstacle {
+export function staleEpochObstacle(
+  store: ProcessId | null,
+  id: RegionId,
+  at: CauseSearchContext,
+): MaybeObstacle {
   if (store === null) return null;
   const process = at.world.process(store);
   const own = storeActor(process).replica(id)?.region;
@@ -103,11 +117,11 @@ export function staleEpochObstacle(store: ProcessId | null, id: RegionId, at: Ru
 }
 
 /** Returns what delays a Region's merge, which proceeds only while both Regions apply their logs. */
-export function mergeObstacle(store: ProcessId, region: RegionId, at: RunMoment): MaybeObstacle {
+export function mergeObstacle(store: ProcessId, region: RegionId, at: CauseSearchContext): MaybeObstacle {
   const otherId = replicaWaitsAt(store, region, at)?.mergesWith ?? 0;
   if (otherId === 0) return null;
   const other = at.regions(at.world.process(store).cluster).byId(otherId)?.region;
-  return heaviest(
+  return worstObstacle(
     other === undefined ? null : regionLeadership(other, at).lost,
     applyObstacle(store, otherId, at),
     obstacleFrom(['cause.merging', region], []),
@@ -115,35 +129,43 @@ export function mergeObstacle(store: ProcessId, region: RegionId, at: RunMoment)
 }
 
 /** Returns what keeps a leader from having its leadership confirmed. */
-export function checkLeaderObstacle(leader: ProcessId, region: Region, at: RunMoment): MaybeObstacle {
+export function checkLeaderObstacle(
+  leader: ProcessId,
+  region: Region,
+  at: CauseSearchContext,
+): MaybeObstacle {
   const worker = (voter: ProcessId) =>
     voter === leader
       ? null
-      : heaviest(workerObstacle(voter, 'check-leader', 0, at), staleEpochObstacle(voter, region.id, at));
+      : worstObstacle(workerObstacle(voter, 'check-leader', 0, at), staleEpochObstacle(voter, region.id, at));
   return (
     staleEpochObstacle(leader, region.id, at) ??
-    withChainLink(['via.majority', region.id], quorumObstacle(groupOf(region, at), leader, at, worker))
+    prependCauseLink(['via.majority', region.id], quorumObstacle(groupOf(region, at), leader, at, worker))
   );
 }
 
 export function replicaWaitsAt(
   store: ProcessId,
   region: RegionId,
-  { world }: RunMoment,
+  { world }: CauseSearchContext,
 ): ReplicaWaits | null {
   return storeActor(world.process(store)).waits(region, world.now);
 }
 
 /** Records that an eviction will end the obstacle, if it is on a store with a stalled disk and PD has the evict-slow-store scheduler. */
-export function endedByEviction(found: MaybeObstacle, at: RunMoment): MaybeObstacle {
+export function markEndedByEviction(found: MaybeObstacle, at: CauseSearchContext): MaybeObstacle {
   const [store = ''] = found?.who ?? [];
-  if (found === null || at.world.process(store).cluster !== 'upstream' || !isStop(diskObstacle(store, at)))
+  if (
+    found === null ||
+    at.world.process(store).cluster !== 'upstream' ||
+    !blocksAllProgress(diskObstacle(store, at))
+  )
     return found;
   const { schedulers } = pdOf(at.world).saved.schedule ?? at.run.scenario.config.pd;
-  return schedulers.includes('evict-slow-store') ? endedBy('eviction', found) : found;
+  return schedulers.includes('evict-slow-store') ? markEndedBy('eviction', found) : found;
 }
 
-function groupOf(region: Region, { world }: RunMoment): RaftGroup {
+function groupOf(region: Region, { world }: CauseSearchContext): RaftGroup {
   const voters = region.peers.filter(isVoter).map(({ storeId }) => storeProcess(storeId));
   let best: { readonly voter: ProcessId; readonly term: number } | null = null;
   for (const voter of voters) {

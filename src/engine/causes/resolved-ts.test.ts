@@ -6,8 +6,8 @@ import { US_PER_MS as MS } from '../../model/time.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
-import { spanLateUs } from './lateness.ts';
-import type { RunMoment } from './run-moment.ts';
+import { spanLagLimitUs } from './lateness.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 import { isRangeLate, rangesObstacle, resolvedTsObstacle } from './resolved-ts.ts';
 import {
   overrideResult,
@@ -23,13 +23,13 @@ const after = scriptRunnerFor(tinyScenario());
 type Waits = Partial<NonNullable<ReturnType<ReturnType<typeof storeActor>['resolverWaits']>>>;
 
 /** Makes the resolver of store 1 report these waits. */
-function waiting(waits: Waits, at = after()): RunMoment {
+function waiting(waits: Waits, at = after()): CauseSearchContext {
   overrideResult(storeActor(at.world.process('store-1')), 'resolverWaits', waits);
   return at;
 }
 
 describe('the range of Region 1 at capture-a', () => {
-  function rangeOf(changes: Partial<AwaitedRange['subscription']>, at: RunMoment): AwaitedRange {
+  function rangeOf(changes: Partial<AwaitedRange['subscription']>, at: CauseSearchContext): AwaitedRange {
     const { range, subscription } = must(
       captureActor(at.world.process('capture-a')).waits('cf').spans[0]?.ranges[0],
       'range',
@@ -41,7 +41,7 @@ describe('the range of Region 1 at capture-a', () => {
 
   test('is late by the age of its resolved ts, and without one by the age of its subscription', () => {
     const at = after();
-    const lateAt = NOW - spanLateUs(at.run.scenario);
+    const lateAt = NOW - spanLagLimitUs(at.run.scenario);
     const isLate = (changes: Parameters<typeof rangeOf>[0]) => isRangeLate(rangeOf(changes, at), at);
     expect([-100, 100].map((ms) => isLate({ resolved: composeTs(lateAt / MS + ms, 0) }))).toEqual([
       true,
@@ -81,7 +81,7 @@ describe('the range of Region 1 at capture-a', () => {
 });
 
 describe('a round of the leader', () => {
-  const round = (at: RunMoment) => formatCause(resolvedTsObstacle('store-1', regionOf(at, 1), at));
+  const round = (at: CauseSearchContext) => formatCause(resolvedTsObstacle('store-1', regionOf(at, 1), at));
   const NEXT = 'next-round store-1 (step)';
 
   test('needs PD and its clock, and waits for a silent store until a timeout', () => {

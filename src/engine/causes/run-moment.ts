@@ -4,11 +4,11 @@ import type { Region } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import type { Run } from '../run/run.ts';
-import { lagUs, pdTimeUs } from '../run/monitors.ts';
+import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { regionsOf } from '../servers/regions.ts';
 
 /** A run at one moment, with a cache for the search for causes. Many waits lead to the same Region or link, so each is looked up once. */
-export class RunMoment {
+export class CauseSearchContext {
   readonly world: World;
   /** True if a process is stopped or a fault is active. If false, the search for causes can skip whatever is on time. */
   readonly isDisturbed: boolean;
@@ -39,7 +39,7 @@ export class RunMoment {
 
   /** How far a timestamp is behind PD's clock; `otherwise` if that clock cannot tell. */
   ageUs(ts: Ts, otherwise = 0): number {
-    const us = lagUs(
+    const us = tsLagUs(
       this.once('pd time', () => pdTimeUs(this.world)),
       ts,
     );

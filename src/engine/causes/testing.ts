@@ -3,14 +3,14 @@ import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { parseTimed } from '../../scenario/actions/parse-action.ts';
+import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { createCore } from '../core.ts';
+import { createEngineCore } from '../core.ts';
 import type { EngineCore } from '../core.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { RunMoment } from './run-moment.ts';
+import { CauseSearchContext } from './run-moment.ts';
 
 /** Test helpers around a small cluster on production timers, which simulates about 250 events a second while idle. */
 
@@ -45,16 +45,19 @@ export function tinyScenario(cluster: object = {}, more: object = {}): ScenarioD
 /** Parses an action written as for `--do`. A fault needs only its kind and parameters, and gets the id `f` followed by its time in µs. */
 export function commandAt(at: number, line: string): ScenarioCommand {
   const isFault = /^\w+-/.test(line);
-  const parsed = parseTimed(`at=${at}us ${isFault ? `fault id=f${at} fault=` : ''}${line}`);
+  const parsed = parseTimedCommand(`at=${at}us ${isFault ? `fault id=f${at} fault=` : ''}${line}`);
   if (!parsed.ok) throw new Error(parsed.error);
   return { at, ...parsed.value.action };
 }
 
 /** A test script: strings are actions, each a millisecond after the previous item, and numbers are pauses in µs. */
-export type Script = readonly (string | number)[];
+export type TestScript = readonly (string | number)[];
 
 /** Plays a scenario to `from` once. Each call of the returned function plays a script on a copy from there, and returns the last moment. */
-export function scriptRunnerFor(scenario: ScenarioDoc, from = SETTLED_AT): (...script: Script) => RunMoment {
+export function scriptRunnerFor(
+  scenario: ScenarioDoc,
+  from = SETTLED_AT,
+): (...script: TestScript) => CauseSearchContext {
   let settled: Run | null = null;
   return (...script) => {
     if (settled === null) {
@@ -72,19 +75,19 @@ export function scriptRunnerFor(scenario: ScenarioDoc, from = SETTLED_AT): (...s
     run.scenario = { ...scenario, commands: [...scenario.commands, ...commands] };
     run.advance(at, Infinity);
     assert(run.conductor.refusals.length === 0, `refused: ${JSON.stringify(run.conductor.refusals)}`);
-    return new RunMoment(run);
+    return new CauseSearchContext(run);
   };
 }
 
 /** Creates an engine with history, and advances it to `until`. */
-export function coreAt(scenario: ScenarioDoc, until: number): EngineCore {
-  const built = createCore(scenario, { history: true });
+export function engineCoreAdvancedTo(scenario: ScenarioDoc, until: number): EngineCore {
+  const built = createEngineCore(scenario, { history: true });
   if (!built.ok) throw new Error(built.error);
   built.value.advance(until);
   return built.value;
 }
 
-export function regionOf(at: RunMoment, id: RegionId): Region {
+export function regionOf(at: CauseSearchContext, id: RegionId): Region {
   return must(at.regions('upstream').byId(id), `Region ${id}`).region;
 }
 

@@ -3,7 +3,7 @@ import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import type { ViewPosition } from '../streaming/index.ts';
 import { formatCause, scriptRunnerFor, tinyScenario } from './testing.ts';
-import { viewCause } from './view.ts';
+import { viewLagCause } from './view.ts';
 
 const after = scriptRunnerFor(tinyScenario(), S);
 
@@ -32,18 +32,19 @@ function viewHeldBy(last: ViewHoldReason | null, more: Partial<ViewPosition> = {
 
 test('a view that is on time has no cause, and a late one has waited for its age, or for its restart', () => {
   const at = after();
-  expect(viewCause(viewHeldBy(null), at)).toBeNull();
-  expect(viewCause(viewHeldBy(['late.next']), at)).toMatchObject({
+  expect(viewLagCause(viewHeldBy(null), at)).toBeNull();
+  expect(viewLagCause(viewHeldBy(['late.next']), at)).toMatchObject({
     chain: [['late.next']],
     says: ['cause.view-checkpoint'],
     sinceMs: 700,
   });
-  expect(viewCause(viewHeldBy(['late.next'], { ageUs: null }), at)?.sinceMs).toBe(0);
-  expect(viewCause(viewHeldBy(['late.restart', 'actor', 'v', 100 * MS]), at)?.sinceMs).toBe(900);
+  expect(viewLagCause(viewHeldBy(['late.next'], { ageUs: null }), at)?.sinceMs).toBe(0);
+  expect(viewLagCause(viewHeldBy(['late.restart', 'actor', 'v', 100 * MS]), at)?.sinceMs).toBe(900);
 });
 
 test('a node that meta does not hear is dropped after a timeout, if meta runs and reaches another', () => {
-  const held = (last: ViewHoldReason, ...script: string[]) => viewCause(viewHeldBy(last), after(...script));
+  const held = (last: ViewHoldReason, ...script: string[]) =>
+    viewLagCause(viewHeldBy(last), after(...script));
   const [DOWN, KILL] = [['late.down', 'store-2'] as const, 'kill process=store-2'];
   expect(held(DOWN, KILL)).toMatchObject({
     chain: [],
@@ -63,9 +64,9 @@ test('a node that meta does not hear is dropped after a timeout, if meta runs an
 
 test('a view that waits for its changefeed has that one’s cause', () => {
   const at = after('kill process=capture-a');
-  expect(formatCause(viewCause(viewHeldBy(['late.feed', 'cf', 9]), at))).toBe(
+  expect(formatCause(viewLagCause(viewHeldBy(['late.feed', 'cf', 9]), at))).toBe(
     'late.feed cf 9 > changefeed cf > owner > down capture-a (lease)',
   );
   at.run.conductor.lost = true;
-  expect(viewCause(viewHeldBy(['late.feed', 'cf', 9]), at)?.says).toEqual(['cause.disaster']);
+  expect(viewLagCause(viewHeldBy(['late.feed', 'cf', 9]), at)?.says).toEqual(['cause.disaster']);
 });

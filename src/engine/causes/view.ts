@@ -1,4 +1,4 @@
-import { needsAction } from '../../model/cause.ts';
+import { waitNeedsUserAction } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
@@ -8,35 +8,35 @@ import { serverObstacle } from './awaited.ts';
 import { captureOwnership } from './captures.ts';
 import { changefeedObstacle } from './changefeed.ts';
 import {
-  causeOf,
-  endedBy,
+  causeOfObstacle,
+  markEndedBy,
   obstacleFrom,
-  heaviest,
-  isStop,
-  withChainLink,
-  normalWork,
+  worstObstacle,
+  blocksAllProgress,
+  prependCauseLink,
+  normalWorkObstacle,
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, diskObstacle, linkObstacle, processObstacle } from './obstacles.ts';
-import type { RunMoment } from './run-moment.ts';
+import type { CauseSearchContext } from './run-moment.ts';
 
 /**
  * Returns why a materialized view is late; null if it is not. `engine/streaming/` follows the barriers from view to view, and this function
  * continues from the last link of that chain.
  */
-export function viewCause(view: ViewPosition, at: RunMoment): Cause | null {
+export function viewLagCause(view: ViewPosition, at: CauseSearchContext): Cause | null {
   const chain = view.heldBy();
   const last = chain.at(-1);
   if (last === undefined) return null;
   const found = untilMoved(ofLastLink(last, view, at), view, at);
   const links = last[0] === 'late.down' || last[0] === 'late.paused' ? chain.slice(0, -1) : chain;
   const definedAt = at.run.watch.positions.viewsDefinedAt.get(view.path) ?? 0;
-  const cause = causeOf(found, view.ageUs === null ? definedAt : at.world.now - view.ageUs);
+  const cause = causeOfObstacle(found, view.ageUs === null ? definedAt : at.world.now - view.ageUs);
   return { ...cause, chain: [...links, ...cause.chain] };
 }
 
 /** Returns what delays a materialized view's next commit, even if the view is not late yet. */
-export function viewObstacle(view: ViewPosition, at: RunMoment): MaybeObstacle {
+export function viewObstacle(view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
   return untilMoved(ofLastLink(view.heldBy().at(-1) ?? ['late.next'], view, at), view, at);
 }
 
@@ -47,39 +47,44 @@ export function viewObstacle(view: ViewPosition, at: RunMoment): MaybeObstacle {
 function untilMoved(
   found: MaybeObstacle,
   { servers: { meta }, nodes, expiries }: ViewPosition,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const silent = found?.who.find(
-    (id) => nodes.includes(id) && isStop(processObstacle(id, at) ?? linkObstacle(id, meta, at)),
+    (id) => nodes.includes(id) && blocksAllProgress(processObstacle(id, at) ?? linkObstacle(id, meta, at)),
   );
-  if (found === null || silent === undefined || !needsAction(found) || processObstacle(meta, at) !== null)
+  if (
+    found === null ||
+    silent === undefined ||
+    !waitNeedsUserAction(found) ||
+    processObstacle(meta, at) !== null
+  )
     return found;
   const members = expiries();
-  const hasHeir = [...members.keys()].some((node) => !isStop(roundTripObstacle(meta, node, at)));
-  return hasHeir ? endedBy('timeout', found, members.get(silent) ?? null) : found;
+  const hasHeir = [...members.keys()].some((node) => !blocksAllProgress(roundTripObstacle(meta, node, at)));
+  return hasHeir ? markEndedBy('timeout', found, members.get(silent) ?? null) : found;
 }
 
 /** The cause for a view that will get no more data until an operator changes the view or its changefeed. */
 export function stoppedViewCause(reason: DeliveryReason, since: SimTime): Cause {
-  return causeOf(obstacleFrom(['cause.view-stopped', reason], [], { end: 'change' }), since);
+  return causeOfObstacle(obstacleFrom(['cause.view-stopped', reason], [], { end: 'change' }), since);
 }
 
-function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: RunMoment): MaybeObstacle {
+function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
   const { meta, storage } = view.servers;
-  const orPath = (found: MaybeObstacle) => heaviest(ofPath(view, at), found);
+  const orPath = (found: MaybeObstacle) => worstObstacle(ofPath(view, at), found);
   switch (last[0]) {
     case 'late.down':
     case 'late.paused':
       return processObstacle(last[1], at);
     case 'late.storage':
-      return heaviest(
+      return worstObstacle(
         serverObstacle(last[1], storage, at),
-        orPath(normalWork(['cause.view-checkpoint'], [storage])),
+        orPath(normalWorkObstacle(['cause.view-checkpoint'], [storage])),
       );
     case 'late.commit':
-      return heaviest(diskObstacle(meta, at), normalWork(['cause.view-checkpoint'], [meta]));
+      return worstObstacle(diskObstacle(meta, at), normalWorkObstacle(['cause.view-checkpoint'], [meta]));
     case 'late.commit-backlog':
-      return heaviest(
+      return worstObstacle(
         diskObstacle(meta, at),
         obstacleFrom(['cause.commits-slow', meta], [meta], { end: 'change' }),
       );
@@ -92,9 +97,9 @@ function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: RunMoment): Ma
         obstacleFrom(['cause.view-restarting', last[1], last[2]], [meta], { since: at.world.now - last[3] }),
       );
     case 'late.feed':
-      return heaviest(normalWork(['cause.view-checkpoint'], [meta]), ofSource(view, at));
+      return worstObstacle(normalWorkObstacle(['cause.view-checkpoint'], [meta]), ofSource(view, at));
     case 'late.next':
-      return orPath(normalWork(['cause.view-checkpoint'], [meta]));
+      return orPath(normalWorkObstacle(['cause.view-checkpoint'], [meta]));
     case 'late.never':
       return obstacleFrom(['cause.view-slow', last[1], view.process], [view.process], { end: 'change' });
     case 'late.snapshot':
@@ -112,27 +117,27 @@ function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: RunMoment): Ma
  */
 function ofPath(
   { servers: { meta, frontend, storage }, channels }: ViewPosition,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): MaybeObstacle {
   const links = channels().flatMap(([from, to]) => [
     roundTripObstacle(meta, to, at),
     roundTripObstacle(to, from, at),
     serverObstacle(to, storage, at),
   ]);
-  return heaviest(...links, diskObstacle(meta, at), roundTripObstacle(meta, frontend, at));
+  return worstObstacle(...links, diskObstacle(meta, at), roundTripObstacle(meta, frontend, at));
 }
 
 /** Returns what delays a view's watermarks, which go from the changefeed's owner through the broker to the nodes that read the topic. */
-function ofSource(view: ViewPosition, at: RunMoment): MaybeObstacle {
+function ofSource(view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
   const {
     changefeed,
     servers: { broker },
   } = view;
   if (at.run.conductor.lost) return obstacleFrom(['cause.disaster'], [], { end: 'recovery' });
   const { owner } = captureOwnership(changefeed, at);
-  const sending = heaviest(
+  const sending = worstObstacle(
     changefeedObstacle(changefeed, at),
     owner === null ? null : serverObstacle(owner, broker, at),
   );
-  return heaviest(withChainLink(['via.changefeed', changefeed], sending), ofPath(view, at));
+  return worstObstacle(prependCauseLink(['via.changefeed', changefeed], sending), ofPath(view, at));
 }

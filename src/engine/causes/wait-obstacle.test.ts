@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import {
-  causeOf,
-  endedBy,
+  causeOfObstacle,
+  markEndedBy,
   obstacleFrom,
-  heaviest,
-  ifLateOrStop,
-  lightest,
+  worstObstacle,
+  keepIfLateOrBlocking,
+  mildestObstacle,
   allMembersObstacle,
   majorityObstacle,
-  withChainLink,
-  WEIGHT_US,
-  normalWork,
+  prependCauseLink,
+  OBSTACLE_WEIGHT_US,
+  normalWorkObstacle,
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 
-const stop = { weightUs: WEIGHT_US.stop };
+const stop = { weightUs: OBSTACLE_WEIGHT_US.stop };
 const down = (id: string, since: number) =>
   obstacleFrom(['cause.down', id], [id], { ...stop, since, end: 'restart' });
 const paused = (id: string, since: number) =>
@@ -90,49 +90,49 @@ test('a stop that ends by itself is not joined with a failure', () => {
   expect(lost(null, reconnecting, down('c', 1))).toBe(reconnecting);
 });
 
-const WORK = normalWork(['cause.catching-up'], []);
+const WORK = normalWorkObstacle(['cause.catching-up'], []);
 const STEP = obstacleFrom(['cause.no-owner'], []);
 
 test('a stop outweighs a step, a step ordinary work, and that nothing', () => {
-  expect([heaviest(null, WORK, down('a', 1), STEP), heaviest(WORK, STEP, null), heaviest()]).toEqual([
-    down('a', 1),
-    STEP,
-    null,
-  ]);
-  expect([lightest([STEP, WORK, down('a', 1)]), lightest([STEP, null]), lightest([])]).toEqual([
-    WORK,
-    null,
-    null,
-  ]);
+  expect([
+    worstObstacle(null, WORK, down('a', 1), STEP),
+    worstObstacle(WORK, STEP, null),
+    worstObstacle(),
+  ]).toEqual([down('a', 1), STEP, null]);
+  expect([
+    mildestObstacle([STEP, WORK, down('a', 1)]),
+    mildestObstacle([STEP, null]),
+    mildestObstacle([]),
+  ]).toEqual([WORK, null, null]);
 });
 
 test('of two stops, one that needs a person counts, and then the older one', () => {
-  expect(heaviest(endedBy('election', down('a', 1)), down('b', 2))).toEqual(down('b', 2));
-  expect(heaviest(down('a', 2), down('b', 1), down('c', 3))).toEqual(down('b', 1));
+  expect(worstObstacle(markEndedBy('election', down('a', 1)), down('b', 2))).toEqual(down('b', 2));
+  expect(worstObstacle(down('a', 2), down('b', 1), down('c', 3))).toEqual(down('b', 1));
 });
 
 test('of two steps the first counts, whatever their ages', () => {
-  expect(heaviest({ ...STEP, since: 2 }, { ...STEP, since: 1 })?.since).toBe(2);
+  expect(worstObstacle({ ...STEP, since: 2 }, { ...STEP, since: 1 })?.since).toBe(2);
 });
 
 test('on a path that is not late, only a stop counts', () => {
-  expect([ifLateOrStop(false, STEP), ifLateOrStop(true, STEP), ifLateOrStop(false, down('a', 1))]).toEqual([
-    null,
-    STEP,
-    down('a', 1),
-  ]);
+  expect([
+    keepIfLateOrBlocking(false, STEP),
+    keepIfLateOrBlocking(true, STEP),
+    keepIfLateOrBlocking(false, down('a', 1)),
+  ]).toEqual([null, STEP, down('a', 1)]);
 });
 
 test('a timer ends only a stop', () => {
-  expect([endedBy('lease', STEP, 9), endedBy('lease', null)]).toEqual([STEP, null]);
+  expect([markEndedBy('lease', STEP, 9), markEndedBy('lease', null)]).toEqual([STEP, null]);
 });
 
 test('a cause has its chain from the outside in, and its times in ms', () => {
-  const found = withChainLink(
+  const found = prependCauseLink(
     ['via.owner'],
-    withChainLink(['via.etcd'], endedBy('lease', down('a', 2_000), 9_000)),
+    prependCauseLink(['via.etcd'], markEndedBy('lease', down('a', 2_000), 9_000)),
   );
-  expect(causeOf(found, 5_000)).toMatchObject({
+  expect(causeOfObstacle(found, 5_000)).toMatchObject({
     chain: [['via.owner'], ['via.etcd']],
     sinceMs: 2,
     end: 'lease',
@@ -141,7 +141,7 @@ test('a cause has its chain from the outside in, and its times in ms', () => {
 });
 
 test('where nothing is found, the cause is unknown since the wait began', () => {
-  expect(causeOf(withChainLink(['via.pd'], null), 5_000)).toMatchObject({
+  expect(causeOfObstacle(prependCauseLink(['via.pd'], null), 5_000)).toMatchObject({
     says: ['cause.unknown'],
     end: 'unknown',
     sinceMs: 5,

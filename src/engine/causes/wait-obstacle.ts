@@ -1,9 +1,9 @@
-import { haveSameRoot, needsAction, rootsOf } from '../../model/cause.ts';
-import type { Cause, CauseEnd } from '../../model/cause.ts';
+import { haveSameRoot, waitNeedsUserAction, rootCausesOf } from '../../model/cause.ts';
+import type { Cause, WaitEndKind } from '../../model/cause.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { CauseStatement, ChainLink } from '../../model/words/causes.ts';
+import type { CauseStatement, WaitChainLink } from '../../model/words/causes.ts';
 
 /** An obstacle on the path of a wait, and so a candidate for the wait's cause. */
 export interface WaitObstacle extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
@@ -19,7 +19,7 @@ export type MaybeObstacle = WaitObstacle | null;
  * The weights of three classes of obstacle. A `stop` blocks all progress. A `step` of a recovery outweighs a link or disk that is only
  * slightly slow. Normal `work` also happens in a healthy cluster, so it explains a delay only if nothing else does.
  */
-export const WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
+export const OBSTACLE_WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
 
 export function obstacleFrom(
   says: CauseStatement,
@@ -31,7 +31,7 @@ export function obstacleFrom(
     who,
     fault: null,
     chain: [],
-    weightUs: WEIGHT_US.step,
+    weightUs: OBSTACLE_WEIGHT_US.step,
     since: null,
     end: 'step',
     endsAt: null,
@@ -39,26 +39,26 @@ export function obstacleFrom(
   };
 }
 
-export function normalWork(says: CauseStatement, who: readonly ProcessId[]): WaitObstacle {
-  return obstacleFrom(says, who, { weightUs: WEIGHT_US.work });
+export function normalWorkObstacle(says: CauseStatement, who: readonly ProcessId[]): WaitObstacle {
+  return obstacleFrom(says, who, { weightUs: OBSTACLE_WEIGHT_US.work });
 }
 
-export function isStop(found: MaybeObstacle): boolean {
-  return found?.weightUs === WEIGHT_US.stop;
+export function blocksAllProgress(found: MaybeObstacle): boolean {
+  return found?.weightUs === OBSTACLE_WEIGHT_US.stop;
 }
 
 /** Returns `found` if it blocks all progress, or if the path is late. An obstacle that is only slow or temporary does not count otherwise. */
-export function ifLateOrStop(isLate: boolean, found: MaybeObstacle): MaybeObstacle {
-  return isLate || isStop(found) ? found : null;
+export function keepIfLateOrBlocking(isLate: boolean, found: MaybeObstacle): MaybeObstacle {
+  return isLate || blocksAllProgress(found) ? found : null;
 }
 
 /** Returns the heaviest obstacle, for a wait that needs all of several things. Among equals the first wins. */
-export function heaviest(...all: readonly MaybeObstacle[]): MaybeObstacle {
+export function worstObstacle(...all: readonly MaybeObstacle[]): MaybeObstacle {
   return all.reduce((best, each) => (isHeavier(each, best) ? each : best), null);
 }
 
 /** Returns the lightest obstacle, for a wait that needs any one of several things. */
-export function lightest(all: readonly MaybeObstacle[]): MaybeObstacle {
+export function mildestObstacle(all: readonly MaybeObstacle[]): MaybeObstacle {
   return all.reduce((best, each) => (isHeavier(best, each) ? each : best), all[0] ?? null);
 }
 
@@ -69,8 +69,8 @@ export function lightest(all: readonly MaybeObstacle[]): MaybeObstacle {
 function isHeavier(a: MaybeObstacle, b: MaybeObstacle): boolean {
   if (a === null || b === null) return a !== null;
   if (a.weightUs !== b.weightUs) return a.weightUs > b.weightUs;
-  if (needsAction(a) !== needsAction(b)) return needsAction(a);
-  return isStop(a) && (a.since ?? Infinity) < (b.since ?? Infinity);
+  if (waitNeedsUserAction(a) !== waitNeedsUserAction(b)) return waitNeedsUserAction(a);
+  return blocksAllProgress(a) && (a.since ?? Infinity) < (b.since ?? Infinity);
 }
 
 /**
@@ -85,9 +85,9 @@ export function majorityObstacle<M>(
   const own = members.map(obstacleOf);
   const obstacles = own.map((each) => withAlike(each, own));
   const noWorseThan = (limit: MaybeObstacle) => members.filter((_, i) => !isHeavier(own[i] ?? null, limit));
-  const slowest = lightest(own.filter((each) => isEnough(noWorseThan(each))));
+  const slowest = mildestObstacle(own.filter((each) => isEnough(noWorseThan(each))));
   const found = withAlike(slowest, own);
-  if (found === null || !isStop(found) || !needsAction(found)) return found;
+  if (found === null || !blocksAllProgress(found) || !waitNeedsUserAction(found)) return found;
   if (!isEnough(members.filter((_, i) => !isSameFailure(found, obstacles[i] ?? null)))) return found;
   const others = obstacles.flatMap((each, i) => (isHeavier(slowest, own[i] ?? null) ? [] : (each ?? [])));
   return together(found, others);
@@ -126,22 +126,26 @@ function together(main: WaitObstacle, all: readonly WaitObstacle[]): WaitObstacl
   const failures = all
     .filter((each) => all.find((other) => isSameFailure(each, other)) === each)
     .sort((a, b) => (a.since ?? 0) - (b.since ?? 0) || (a.says.join() < b.says.join() ? -1 : 1));
-  const roots = [...new Map(failures.flatMap(rootsOf).map((says) => [says.join(), says])).values()];
+  const roots = [...new Map(failures.flatMap(rootCausesOf).map((says) => [says.join(), says])).values()];
   if (roots.length < 2) return main;
   const who = [...new Set([main, ...failures].flatMap((each) => each.who))];
   return { ...main, who, says: ['cause.several', roots] };
 }
 
-export function withChainLink(link: ChainLink, found: MaybeObstacle): MaybeObstacle {
+export function prependCauseLink(link: WaitChainLink, found: MaybeObstacle): MaybeObstacle {
   return found && { ...found, chain: [link, ...found.chain] };
 }
 
 /** If the obstacle `found` blocks all progress, records that the cluster gets around it by itself, by means of `end`. */
-export function endedBy(end: CauseEnd, found: MaybeObstacle, endsAt: SimTime | null = null): MaybeObstacle {
-  return found !== null && isStop(found) ? { ...found, end, endsAt } : found;
+export function markEndedBy(
+  end: WaitEndKind,
+  found: MaybeObstacle,
+  endsAt: SimTime | null = null,
+): MaybeObstacle {
+  return found !== null && blocksAllProgress(found) ? { ...found, end, endsAt } : found;
 }
 
-export function causeOf(found: MaybeObstacle, waitsSince: SimTime): Cause {
+export function causeOfObstacle(found: MaybeObstacle, waitsSince: SimTime): Cause {
   const { says, who, fault, since, end, endsAt, chain } =
     found ?? obstacleFrom(['cause.unknown'], [], { end: 'unknown' });
   return {

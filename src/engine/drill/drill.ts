@@ -2,16 +2,16 @@ import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
-import type { DrillMethod, DisasterForecast, Rehearsal } from '../../model/drill.ts';
+import type { DrillMethod, DisasterForecast, DrillResult } from '../../model/drill.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { whyImpossible } from '../actions/index.ts';
-import { Analysis } from '../analysis/analysis.ts';
+import { RunAnalysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/check-runner.ts';
-import { SAMPLE_US } from '../run/rates.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { undoSqlOf } from '../recovery/index.ts';
@@ -23,7 +23,7 @@ export type YieldingWork<T> = Generator<void, T>;
 /** A run together with its analysis. */
 interface Judged {
   readonly run: Run;
-  readonly analysis: Analysis;
+  readonly analysis: RunAnalysis;
 }
 
 /** The longest part of a run that a disaster drill examines, and the longest that a recovery in the drill may take. */
@@ -37,7 +37,7 @@ const MISSING_MAX = 200;
  *     0 ──────┬──────┬──────┬──────▶   a prospect with each sample
  *             └─ copy ──▶ disaster ──▶ recover, as soon as nobody else writes ──▶ first commit      a rehearsal
  */
-export class Drill {
+export class DisasterDrill {
   private readonly prospects: DisasterForecast[] = [];
   private readonly watermarks: LossEstimator;
   private readonly copies: Judged[];
@@ -60,7 +60,7 @@ export class Drill {
    * Creates a disaster drill. `checks` has the ids of the checks to run; all by default. The lazily loaded code that the document and
    * `recover` need must be loaded first.
    */
-  static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<Drill> {
+  static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<DisasterDrill> {
     const calm = {
       ...scenario,
       commands: scenario.commands.filter(isCalm),
@@ -71,7 +71,7 @@ export class Drill {
     };
     const started = startRun(calm, false);
     return started.ok
-      ? ok(new Drill(judged(started.value, new Analysis(calm, false, checks)), scenario.untilUs))
+      ? ok(new DisasterDrill(judged(started.value, new RunAnalysis(calm, false, checks)), scenario.untilUs))
       : started;
   }
 
@@ -79,7 +79,7 @@ export class Drill {
   *survey(): YieldingWork<readonly DisasterForecast[]> {
     const { run, analysis } = this.calm;
     while (run.world.now < this.untilUs && !run.watch.rest.drained) {
-      run.advance(Math.min(this.untilUs, run.world.now + SAMPLE_US), Infinity);
+      run.advance(Math.min(this.untilUs, run.world.now + SAMPLE_INTERVAL_US), Infinity);
       this.prospects.push(this.watermarks.at(run.world.now, analysis.losses.acked));
       if (run.world.now >= (this.copies.length * this.untilUs) / COPIES) this.copies.push(copyOf(this.calm));
       yield;
@@ -87,9 +87,9 @@ export class Drill {
     return this.prospects;
   }
 
-  *rehearse(at: SimTime, way: DrillMethod, mode?: UndoMode): YieldingWork<Rehearsal> {
+  *rehearse(at: SimTime, way: DrillMethod, mode?: UndoMode): YieldingWork<DrillResult> {
     const { run, analysis } = yield* this.copyAt(at);
-    const heard: { refusal: Rehearsal['refusal']; served: boolean } = {
+    const heard: { refusal: DrillResult['refusal']; served: boolean } = {
       refusal: null,
       served: way === 'nothing',
     };
@@ -106,7 +106,7 @@ export class Drill {
       const reason = recover === null ? null : act(run, recover);
       if (reason === null) recover = null;
       else if (reason[0] !== 'no.recovery-while-written') heard.refusal = reason;
-      run.advance(run.world.now + SAMPLE_US, Infinity);
+      run.advance(run.world.now + SAMPLE_INTERVAL_US, Infinity);
       if (heard.served) break;
       yield;
     }
@@ -125,7 +125,7 @@ export class Drill {
     const copy = copyOf(before.reduce((a, b) => (a.run.world.now > b.run.world.now ? a : b)));
     if (copy.run.world.now === at) return copy;
     while (copy.run.world.now < at && copy.run.state === 'running') {
-      copy.run.advance(Math.min(at, copy.run.world.now + SAMPLE_US), Infinity);
+      copy.run.advance(Math.min(at, copy.run.world.now + SAMPLE_INTERVAL_US), Infinity);
       yield;
     }
     this.last = copyOf(copy);
@@ -150,7 +150,7 @@ function isCalm(command: ScenarioCommand): boolean {
   );
 }
 
-function judged(run: Run, analysis: Analysis): Judged {
+function judged(run: Run, analysis: RunAnalysis): Judged {
   run.witness = {
     observe: (record, complete) => analysis.observe(record, complete).map(violationEvent),
     sample: () => {},

@@ -1,28 +1,28 @@
-import type { ExperimentFigures, ReaderFigures } from '../../model/experiment.ts';
+import type { ExperimentFigures, ReadClientFigures } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Journal } from '../journal/journal.ts';
+import type { WriteAndLagJournal } from '../journal/journal.ts';
 import type { Run } from '../run/run.ts';
 import { ReadsMeter } from '../reads/index.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 
 /** A copy of a run that continues independently. No checks run on it; only its journal and its metrics are kept. */
-export class Branch {
-  readonly journal: Journal;
+export class RunBranch {
+  readonly journal: WriteAndLagJournal;
   private readonly reads: ReadsMeter | null;
   /** The metrics of the read clients at each sample; they are measured only at samples. */
-  private readonly readers: { readonly at: SimTime; readonly figures: readonly ReaderFigures[] }[] = [];
+  private readonly readers: { readonly at: SimTime; readonly figures: readonly ReadClientFigures[] }[] = [];
 
   /** `journal` belongs to the run that was copied. Metrics are counted from the time `from`. */
   constructor(
     readonly run: Run,
-    journal: Journal,
+    journal: WriteAndLagJournal,
     private readonly from: SimTime,
     onRecord: (record: TraceRecord) => void,
   ) {
     this.journal = journal.branch(run);
     this.journal.follow(run);
-    this.reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
+    this.reads = hasReadWorkloads(run.scenario) ? new ReadsMeter(run) : null;
     this.sample();
     run.listener = (record) => {
       this.journal.note(record);

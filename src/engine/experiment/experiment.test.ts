@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
+import { commandAt, engineCoreAdvancedTo, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 
 const AT = 500 * MS;
 const IDLE = tinyScenario(NO_CHANGEFEED);
@@ -14,7 +14,7 @@ const LOADED = tinyScenario(NO_CHANGEFEED, {
 /** Opens an experiment on the commands from `AT` on. A command given as a string runs at `AT`. */
 function opened(scenario: ScenarioDoc, script: readonly (string | ScenarioCommand)[], horizonUs = 2 * S) {
   const commands = script.map((each) => (typeof each === 'string' ? commandAt(AT, each) : each));
-  const engine = coreAt({ ...scenario, commands }, AT);
+  const engine = engineCoreAdvancedTo({ ...scenario, commands }, AT);
   expect(engine.refusals).toEqual([]);
   const own = commands.flatMap(({ at }, i) => (at >= AT ? i : []));
   return { engine, experiment: engine.experiment({ commands: own, horizonUs }) };
@@ -132,7 +132,7 @@ test.each([
   ['mergeRegion region=1', ['a', 'z']],
 ])('only the writes of the Regions that a command names have twins: %s', (line, keys) => {
   const puts = ['a', 'z'].map((key, i) => commandAt(AT + (i + 1) * 200 * MS, `put key=${key} value=v`));
-  const engine = coreAt({ ...IDLE, commands: [commandAt(AT, line), ...puts] }, AT);
+  const engine = engineCoreAdvancedTo({ ...IDLE, commands: [commandAt(AT, line), ...puts] }, AT);
   const experiment = engine.experiment({ commands: [0], horizonUs: 2 * S });
   while (!experiment.advance(AT + S, Infinity));
   const { twins, retries } = experiment.view(Infinity).pair;
@@ -141,7 +141,10 @@ test.each([
 
 test('a test write is followed to its answer, and compared with its twin', () => {
   const write = commandAt(AT + 2 * MS, 'put key=a value=test-of-region-1');
-  const engine = coreAt({ ...IDLE, commands: [commandAt(AT, 'transferLeader region=1 store=3'), write] }, AT);
+  const engine = engineCoreAdvancedTo(
+    { ...IDLE, commands: [commandAt(AT, 'transferLeader region=1 store=3'), write] },
+    AT,
+  );
   const experiment = engine.experiment({ commands: [0], horizonUs: 500 * MS });
   while (!experiment.advance(Infinity, Infinity));
   const { testWrite, pair, records } = experiment.view(Infinity);
@@ -151,7 +154,7 @@ test('a test write is followed to its answer, and compared with its twin', () =>
 });
 
 test('a delayed Raft message is watched until it arrives, or something makes up for it', () => {
-  const engine = coreAt({ ...IDLE, commands: [commandAt(AT, 'put key=a value=v')] }, AT);
+  const engine = engineCoreAdvancedTo({ ...IDLE, commands: [commandAt(AT, 'put key=a value=v')] }, AT);
   const append = () => engine.frame().flights.find(({ label }) => label === 'append');
   while (append() === undefined) engine.step('event');
   const { id, from, to } = must(append(), 'append');
@@ -169,7 +172,7 @@ test('a delayed Raft message is watched until it arrives, or something makes up 
 test('a lag that peaks after the command is one of its costs', () => {
   const pause = commandAt(12 * S, 'pause process=capture-b');
   const resume = commandAt(16 * S, 'resume process=capture-b');
-  const engine = coreAt({ ...tinyScenario(), commands: [pause, resume] }, pause.at);
+  const engine = engineCoreAdvancedTo({ ...tinyScenario(), commands: [pause, resume] }, pause.at);
   const experiment = engine.experiment({ commands: [0, 1], horizonUs: 4 * S });
   while (!experiment.advance(Infinity, Infinity));
   engine.advance(20 * S);

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { composeTs } from '../../model/ts.ts';
-import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
-import { recordOf, stub } from '../journal/testing.ts';
+import { commandAt, engineCoreAdvancedTo, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
+import { fakeTraceRecord, stub } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import type { Run } from '../run/run.ts';
-import { CommandWatcher } from './follow-command.ts';
+import { CommandWriteWatcher } from './follow-command.ts';
 
 describe('a put of the key k at 10 µs', () => {
   const TS = composeTs(5, 0);
@@ -17,8 +17,8 @@ describe('a put of the key k at 10 µs', () => {
   /** Returns the followed write after `events`, which happen a microsecond apart, starting at `from`. */
   function followed(events: readonly PartialEvent[], changefeeds = ['cf'], from = 10) {
     const run = { world: { now: 99 }, conductor: { askedAt: new Map(changefeeds.map((id) => [id, 0])) } };
-    const watcher = new CommandWatcher(stub<Run>(run), { at: 10, op: 'put', key: 'k' });
-    for (const [i, event] of events.entries()) watcher.note(recordOf(from + i, event));
+    const watcher = new CommandWriteWatcher(stub<Run>(run), { at: 10, op: 'put', key: 'k' });
+    for (const [i, event] of events.entries()) watcher.note(fakeTraceRecord(from + i, event));
     return watcher.followed;
   }
 
@@ -63,7 +63,9 @@ describe('a copy that runs ahead', () => {
   const write = { at: 200 * MS, op: 'put', key: 'a' } as const;
   function followerOf(...script: string[]) {
     const commands = [...script, 'put key=a value=v'].map((line) => commandAt(write.at, line));
-    return coreAt({ ...tinyScenario(NO_CHANGEFEED), commands, untilUs: S }, 0).followCommand(write);
+    return engineCoreAdvancedTo({ ...tinyScenario(NO_CHANGEFEED), commands, untilUs: S }, 0).followCommand(
+      write,
+    );
   }
 
   test('advances in slices, and no further once the write has ended', () => {

@@ -2,16 +2,16 @@ import type { CommandWriteProgress } from '../../model/experiment.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
-import { CLIENT } from '../servers/clients.ts';
-import { firstChangefeedOf, WriteSteps } from './write-steps.ts';
+import { FIRST_CLIENT_ID } from '../servers/clients.ts';
+import { firstChangefeedOf, WriteStepTracker } from './write-steps.ts';
 
 /** The longest that a write is followed, since it may wait for a restart that never comes. */
 const FOLLOWED_US = 120 * US_PER_S;
 
 /** Follows the write of a `put` or `delete` command through all its attempts, in the trace records passed to `note`. */
-export class CommandWatcher {
+export class CommandWriteWatcher {
   private request: number | null = null;
-  private readonly attempts: WriteSteps[] = [];
+  private readonly attempts: WriteStepTracker[] = [];
   private failedAt: SimTime | null = null;
   protected endedAt: SimTime | null = null;
 
@@ -44,17 +44,22 @@ export class CommandWatcher {
 
   private noteRequest({ at, event }: TraceRecord): void {
     const { op, key } = this.write;
-    if (event.kind === 'client.invoked' && event.client === CLIENT && event.op === op && event.key === key)
+    if (
+      event.kind === 'client.invoked' &&
+      event.client === FIRST_CLIENT_ID &&
+      event.op === op &&
+      event.key === key
+    )
       this.request ??= event.request;
     if (!('request' in event) || event.request !== this.request) return;
     if (event.kind === 'raw.stamped')
-      this.attempts.push(new WriteSteps(event, at, key, firstChangefeedOf(this.run)));
+      this.attempts.push(new WriteStepTracker(event, at, key, firstChangefeedOf(this.run)));
     if (event.kind === 'client.failed' || event.kind === 'client.unknown') this.failedAt = at;
   }
 }
 
 /** Runs a copy ahead to follow the write of a `put` or `delete` command. */
-export class CommandFollower extends CommandWatcher {
+export class CommandWriteLookahead extends CommandWriteWatcher {
   constructor(run: Run, write: CommandWriteProgress['write']) {
     super(run, write);
     run.listener = (record) => this.note(record);

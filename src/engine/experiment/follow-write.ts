@@ -2,29 +2,29 @@ import type { FollowedWrite } from '../../model/experiment.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Journal } from '../journal/journal.ts';
+import type { WriteAndLagJournal } from '../journal/journal.ts';
 import type { Run } from '../run/run.ts';
-import { Branch } from './branch.ts';
-import { firstChangefeedOf, WriteSteps } from './write-steps.ts';
+import { RunBranch } from './branch.ts';
+import { firstChangefeedOf, WriteStepTracker } from './write-steps.ts';
 
 /** The longest that a write is followed. One that the checkpoint has not passed by then is not a typical example. */
 const FOLLOWED_US = 4_000_000;
 
 /** Runs a copy ahead, and follows the first put that is requested after `from` and reaches a Region. */
-export class WriteFollower {
-  private readonly branch: Branch;
+export class NextWriteLookahead {
+  private readonly branch: RunBranch;
   private readonly puts = new Map<number, string>();
   private request = 0;
 
-  private steps: WriteSteps | null = null;
+  private steps: WriteStepTracker | null = null;
 
   constructor(
     run: Run,
-    journal: Journal,
+    journal: WriteAndLagJournal,
     private readonly from: SimTime,
     private readonly region: RegionId,
   ) {
-    this.branch = new Branch(run, journal, from, (record) => this.note(record));
+    this.branch = new RunBranch(run, journal, from, (record) => this.note(record));
   }
 
   /** Handles at most `itemsMax` items. Returns true once the write is checkpointed, or has been followed for long enough. */
@@ -55,6 +55,6 @@ export class WriteFollower {
     const key = this.puts.get(event.request);
     if (key === undefined) return;
     this.request = event.request;
-    this.steps = new WriteSteps(event, at, key, firstChangefeedOf(this.branch.run));
+    this.steps = new WriteStepTracker(event, at, key, firstChangefeedOf(this.branch.run));
   }
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
-import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
+import { commandAt, engineCoreAdvancedTo, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 
 /** Tests of the small queries that a copy of the run answers by running ahead. */
 
@@ -21,10 +21,10 @@ test('the write that is followed is the first put after the moment that reaches 
     'put key=c value=v',
     'put key=d value=v',
   ];
-  const follower = coreAt(scripted(withTimers(tinyScenario(), 'watchable'), ...lines), 0).followWrite(
-    150 * MS,
-    1,
-  );
+  const follower = engineCoreAdvancedTo(
+    scripted(withTimers(tinyScenario(), 'watchable'), ...lines),
+    0,
+  ).followWrite(150 * MS, 1);
   expect([follower.advance(1), follower.followed]).toEqual([false, null]);
   while (!follower.advance(200));
   expect(follower.followed).toMatchObject({
@@ -35,12 +35,15 @@ test('the write that is followed is the first put after the moment that reaches 
 });
 
 test('without a put nothing is followed', () => {
-  const follower = coreAt(IDLE, 0).followWrite(0, 1);
+  const follower = engineCoreAdvancedTo(IDLE, 0).followWrite(0, 1);
   expect([follower.advance(Infinity), follower.followed]).toEqual([true, null]);
 });
 
 test('a merge freezes its source Region, and no other', () => {
-  const engine = coreAt({ ...scripted(IDLE, 'mergeRegion region=1'), untilUs: 3 * S }, 100 * MS);
+  const engine = engineCoreAdvancedTo(
+    { ...scripted(IDLE, 'mergeRegion region=1'), untilUs: 3 * S },
+    100 * MS,
+  );
   const [source, target] = [engine.freezesAt(1), engine.freezesAt(2)];
   const frozen: number[] = [];
   engine.onRecord = ({ at, event }) => void (event.kind === 'region.merge-prepared' && frozen.push(at));
@@ -52,13 +55,15 @@ test('a merge that begins later than an election timeout is not waited for', () 
   const scenario = withTimers(IDLE, 'watchable');
   const timeoutUs = scenario.config.raft.electionTicks * scenario.config.raft.tickUs;
   const isFound = (at: number) =>
-    coreAt({ ...scenario, commands: [commandAt(at, 'mergeRegion region=1')] }, 0).freezesAt(1) !== null;
+    engineCoreAdvancedTo({ ...scenario, commands: [commandAt(at, 'mergeRegion region=1')] }, 0).freezesAt(
+      1,
+    ) !== null;
   expect([isFound(timeoutUs / 2), isFound(timeoutUs + 100 * MS)]).toEqual([true, false]);
 });
 
 test('captions are known as far as the copy has come, and for good once all have come', () => {
   const beats = [{ id: 'b', caption: '', on: { kind: 'process.paused', nth: 1 } }] as const;
-  const finder = coreAt(
+  const finder = engineCoreAdvancedTo(
     { ...IDLE, commands: [commandAt(500 * MS, 'pause process=store-3')], beats },
     0,
   ).findCaptions();

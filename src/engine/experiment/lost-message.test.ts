@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
-import { batchOf, raftMessageOf, recordOf, storeWith } from '../journal/testing.ts';
+import { fakeRaftBatch, raftMessageOf, fakeTraceRecord, stubStoreProcess } from '../journal/testing.ts';
 import { LostMessageWatcher } from './lost-message.ts';
 
 const [THERE, BACK, OTHER] = ['store-1>store-2', 'store-2>store-1', 'store-3>store-2'];
@@ -17,32 +17,42 @@ const [HEARTBEAT, VOTE, GRANT] = [
 
 /** A world at 62 µs, with one message in flight. */
 function worldWith(flight: Delivery, leader = ''): World {
-  const process = (id: string) => storeWith({ replica: () => ({ isLeader: id === leader }) });
+  const process = (id: string) => stubStoreProcess({ replica: () => ({ isLeader: id === leader }) });
   return { now: 62, process, flight: (seq) => (seq === flight.seq ? flight : null) } as World;
 }
 
 /** Watches message 5, from store 1 to store 2 in Region 2, while these batches arrive. */
 function watched(lost: RaftMessage, later: readonly Delivery[] = [], leader = ''): LostMessageWatcher {
-  const watcher = must(LostMessageWatcher.of(5, worldWith(batchOf(5, THERE, [2, lost]), leader)), 'watcher');
+  const watcher = must(
+    LostMessageWatcher.of(5, worldWith(fakeRaftBatch(5, THERE, [2, lost]), leader)),
+    'watcher',
+  );
   for (const batch of later) watcher.onDelivered(batch, batch.dueAt);
   return watcher;
 }
 
 test('of a batch it watches a vote, else an append with entries, else the first message', () => {
   const labelOf = (...messages: RaftMessage[]) =>
-    LostMessageWatcher.of(5, worldWith(batchOf(5, THERE, ...messages.map((each) => [2, each] as const))))
-      ?.fate.label;
+    LostMessageWatcher.of(
+      5,
+      worldWith(fakeRaftBatch(5, THERE, ...messages.map((each) => [2, each] as const))),
+    )?.fate.label;
   const broadcast = raftMessageOf('MsgBroadcast', { entries: [{}] });
   expect(labelOf(HEARTBEAT, append(1), VOTE, GRANT)).toBe(labelOf(VOTE));
   expect(labelOf(HEARTBEAT, append(1), broadcast)).toBe('append');
   expect(labelOf(append(), HEARTBEAT)).toBe('append');
-  expect([labelOf(), LostMessageWatcher.of(6, worldWith(batchOf(5, THERE)))]).toEqual([undefined, null]);
+  expect([labelOf(), LostMessageWatcher.of(6, worldWith(fakeRaftBatch(5, THERE)))]).toEqual([
+    undefined,
+    null,
+  ]);
 });
 
 test('a delayed message arrives, and only the first ending counts', () => {
-  const itself = batchOf(5, THERE, [2, HEARTBEAT]);
+  const itself = fakeRaftBatch(5, THERE, [2, HEARTBEAT]);
   expect(watched(HEARTBEAT, [itself]).fate.end).toEqual({ how: 'arrived', at: 55, by: 'store-1' });
-  expect(watched(HEARTBEAT, [batchOf(7, THERE, [2, HEARTBEAT]), itself]).fate.end?.how).toBe('superseded');
+  expect(watched(HEARTBEAT, [fakeRaftBatch(7, THERE, [2, HEARTBEAT]), itself]).fate.end?.how).toBe(
+    'superseded',
+  );
 });
 
 test.each<[string, RaftMessage, string, RaftMessage, string | undefined]>([
@@ -69,22 +79,28 @@ test.each<[string, RaftMessage, string, RaftMessage, string | undefined]>([
   ['a heartbeat not by that of another sender', HEARTBEAT, OTHER, HEARTBEAT, undefined],
   ['a vote by no message', VOTE, THERE, VOTE, undefined],
 ])('a lost message is made up for: %s', (_, lost, way, later, how) => {
-  expect(watched(lost, [batchOf(7, way, [2, later])]).fate.end?.how).toBe(how);
+  expect(watched(lost, [fakeRaftBatch(7, way, [2, later])]).fate.end?.how).toBe(how);
 });
 
 test('earlier messages, and those of other Regions, make up for nothing', () => {
   expect(
-    watched(HEARTBEAT, [batchOf(4, THERE, [2, HEARTBEAT]), batchOf(7, THERE, [4, HEARTBEAT])]).fate.end,
+    watched(HEARTBEAT, [fakeRaftBatch(4, THERE, [2, HEARTBEAT]), fakeRaftBatch(7, THERE, [4, HEARTBEAT])])
+      .fate.end,
   ).toBeNull();
 });
 
 test('it notes when the receiver first rejects an append', () => {
   const rejection = raftMessageOf('MsgAppResp', { reject: true });
   const later = [
-    batchOf(7, BACK, [2, raftMessageOf('MsgAppResp')], [2, raftMessageOf('MsgVoteResp', { reject: true })]),
-    batchOf(8, 'store-3>store-1', [2, rejection]),
-    batchOf(9, BACK, [2, rejection]),
-    batchOf(10, BACK, [2, rejection]),
+    fakeRaftBatch(
+      7,
+      BACK,
+      [2, raftMessageOf('MsgAppResp')],
+      [2, raftMessageOf('MsgVoteResp', { reject: true })],
+    ),
+    fakeRaftBatch(8, 'store-3>store-1', [2, rejection]),
+    fakeRaftBatch(9, BACK, [2, rejection]),
+    fakeRaftBatch(10, BACK, [2, rejection]),
   ];
   expect(watched(append(8), later).fate.rejectedAt).toBe(95);
 });
@@ -92,7 +108,7 @@ test('it notes when the receiver first rejects an append', () => {
 describe('after a lost vote', () => {
   const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2 } as const;
   function endOnceElected(store: number, watcher: LostMessageWatcher) {
-    watcher.onRecord(recordOf(200, { ...ELECTED, store }));
+    watcher.onRecord(fakeTraceRecord(200, { ...ELECTED, store }));
     return watcher.fate.end;
   }
 
@@ -109,19 +125,19 @@ describe('after a lost vote', () => {
 
   test('it took another election only if the candidate has asked again since', () => {
     const after = (batch: Delivery) => endOnceElected(1, watched(VOTE, [batch]))?.how;
-    expect(after(batchOf(7, THERE, [2, VOTE]))).toBe('elected');
+    expect(after(fakeRaftBatch(7, THERE, [2, VOTE]))).toBe('elected');
     const others = [
-      batchOf(6, THERE, [2, VOTE]),
-      batchOf(7, OTHER, [2, VOTE]),
-      batchOf(7, THERE, [2, HEARTBEAT]),
+      fakeRaftBatch(6, THERE, [2, VOTE]),
+      fakeRaftBatch(7, OTHER, [2, VOTE]),
+      fakeRaftBatch(7, THERE, [2, HEARTBEAT]),
     ];
     expect(others.map(after)).toEqual(['won', 'won', 'won']);
   });
 
   test('only a new leader of its Region ends the wait', () => {
     const watcher = watched(VOTE);
-    watcher.onRecord(recordOf(100, { ...ELECTED, store: 1, region: 4 }));
-    watcher.onRecord(recordOf(100, { ...ELECTED, store: 1, role: 'follower' }));
+    watcher.onRecord(fakeTraceRecord(100, { ...ELECTED, store: 1, region: 4 }));
+    watcher.onRecord(fakeTraceRecord(100, { ...ELECTED, store: 1, role: 'follower' }));
     expect(watcher.fate.end).toBeNull();
   });
 });

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { commandAt, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from '../causes/testing.ts';
-import { Meter } from '../figures/meter.ts';
-import { Journal } from '../journal/journal.ts';
-import { RunPair } from './run-pair.ts';
+import { RunMeter } from '../figures/meter.ts';
+import { WriteAndLagJournal } from '../journal/journal.ts';
+import { WithAndWithoutRuns } from './run-pair.ts';
 
 const AT = 500 * MS;
 
@@ -15,11 +15,11 @@ function pairOf(...commands: ScenarioCommand[]) {
     { ...tinyScenario(NO_CHANGEFEED), commands: [...earlier, ...commands] },
     0,
   )();
-  const journal = new Journal(50 * MS, new Meter(run));
+  const journal = new WriteAndLagJournal(50 * MS, new RunMeter(run));
   journal.follow(run);
   run.advance(AT - 1, Infinity);
   const applied: string[] = [];
-  const pair = new RunPair(run, journal, [earlier.length], AT, ({ at, event }, side) => {
+  const pair = new WithAndWithoutRuns(run, journal, [earlier.length], AT, ({ at, event }, side) => {
     if (event.kind === 'command.applied') applied.push(`${side} ${at / MS}`);
   });
   return { pair, applied, usualMs: journal.window(run, 0, AT - 1).figures.writeP50Ms ?? NaN };

@@ -1,31 +1,31 @@
-import type { ExperimentFigures, PairComparison, PairedWrite } from '../../model/experiment.ts';
+import type { ExperimentFigures, RunPairComparison, PairedWrite } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { testWriteOf } from '../../scenario/document/test-write.ts';
-import type { Journal } from '../journal/journal.ts';
-import { differencesOf } from '../outcome/effects.ts';
+import type { WriteAndLagJournal } from '../journal/journal.ts';
+import { metricDifferencesOf } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
-import { Branch } from './branch.ts';
-import { matchWrites } from './twins.ts';
+import { RunBranch } from './branch.ts';
+import { matchWritesAcrossRuns } from './twins.ts';
 import type { TestWrites } from './twins.ts';
 
 /** The normal write latency is the median over this long before the commands. */
 const USUAL_OVER_US = 3 * US_PER_S;
 
 /** Two copies of a run that advance in step, one with some commands and one without. */
-export class RunPair {
-  readonly with: Branch;
-  readonly without: Branch;
+export class WithAndWithoutRuns {
+  readonly with: RunBranch;
+  readonly without: RunBranch;
   reached: SimTime;
   private readonly tests: TestWrites;
 
   /** `run` must be just before `from`, the time of the first command. `commands` are indexes into the commands of its document. */
   constructor(
     run: Run,
-    journal: Journal,
+    journal: WriteAndLagJournal,
     commands: readonly number[],
     private readonly from: SimTime,
     onRecord?: (record: TraceRecord, side: 'with' | 'without') => void,
@@ -46,8 +46,8 @@ export class RunPair {
       stopWhenDrained: false,
       commands: scenario.commands.filter((_, index) => !commands.includes(index)),
     };
-    this.with = new Branch(run, journal, from, (record) => onRecord?.(record, 'with'));
-    this.without = new Branch(ghost, journal, from, (record) => onRecord?.(record, 'without'));
+    this.with = new RunBranch(run, journal, from, (record) => onRecord?.(record, 'with'));
+    this.without = new RunBranch(ghost, journal, from, (record) => onRecord?.(record, 'without'));
     this.reached = from - 1;
   }
 
@@ -70,15 +70,15 @@ export class RunPair {
   }
 
   /** Compares the two runs up to `to`. `ranges` are the key ranges of the Regions that the commands name. */
-  upTo(to: SimTime, ranges: readonly KeyRange[]): PairComparison {
+  upTo(to: SimTime, ranges: readonly KeyRange[]): RunPairComparison {
     const figures = { with: this.with.figuresAt(to), without: this.without.figuresAt(to) };
-    const writesOf = ({ journal }: Branch) =>
+    const writesOf = ({ journal }: RunBranch) =>
       ranges.length + this.tests.keys.length === 0 ? [] : journal.writes.between(this.from + 1, to);
     // Any action may shift cross-zone traffic a little. That is reported only under follower replication, where traffic is the user's
     // question.
     const isNews = ({ figure }: Effect) =>
       figure !== 'crossZoneBytes' || this.with.run.scenario.config.replication.mode !== 'leader';
-    const twins = matchWrites(writesOf(this.with), writesOf(this.without), ranges, this.tests);
+    const twins = matchWritesAcrossRuns(writesOf(this.with), writesOf(this.without), ranges, this.tests);
     const { waitsUs } = this.with.journal;
     const ofLoad = withoutDelays(
       figures.with,
@@ -87,7 +87,7 @@ export class RunPair {
     return {
       ...figures,
       ...twins,
-      differences: differencesOf(figures.without, ofLoad, waitsUs).filter(isNews),
+      differences: metricDifferencesOf(figures.without, ofLoad, waitsUs).filter(isNews),
     };
   }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ReaderFigures } from '../../model/experiment.ts';
+import type { ReadClientFigures } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -7,7 +7,7 @@ import { commandAt, NO_CHANGEFEED, scriptRunnerFor, THREE_PDS, tinyScenario } fr
 import {
   CatchUpTracker,
   isImprovementPending,
-  livesOnCachedTimestamps,
+  dependsOnCachedTimestamps,
   minExperimentUs,
 } from './settling.ts';
 
@@ -15,7 +15,7 @@ import {
 function figures(lags: Record<string, number>, gaps: Record<string, number> = {}, withoutServiceMs = 0) {
   return {
     lags: Object.entries(lags).map(([id, ms]) => ({ id, us: ms * MS, worstUs: ms * MS })),
-    readers: Object.entries(gaps).map(([id, ms]) => ({ id, gapUs: ms * MS }) as ReaderFigures),
+    readers: Object.entries(gaps).map(([id, ms]) => ({ id, gapUs: ms * MS }) as ReadClientFigures),
     withoutServiceMs,
   };
 }
@@ -114,7 +114,7 @@ test('raw writes live on cached timestamps while PD is lost until somebody acts'
   const lives = (dead: number[], changes: Partial<ScenarioDoc> = {}) => {
     const { run } = after(...dead.map((n) => `kill process=pd-${n}`));
     run.scenario = { ...run.scenario, ...changes };
-    return livesOnCachedTimestamps(run);
+    return dependsOnCachedTimestamps(run);
   };
   const { config } = scenario;
   expect([lives([]), lives([1]), lives([1, 2])]).toEqual([false, false, true]);

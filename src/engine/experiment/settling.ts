@@ -1,4 +1,4 @@
-import { needsAction } from '../../model/cause.ts';
+import { waitNeedsUserAction } from '../../model/cause.ts';
 import type { ActionKind } from '../../model/command.ts';
 import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import type { ExperimentSpec, ExperimentFigures } from '../../model/experiment.ts';
@@ -7,10 +7,10 @@ import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { writesRawKeys } from '../../scenario/workloads/traits.ts';
-import { isStop } from '../causes/wait-obstacle.ts';
+import { blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { pdObstacle } from '../causes/pd.ts';
-import { RunMoment } from '../causes/run-moment.ts';
-import { LAG_MIN_US } from '../outcome/effects.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
+import { LAG_DIFFERENCE_MIN_US } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 
 /** The conditions under which the comparison of a run with and without some commands may end. */
@@ -46,7 +46,7 @@ export class CatchUpTracker {
     const isBehind = excess.some(({ id, us }) => changefeeds.includes(id) && us > SAME_LAG_US);
     if (isBehind || this.wasBehind) this.at = isBehind ? null : now;
     this.wasBehind = isBehind;
-    const isOlder = excess.some(({ us }) => us > LAG_MIN_US);
+    const isOlder = excess.some(({ us }) => us > LAG_DIFFERENCE_MIN_US);
     const hasGap = own.readers?.some(({ gapUs }) => gapUs > 0) === true;
     return !(isBehind || isOlder || hasGap) && now - (this.at ?? -Infinity) >= CONFIRMED_US;
   }
@@ -68,16 +68,17 @@ export function isImprovementPending(
   if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;
   return without.lags.some(
     ({ id, us }) =>
-      us > (own.lags.find((lag) => lag.id === id)?.us || Infinity) + LAG_MIN_US && !differs('lag', id),
+      us > (own.lags.find((lag) => lag.id === id)?.us || Infinity) + LAG_DIFFERENCE_MIN_US &&
+      !differs('lag', id),
   );
 }
 
 /** True if PD is unavailable until an operator acts, so that stores can timestamp writes only while their caches last. */
-export function livesOnCachedTimestamps(run: Run): boolean {
+export function dependsOnCachedTimestamps(run: Run): boolean {
   const { config, workload } = run.scenario;
   if (config.causalTs.generation === 'hlc' || !workload.some(writesRawKeys)) return false;
-  const lost = pdObstacle(new RunMoment(run));
-  return lost !== null && isStop(lost) && needsAction(lost);
+  const lost = pdObstacle(new CauseSearchContext(run));
+  return lost !== null && blocksAllProgress(lost) && waitNeedsUserAction(lost);
 }
 
 /** The minimum time for which the runs with and without these commands are compared. */

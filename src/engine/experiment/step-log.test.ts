@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { recordOf } from '../journal/testing.ts';
+import { fakeTraceRecord } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
-import { StepLog } from './step-log.ts';
+import { ProtocolStepLog } from './step-log.ts';
 
 /** Returns the step log of commands at 10 and 20 µs, after `events`, which all happen at `at`. */
-function logOf(events: readonly PartialEvent[], at = 10, hasChangefeeds = true): StepLog {
-  const log = new StepLog([10, 20], ['test-of-1', 'test-of-2']);
-  for (const event of events) log.note(recordOf(at, event), hasChangefeeds);
+function logOf(events: readonly PartialEvent[], at = 10, hasChangefeeds = true): ProtocolStepLog {
+  const log = new ProtocolStepLog([10, 20], ['test-of-1', 'test-of-2']);
+  for (const event of events) log.note(fakeTraceRecord(at, event), hasChangefeeds);
   return log;
 }
 

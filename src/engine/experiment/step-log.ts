@@ -58,7 +58,7 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
 ]);
 
 /** Keeps the protocol events of the run with an experiment's commands, and tracks the work that the commands began. */
-export class StepLog {
+export class ProtocolStepLog {
   readonly records: TraceRecord[] = [];
   private readonly counts = new Map<TraceKind, number>();
   /** PD's operators that the commands created, and that have not ended. */

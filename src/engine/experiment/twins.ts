@@ -1,9 +1,9 @@
-import type { PairComparison, SlowedTestWrite, PairedWrite } from '../../model/experiment.ts';
+import type { RunPairComparison, SlowedTestWrite, PairedWrite } from '../../model/experiment.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { rangeContains } from '../../model/region.ts';
-import { hasFailed } from '../../model/journal.ts';
+import { hasWriteFailed } from '../../model/journal.ts';
 
 const TWINS_MAX = 400;
 /**
@@ -19,12 +19,12 @@ export interface TestWrites {
 }
 
 /** Matches the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair is called twins. */
-export function matchWrites(
+export function matchWritesAcrossRuns(
   writes: readonly WriteRow[],
   others: readonly WriteRow[],
   ranges: readonly KeyRange[],
   { keys: testKeys, medianUs }: TestWrites,
-): Pick<PairComparison, 'retries' | 'twins' | 'testWrites'> {
+): Pick<RunPairComparison, 'retries' | 'twins' | 'testWrites'> {
   const nameOf = ({ at, key }: WriteRow): string => `${at} ${key}`;
   const isNamed = ({ key }: WriteRow) =>
     testKeys.includes(key) || ranges.some((range) => rangeContains(range, encodeRawKey(key)));
@@ -35,7 +35,7 @@ export function matchWrites(
   for (const write of writes) {
     const twin = byName.get(nameOf(write));
     if (write.until === null || twin === undefined || twin.until === null || twin.retries > 0) continue;
-    if (hasFailed(write) || hasFailed(twin)) continue;
+    if (hasWriteFailed(write) || hasWriteFailed(twin)) continue;
     const both = { at: write.until, withUs: write.until - write.at, withoutUs: twin.until - twin.at };
     const usualUs = medianUs ?? both.withoutUs;
     if (testKeys.includes(write.key) && both.withUs >= SLOWED_FACTOR * Math.max(usualUs, both.withoutUs))

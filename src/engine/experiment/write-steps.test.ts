@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { composeTs } from '../../model/ts.ts';
 import type { EventOf } from '../../model/trace.ts';
-import { recordOf } from '../journal/testing.ts';
+import { fakeTraceRecord } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
-import { WriteSteps } from './write-steps.ts';
+import { WriteStepTracker } from './write-steps.ts';
 
 const [EARLIER, TS, LATER] = [composeTs(4, 0), composeTs(5, 0), composeTs(6, 0)];
 const STAMPED = { kind: 'raw.stamped', request: 7, region: 2, store: 1, ts: TS } as EventOf<'raw.stamped'>;
@@ -16,8 +16,8 @@ const CHECKPOINT = { kind: 'changefeed.checkpoint', changefeed: 'cf', checkpoint
 
 /** The steps of a write that is stamped at 0, after events at 1, 2, 3 and so on. */
 function stepsAfter(...events: PartialEvent[]) {
-  const steps = new WriteSteps(STAMPED, 0, 'k', 'cf');
-  for (const [i, event] of events.entries()) steps.note(recordOf(i + 1, event));
+  const steps = new WriteStepTracker(STAMPED, 0, 'k', 'cf');
+  for (const [i, event] of events.entries()) steps.note(fakeTraceRecord(i + 1, event));
   return steps.found;
 }
 

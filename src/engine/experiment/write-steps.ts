@@ -17,7 +17,7 @@ export function commitsEntry(
 }
 
 /** Finds in the trace when a timestamped write was committed, answered, resolved, copied downstream and checkpointed. */
-export class WriteSteps {
+export class WriteStepTracker {
   readonly found: Steps;
   private readonly request: number;
   private entry: ProposedEntry | null = null;

@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { isUndetermined } from '../../model/undetermined.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientActor, SingleSpec } from '../../systems/client/index.ts';
 import type { TxnSpec } from '../../systems/client/operations/txn-program.ts';
@@ -14,17 +14,17 @@ import { elementOf, mutationsOf } from '../../systems/client/operations/txn-prog
 import type { Slot } from '../../systems/client/slot.ts';
 import { workOf } from '../../systems/tikv-client/txn/send.ts';
 import { clients } from '../servers/clients.ts';
-import type { Edn, OperationEnd, HistoryMoment, Operation } from './jepsen.ts';
-import { jepsen, keyword } from './jepsen.ts';
+import type { Edn, OperationEnd, HistoryMoment, JepsenOperation } from './jepsen.ts';
+import { formatJepsenHistory, ednKeyword } from './jepsen.ts';
 
 /** A thread of a client, while it carries out a request. */
 interface Carrier {
   readonly slot: Slot;
-  readonly who: Operation['who'];
+  readonly who: JepsenOperation['who'];
 }
 
 interface Open extends Carrier {
-  operation: Operation;
+  operation: JepsenOperation;
   /** The id of the request that carries the operation: its own, or that of its batch. */
   readonly carrier: number;
   /** What a transaction has read and will write in its latest attempt. */
@@ -38,7 +38,7 @@ const FUNCTIONS = { get: 'read', put: 'write', delete: 'write', cas: 'cas' } as 
  * transaction only once it has a start ts, so at each record this class also reads what the clients have begun.
  */
 export class ClientHistory {
-  private readonly operations: Operation[] = [];
+  private readonly operations: JepsenOperation[] = [];
   private readonly open = new Map<number, Open>();
   /** The latest request of each thread, by client and by thread index. */
   private readonly threads = new Map<ProcessId, Map<number, number>>();
@@ -84,7 +84,7 @@ export class ClientHistory {
 
   /** Returns the history so far, in Jepsen's format. */
   lines(): string[] {
-    return jepsen(this.operations, { order: this.order, at: this.lastAt });
+    return formatJepsenHistory(this.operations, { order: this.order, at: this.lastAt });
   }
 
   private now(): HistoryMoment {
@@ -114,7 +114,7 @@ export class ClientHistory {
     }
   }
 
-  private begin(request: number, carrier: number, verb: Operation['f'], value: Edn): void {
+  private begin(request: number, carrier: number, verb: JepsenOperation['f'], value: Edn): void {
     const { slot, who } = must(this.carriers.get(carrier), 'the thread of a request');
     const { ttlS } = slot.spec as SingleSpec;
     const operation = { who, f: verb, value, ttlS, invoked: this.now(), ending: null };
@@ -155,7 +155,7 @@ export class ClientHistory {
 
   private onAcked({ request, op, key, value, ts }: EventOf<'client.acked'>): void {
     if (op === 'cas' && ts === TS_ZERO)
-      this.end(request, { type: 'fail', error: [keyword('mismatch'), value] });
+      this.end(request, { type: 'fail', error: [ednKeyword('mismatch'), value] });
     else this.end(request, { type: 'ok', value: op === 'get' ? [key, value] : undefined });
   }
 
@@ -166,7 +166,7 @@ export class ClientHistory {
     const writes = mutationsOf(spec, values, request);
     // A bank transaction's writes depend on its reads, so they are known only now.
     const sets = spec.program.type === 'append' ? [] : writes;
-    const tail = sets.map(({ key, value }) => [keyword('w'), key, readableValue(key, value)]);
+    const tail = sets.map(({ key, value }) => [ednKeyword('w'), key, readableValue(key, value)]);
     open.operation.value = [...stepsOf(spec, request, null), ...tail];
     open.steps = [...stepsOf(spec, request, values), ...tail];
     if (writes.length === 0) this.end(request, { type: 'ok', value: open.steps });
@@ -183,18 +183,18 @@ function stepsOf(
   values: readonly (string | null)[] | null,
 ): Edn[] {
   if (program.type !== 'append')
-    return reads.map((key, i) => [keyword('r'), key, readableValue(key, values?.[i] ?? null)]);
+    return reads.map((key, i) => [ednKeyword('r'), key, readableValue(key, values?.[i] ?? null)]);
   const lists = new Map(reads.map((key, i) => [key, values?.[i]?.split(' ').map(Number) ?? null]));
   return program.steps.map(({ key, appends }, i) => {
     const { handle } = must(parseRecordKey(key), 'the record of a list');
     const list = lists.get(key) ?? null;
-    if (!appends) return [keyword('r'), handle, values === null ? null : list];
+    if (!appends) return [ednKeyword('r'), handle, values === null ? null : list];
     lists.set(key, [...(list ?? []), elementOf(request, i)]);
-    return [keyword('append'), handle, elementOf(request, i)];
+    return [ednKeyword('append'), handle, elementOf(request, i)];
   });
 }
 
 /** Converts a failure to a keyword: `:timed-out`, or the real system's name for the error, such as `:WriteConflict`. */
-function errorOf(error: Failure): Edn {
-  return keyword(error[0] === 'failure.error' ? error[1] : error[0].slice('failure.'.length));
+function errorOf(error: ClientFailure): Edn {
+  return ednKeyword(error[0] === 'failure.error' ? error[1] : error[0].slice('failure.'.length));
 }

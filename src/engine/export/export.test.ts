@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { createEngine } from '../index.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { jsonl } from './jsonl.ts';
-import { perfetto } from './perfetto.ts';
+import { formatTraceJsonl } from './jsonl.ts';
+import { formatPerfettoTrace } from './perfetto.ts';
 import { recordForExport } from './recording.ts';
-import { shiviz, SHIVIZ_REGEX } from './shiviz.ts';
+import { formatShivizLog, SHIVIZ_REGEX } from './shiviz.ts';
 
 function recording() {
   const made = recordForExport({ ...must(libraryDoc('rawkv-case-1'), 'the story'), untilUs: 1_200_000 });
@@ -45,7 +45,7 @@ interface TraceEvent {
 
 describe('perfetto', () => {
   test('is JSON whose arrows begin and end on slices of named lanes', () => {
-    const { traceEvents } = JSON.parse(perfetto(recording(), null).join('\n')) as {
+    const { traceEvents } = JSON.parse(formatPerfettoTrace(recording(), null).join('\n')) as {
       traceEvents: TraceEvent[];
     };
     const of = (ph: string) => traceEvents.filter((event) => event.ph === ph);
@@ -77,7 +77,7 @@ describe('perfetto', () => {
 
 describe('shiviz', () => {
   test('every line fits the expression of the first, and every clock is consistent with its causes', () => {
-    const [regex, empty, ...lines] = shiviz(recording(), null);
+    const [regex, empty, ...lines] = formatShivizLog(recording(), null);
     expect([regex, empty]).toEqual([SHIVIZ_REGEX, '']);
     expect(lines.length).toBeGreaterThan(500);
     const latest = new Map<string, number>();
@@ -101,9 +101,9 @@ describe('shiviz', () => {
 
 describe('jsonl', () => {
   test('has every record of the run once, in order', () => {
-    const records = jsonl(recording(), null).map((line) => JSON.parse(line) as { n: number });
+    const records = formatTraceJsonl(recording(), null).map((line) => JSON.parse(line) as { n: number });
     expect(records.length).toBeGreaterThan(1_000);
     expect(records.every(({ n }, i) => n === i)).toBe(true);
-    expect(jsonl(recording(), new Set(['raft.role-changed'])).length).toBeLessThan(40);
+    expect(formatTraceJsonl(recording(), new Set(['raft.role-changed'])).length).toBeLessThan(40);
   });
 });

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 /** The subset of EDN, Clojure's data notation, that Jepsen histories need. */
 export type Edn = null | number | string | { readonly keyword: string } | readonly Edn[];
 
-export function keyword(name: string): Edn {
+export function ednKeyword(name: string): Edn {
   return { keyword: name.replaceAll(/[^\w-]/g, '-') };
 }
 
@@ -22,7 +22,7 @@ export interface OperationEnd extends HistoryMoment {
   readonly error?: Edn;
 }
 
-export interface Operation {
+export interface JepsenOperation {
   /** The client thread that issued the operation. `workload` is null for an operation that a user typed. */
   readonly who: { readonly client: ProcessId; readonly thread: number; readonly workload: string | null };
   readonly f: 'read' | 'write' | 'cas' | 'txn';
@@ -37,8 +37,8 @@ export interface Operation {
  * a thread then continues under a new process number, and uses one for each key of a batch. An operation still open at `end` is an `info`
  * too.
  */
-export function jepsen(operations: readonly Operation[], end: HistoryMoment): string[] {
-  const unanswered: OperationEnd = { ...end, type: 'info', error: keyword('unanswered') };
+export function formatJepsenHistory(operations: readonly JepsenOperation[], end: HistoryMoment): string[] {
+  const unanswered: OperationEnd = { ...end, type: 'info', error: ednKeyword('unanswered') };
   const entries = operations
     .flatMap((operation) => [
       { operation, moment: operation.invoked, ending: null },
@@ -46,7 +46,7 @@ export function jepsen(operations: readonly Operation[], end: HistoryMoment): st
     ])
     .sort((a, b) => a.moment.order - b.moment.order);
   const idle = new Map<string, number[]>();
-  const processOf = new Map<Operation, number>();
+  const processOf = new Map<JepsenOperation, number>();
   let processes = 0;
   return entries.map(({ operation, moment, ending }, index) => {
     const { who, f, ttlS } = operation;
@@ -57,7 +57,13 @@ export function jepsen(operations: readonly Operation[], end: HistoryMoment): st
     processOf.set(operation, process);
     if (ending !== null && ending.type !== 'info') free.push(process);
     const fields: Readonly<Record<string, Edn | undefined>> = {
-      ...{ index, time: moment.at * 1_000, type: keyword(ending?.type ?? 'invoke'), process, f: keyword(f) },
+      ...{
+        index,
+        time: moment.at * 1_000,
+        type: ednKeyword(ending?.type ?? 'invoke'),
+        process,
+        f: ednKeyword(f),
+      },
       ...{ value: ending?.value ?? operation.value, error: ending?.error, ttl: ttlS },
       ...{ client: who.client, workload: who.workload },
     };

@@ -1,6 +1,6 @@
 import { describe } from '../../model/describe.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Recording, RecordedStep } from './recording.ts';
+import type { ExportRecording, RecordedStep } from './recording.ts';
 
 /** The Perfetto thread ids of a process's fixed lanes. The lanes of its Regions follow them. */
 const LANES = { sent: 1, message: 2, timer: 3, disk: 4, work: 5, other: 6, seen: 7 } as const;
@@ -23,7 +23,10 @@ const WIDTH_US = 1;
  * Formats a recording as trace events for Perfetto and Chrome: lanes as threads of their process, steps as slices, records as instants on
  * their Region's lane, and an arrow for each message. Times are simulated µs.
  */
-export function perfetto(recording: Recording, kinds: ReadonlySet<string> | null): readonly string[] {
+export function formatPerfettoTrace(
+  recording: ExportRecording,
+  kinds: ReadonlySet<string> | null,
+): readonly string[] {
   const writer = new Writer();
   for (const step of recording.steps) writer.step(step, kinds);
   for (const record of recording.outside) writer.record(record, kinds);

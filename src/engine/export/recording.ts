@@ -1,7 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SpaceTimeItem } from '../../model/spacetime.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -14,7 +14,7 @@ export interface RecordedStep {
 }
 
 /** A run prepared for export: every queue item in the order of handling, and the records of what a user did from outside. */
-export interface Recording {
+export interface ExportRecording {
   readonly steps: readonly RecordedStep[];
   readonly outside: readonly TraceRecord[];
   readonly ok: boolean;
@@ -26,7 +26,7 @@ const WINDOW_US = 250 * US_PER_MS;
 const STEPS_MAX = 400_000;
 
 /** Runs `scenario` to its end and records what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
-export function recordForExport(scenario: ScenarioDoc): Result<Recording> {
+export function recordForExport(scenario: ScenarioDoc): Result<ExportRecording> {
   const built = createEngine(scenario, { history: true });
   if (!built.ok) return built;
   const engine = built.value;
@@ -47,7 +47,7 @@ export function recordForExport(scenario: ScenarioDoc): Result<Recording> {
     }
     if (steps.length > STEPS_MAX)
       return fail(
-        `more than ${STEPS_MAX} events up to ${formatMoment(to)}, too many for a picture; give a shorter --until`,
+        `more than ${STEPS_MAX} events up to ${formatTimeToMs(to)}, too many for a picture; give a shorter --until`,
       );
     if (ended || to >= scenario.untilUs) break;
     from = to + 1;

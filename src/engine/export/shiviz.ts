@@ -1,7 +1,7 @@
 import { describe } from '../../model/describe.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Recording, RecordedStep } from './recording.ts';
+import type { ExportRecording, RecordedStep } from './recording.ts';
 
 /** The pattern with which ShiViz parses a line. It is written as the first line of the file. */
 export const SHIVIZ_REGEX = '(?<at>[0-9.]+ s) (?<host>\\S+) (?<clock>\\{[^}]*\\}) (?<event>.*)';
@@ -10,7 +10,10 @@ export const SHIVIZ_REGEX = '(?<at>[0-9.]+ s) (?<host>\\S+) (?<clock>\\{[^}]*\\}
  * Formats a recording as a ShiViz log: one event per line, with the vector clock of its process. Delivered messages and steps with a trace
  * record get a line; other steps only pass their clocks on. With `kinds`, only steps with such a record get one.
  */
-export function shiviz(recording: Recording, kinds: ReadonlySet<string> | null): readonly string[] {
+export function formatShivizLog(
+  recording: ExportRecording,
+  kinds: ReadonlySet<string> | null,
+): readonly string[] {
   const lines: string[] = [SHIVIZ_REGEX, ''];
   /** The current vector clock of each process (`hosts`), and the clock at the end of each step (`done`). */
   const hosts = new Map<string, Map<string, number>>();
@@ -28,7 +31,7 @@ export function shiviz(recording: Recording, kinds: ReadonlySet<string> | null):
       const own = clock.get(item.process) ?? 0;
       const others = [...clock].filter(([host]) => host !== item.process);
       const text = JSON.stringify(Object.fromEntries([[item.process, own], ...others]));
-      lines.push(`${formatMoment(item.at)} ${item.process} ${text} ${words}`);
+      lines.push(`${formatTimeToMs(item.at)} ${item.process} ${text} ${words}`);
     }
     done.set(item.seq, new Map(clock));
   }

@@ -1,5 +1,5 @@
 import { base64 } from '../../formats/base64.ts';
-import { createStatements } from '../../formats/ddl.ts';
+import { createSchemaStatements } from '../../formats/ddl.ts';
 import type { Process } from '../../sim/process.ts';
 import type { WrittenFile } from '../api.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
@@ -33,13 +33,13 @@ export function sqlServerFiles(process: Process): WrittenFile[] {
   const longText = txns.some((statement) =>
     statement.split("'").some((part, i) => i % 2 === 1 && part.length > 255),
   );
-  const text = [...createStatements(initial, longText), ...txns]
+  const text = [...createSchemaStatements(initial, longText), ...txns]
     .map((statement) => `${statement};\n`)
     .join('');
   return [{ path: 'statements.sql', text }];
 }
 
-export function undoFiles(process: Process): WrittenFile[] {
+export function undoSqlFiles(process: Process): WrittenFile[] {
   const text = undoSqlOf(process);
   return text === '' ? [] : [{ path: 'undo.sql', text }];
 }

@@ -5,7 +5,7 @@ import type { Checkpoint, LagCurve, LagPoint } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { SAMPLE_US } from '../run/rates.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 
 /** The timestamp that a checkpoint, a view or a recovery point has reached, and its age. `ts` is TS_ZERO before its first step. */
 export type ReachedTs = Pick<Checkpoint, 'ts' | 'ageUs'>;
@@ -22,13 +22,13 @@ const START_STEPS = 3;
 /** The most samples taken of a time range; a longer range is sampled less often. */
 const SAMPLES_MAX = 4_096;
 /** A checkpoint no later than this still counts as the start ts: the first checkpoints stay there, or at a barrier just above it. */
-export const START_TS_US = 100 * US_PER_MS;
+export const START_TS_TOLERANCE_US = 100 * US_PER_MS;
 
 /**
  * Logs every advance of a checkpoint, a view or a recovery point. Between advances the age grows with time, so it can be computed for any
  * moment.
  */
-export class AgeLog {
+export class CheckpointAgeLog {
   constructor(
     private steps: Step[] = [],
     /** When the start-up of the changefeed or view was first seen to be late or held up by a failure; Infinity if never. */
@@ -85,12 +85,12 @@ export class AgeLog {
    * Returns the lag log without the wait for the first checkpoint, which every run has. That wait is kept if it was delayed, or if no whole
    * checkpoint period has followed it by `to`.
    */
-  withoutUsualStart(to: SimTime): AgeLog {
+  withoutUsualStart(to: SimTime): CheckpointAgeLog {
     const { steps } = this;
     if (this.delayedAt !== Infinity || steps[0]?.at !== 0) return this;
     const first = steps.findIndex(hasLeftStart);
     const next = steps[first + 1];
-    return first >= 0 && next?.checkpoint && next.at <= to ? new AgeLog(steps.slice(first)) : this;
+    return first >= 0 && next?.checkpoint && next.at <= to ? new CheckpointAgeLog(steps.slice(first)) : this;
   }
 
   /** The age at `at`, in µs; null before the changefeed or view exists, and after its end. */
@@ -101,7 +101,7 @@ export class AgeLog {
 
   worst(from: SimTime, to: SimTime): number | null {
     if (from > to) return null;
-    return greatest([this.ageAt(to), ...this.peaks(from, to)]);
+    return maxIgnoringNulls([this.ageAt(to), ...this.peaks(from, to)]);
   }
 
   /** The median of the checkpoint's ages just before each of its advances in the time range. */
@@ -137,8 +137,8 @@ export class AgeLog {
   }
 
   /** Returns a copy of the log with the steps up to `at`. */
-  upTo(at: SimTime): AgeLog {
-    return new AgeLog(
+  upTo(at: SimTime): CheckpointAgeLog {
+    return new CheckpointAgeLog(
       this.steps.slice(0, this.indexAt(at) + 1),
       this.delayedAt <= at ? this.delayedAt : Infinity,
     );
@@ -154,32 +154,32 @@ export class AgeLog {
 }
 
 /** The present, worst and median age over a range, using whichever log is oldest at each moment. */
-export function ageOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): LagStats {
-  const sorted = samplesOf(logs, from, to)
+export function lagStatsOf(logs: readonly CheckpointAgeLog[], from: SimTime, to: SimTime): LagStats {
+  const sorted = worstLagSamples(logs, from, to)
     .map(({ us }) => us)
     .sort((a, b) => a - b);
   return {
-    presentUs: greatest(logs.map((log) => log.ageAt(to))),
-    worstUs: greatest(logs.map((log) => log.worst(from, to))),
+    presentUs: maxIgnoringNulls(logs.map((log) => log.ageAt(to))),
+    worstUs: maxIgnoringNulls(logs.map((log) => log.worst(from, to))),
     medianUs: sorted[Math.floor(sorted.length / 2)] ?? null,
   };
 }
 
 /** The greatest age among the logs at each of the run's sampling times. */
-export function samplesOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): LagPoint[] {
-  const everyUs = Math.max(SAMPLE_US, Math.ceil((to - from) / SAMPLES_MAX));
+export function worstLagSamples(logs: readonly CheckpointAgeLog[], from: SimTime, to: SimTime): LagPoint[] {
+  const everyUs = Math.max(SAMPLE_INTERVAL_US, Math.ceil((to - from) / SAMPLES_MAX));
   const samples: LagPoint[] = [];
   for (let at = (Math.floor(from / everyUs) + 1) * everyUs; at <= to; at += everyUs) {
-    const us = greatest(logs.map((log) => log.ageAt(at)));
+    const us = maxIgnoringNulls(logs.map((log) => log.ageAt(at)));
     if (us !== null) samples.push({ at, us });
   }
   return samples;
 }
 
-export function greatest(values: readonly (number | null)[]): number | null {
+export function maxIgnoringNulls(values: readonly (number | null)[]): number | null {
   return values.reduce((most, each) => (each === null ? most : Math.max(each, most ?? each)), null);
 }
 
 function hasLeftStart({ at, checkpoint }: Step): boolean {
-  return checkpoint !== null && at - checkpoint.ageUs > START_TS_US;
+  return checkpoint !== null && at - checkpoint.ageUs > START_TS_TOLERANCE_US;
 }

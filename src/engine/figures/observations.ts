@@ -30,7 +30,7 @@ export interface RangeObservations {
  * A time series of integers. A query over a time range merges the sketches of whole blocks, which clones share, and adds single values at
  * the range's ends.
  */
-export class Observations {
+export class TimedObservations {
   private blocks: readonly Block[] = [];
   private newest: Values = { moments: [], values: [] };
 
@@ -88,8 +88,8 @@ export class Observations {
     this.newest = { moments: moments.slice(0, length), values: values.slice(0, length) };
   }
 
-  clone(): Observations {
-    const copy = new Observations();
+  clone(): TimedObservations {
+    const copy = new TimedObservations();
     copy.blocks = this.blocks;
     copy.newest = { moments: this.newest.moments.slice(), values: this.newest.values.slice() };
     return copy;

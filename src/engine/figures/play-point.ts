@@ -1,38 +1,42 @@
 import type { Outcome } from '../../model/outcome.ts';
 import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
-import { crashedPoint, type PointResults } from '../../model/trade-off.ts';
-import type { PointNote } from '../../model/words/point.ts';
+import { crashedRunResults, type PointResults } from '../../model/trade-off.ts';
+import type { TradeOffRemark } from '../../model/words/point.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { AnalysisHistory } from '../analysis/analysis-history.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
-import { judgePoint } from '../outcome/point.ts';
+import { tradeOffPointOf } from '../outcome/point.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { summaryOf } from './summary.ts';
-import { attachMeter, Meter } from './meter.ts';
+import { summarizeTimeRange } from './summary.ts';
+import { attachMeter, RunMeter } from './meter.ts';
 
 /** Plays the whole run for one point of a trade-off chart. A crash loses only that point. */
-export function playPoint(scenario: ScenarioDoc): PointResults {
+export function playTradeOffPoint(scenario: ScenarioDoc): PointResults {
   try {
     const started = startRun(scenario, false);
-    return started.ok ? play(started.value) : crashedPoint(started.error);
+    return started.ok ? play(started.value) : crashedRunResults(started.error);
   } catch (error) {
-    return crashedPoint(error);
+    return crashedRunResults(error);
   }
 }
 
 /** Plays a run and measures it as the page does, but keeps no keyframes and no trace. */
 function play(run: Run): PointResults {
   const witness = new AnalysisHistory(run.scenario, true);
-  const meter = attachMeter(new Meter(run), run);
+  const meter = attachMeter(new RunMeter(run), run);
   run.witness = witness;
   run.advance(run.scenario.untilUs, Infinity);
 
   const { outcome } = outcomeOf(run, witness.standing(run));
-  const { figures, streams } = summaryOf({ run, meter, analysis: witness.analysis }, 0, run.world.now);
+  const { figures, streams } = summarizeTimeRange(
+    { run, meter, analysis: witness.analysis },
+    0,
+    run.world.now,
+  );
   const tooShort = whyTooShort(run, meter, witness, outcome);
   return (streams.length > 0 ? streams : [{ figures }]).map((each) => ({
-    ...judgePoint(outcome, run.conductor.refusals, each.figures, tooShort),
+    ...tradeOffPointOf(outcome, run.conductor.refusals, each.figures, tooShort),
     fingerprint: run.world.fingerprint.hex(),
   }));
 }
@@ -43,10 +47,10 @@ function play(run: Run): PointResults {
  */
 function whyTooShort(
   { scenario, world: { now } }: Run,
-  meter: Meter,
+  meter: RunMeter,
   { analysis }: AnalysisHistory,
   { delivery }: Outcome,
-): PointNote | null {
+): TradeOffRemark | null {
   const hadDisaster = scenario.commands.some((each) => each.do === 'disaster' && each.at <= now);
   const is = hadDisaster ? 'earlyDisaster' : 'shortRun';
   if (scenario.cluster.changefeeds.some(hasSyncpointsOrRedo) && analysis.losses.isInFirstPeriod(now))

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
-import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
+import { commandAt, engineCoreAdvancedTo, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 
 /** Measures a range of a run at 2 s, which had ten puts, one every 100 ms from 150 ms on, and a get at 330 ms. */
 function measure(fromMs: number, toMs: number) {
   const puts = Array.from({ length: 10 }, (_, i) => commandAt((150 + 100 * i) * MS, 'put key=a value=v'));
   const commands = puts.toSpliced(2, 0, commandAt(330 * MS, 'get key=a'));
-  return coreAt({ ...tinyScenario(NO_CHANGEFEED), commands }, 2 * S).measureRange({
+  return engineCoreAdvancedTo({ ...tinyScenario(NO_CHANGEFEED), commands }, 2 * S).measureRange({
     from: fromMs * MS,
     to: toMs * MS,
   });

@@ -1,8 +1,8 @@
 import { computeFigures } from '../../model/figure-table.ts';
 import type { RangeFigures, TimeRange } from '../../model/range.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { SAMPLE_US } from '../run/rates.ts';
-import { streamSummariesOf, measurementsIn } from './summary.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import { streamSummariesOf, measurementsInRange } from './summary.ts';
 import type { RunWithMeasurements } from './summary.ts';
 
 /** Measures the part of a range that lies before the run's cursor. */
@@ -10,7 +10,7 @@ export function measureRange(recorded: RunWithMeasurements, range: TimeRange): R
   const { run, meter, analysis } = recorded;
   const to = Math.min(range.to, run.world.now);
   const from = Math.min(range.from, to);
-  const stretch = measurementsIn(recorded, from, to);
+  const stretch = measurementsInRange(recorded, from, to);
   const { writeP50Ms, writeP99Ms, cdcP99Ms, medianLagMs, worstLagMs, medianAtRiskMs } =
     computeFigures(stretch);
   const { answered, failed, waiting, latency } = stretch.writes;
@@ -44,7 +44,10 @@ export function measureRange(recorded: RunWithMeasurements, range: TimeRange): R
 
 /** Traffic is only known at the run's samples, so bytes and writes are both counted from the range's first sample to its last. */
 function trafficOf({ run, meter }: RunWithMeasurements, from: number, to: number): number | null {
-  const [first, last] = [Math.ceil(from / SAMPLE_US) * SAMPLE_US, Math.floor(to / SAMPLE_US) * SAMPLE_US];
+  const [first, last] = [
+    Math.ceil(from / SAMPLE_INTERVAL_US) * SAMPLE_INTERVAL_US,
+    Math.floor(to / SAMPLE_INTERVAL_US) * SAMPLE_INTERVAL_US,
+  ];
   return first < last ? computeFigures(meter.stretch(run, first, last)).crossZoneBytes : null;
 }
 

@@ -1,16 +1,16 @@
 import { computeFigures } from '../../model/figure-table.ts';
 import type { LagStats, RangeMeasurements } from '../../model/figure-table.ts';
 import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
-import type { LagPeak, StreamSummary, Summary } from '../../model/summary.ts';
+import type { LagPeak, StreamSummary, RunRangeSummary } from '../../model/summary.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Analysis } from '../analysis/analysis.ts';
-import { LAG_MIN_US } from '../outcome/effects.ts';
+import type { RunAnalysis } from '../analysis/analysis.ts';
+import { LAG_DIFFERENCE_MIN_US } from '../outcome/effects.ts';
 import { readerReports } from '../reads/report.ts';
 import type { Run } from '../run/run.ts';
-import { streamOutlines } from '../streaming/index.ts';
-import { greatest, samplesOf } from './age-log.ts';
-import type { Meter } from './meter.ts';
+import { streamingClusterSummaries } from '../streaming/index.ts';
+import { maxIgnoringNulls, worstLagSamples } from './age-log.ts';
+import type { RunMeter } from './meter.ts';
 import { viewsHitByCommands } from '../../model/streaming/hit-views.ts';
 
 /** Views that checkpoint separately also restart separately, so one failure may leave several records within this time. */
@@ -19,14 +19,18 @@ const ONE_FAILURE_US = US_PER_S;
 /** A run at its cursor, with the measurements of the whole run, so that measuring the past needs no replay. */
 export interface RunWithMeasurements {
   readonly run: Run;
-  readonly meter: Meter;
-  readonly analysis: Analysis;
+  readonly meter: RunMeter;
+  readonly analysis: RunAnalysis;
 }
 
-export function summaryOf(recorded: RunWithMeasurements, from: SimTime, until: SimTime): Summary {
+export function summarizeTimeRange(
+  recorded: RunWithMeasurements,
+  from: SimTime,
+  until: SimTime,
+): RunRangeSummary {
   const { run, meter, analysis } = recorded;
   const to = Math.min(until, run.world.now);
-  const stretch = measurementsIn(recorded, from, to);
+  const stretch = measurementsInRange(recorded, from, to);
   const streams = streamSummariesOf(recorded, stretch, from, to);
   return {
     from,
@@ -43,7 +47,7 @@ export function summaryOf(recorded: RunWithMeasurements, from: SimTime, until: S
   };
 }
 
-export function measurementsIn(recorded: RunWithMeasurements, from: SimTime, to: SimTime) {
+export function measurementsInRange(recorded: RunWithMeasurements, from: SimTime, to: SimTime) {
   const plain = recorded.meter.stretch(recorded.run, from, to);
   return { ...plain, observed: observedIn(recorded, plain.lag, from, to) };
 }
@@ -82,7 +86,7 @@ export function streamSummariesOf(
   from: SimTime,
   to: SimTime,
 ): StreamSummary[] {
-  return streamOutlines(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
+  return streamingClusterSummaries(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
     const troubled = viewsHitByCommands(all, run.scenario.commands, to).map(({ name }) => name);
     const views = all.flatMap(({ name, id: view }) => {
       const log = meter.views.get(view);
@@ -96,8 +100,10 @@ export function streamSummariesOf(
     const versions = meter.eventsOf('stream.published', 0, to).filter(isOwn);
     const current = versions.filter((_, i) => (versions[i + 1]?.at ?? Infinity) > from);
     const failedAt = meter.eventsOf('stream.restarting', from, to).find(isOwn)?.at ?? from;
-    const othersWorstUs = greatest(views.map(({ worstUs, isTroubled }) => (isTroubled ? null : worstUs)));
-    const logBytes = greatest(current.map((version) => version.logBytes)) ?? 0;
+    const othersWorstUs = maxIgnoringNulls(
+      views.map(({ worstUs, isTroubled }) => (isTroubled ? null : worstUs)),
+    );
+    const logBytes = maxIgnoringNulls(current.map((version) => version.logBytes)) ?? 0;
     return {
       id,
       scope,
@@ -110,7 +116,7 @@ export function streamSummariesOf(
 }
 
 function peakOf(
-  meter: Meter,
+  meter: RunMeter,
   { presentUs, medianUs, worstUs }: LagStats,
   from: SimTime,
   to: SimTime,
@@ -118,9 +124,12 @@ function peakOf(
   if (medianUs === null || worstUs === null) return null;
   // A healthy lag is a sawtooth whose peaks reach up to twice its median. A long stall raises the median, but is only one peak.
   const logs = [...meter.measuredLags(from, to).values()];
-  const usualUs = Math.min(medianUs, greatest(logs.map((log) => log.medianPeak(from, to))) ?? Infinity);
-  if (worstUs <= 2 * usualUs + LAG_MIN_US) return null;
-  const samples = samplesOf(logs, from, to);
+  const usualUs = Math.min(
+    medianUs,
+    maxIgnoringNulls(logs.map((log) => log.medianPeak(from, to))) ?? Infinity,
+  );
+  if (worstUs <= 2 * usualUs + LAG_DIFFERENCE_MIN_US) return null;
+  const samples = worstLagSamples(logs, from, to);
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
   // Ignore a peak that is only the wait for the first checkpoint, with which every run begins.
   if (peak.us === peak.at) return null;
@@ -130,6 +139,6 @@ function peakOf(
       ?.at ?? from;
   // A run may drain with the very step that ends the stall, after its last sample.
   const last = { at: to, us: presentUs ?? Infinity };
-  const end = [...samples, last].find(({ at, us }) => at > peak.at && us <= medianUs + LAG_MIN_US);
+  const end = [...samples, last].find(({ at, us }) => at > peak.at && us <= medianUs + LAG_DIFFERENCE_MIN_US);
   return { recoveredInUs: end === undefined ? null : end.at - beganAt };
 }

@@ -2,9 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { composeTs } from '../../model/ts.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import { raftMessageOf } from '../journal/testing.ts';
-import { contentOf, raftContentOf } from './content.ts';
+import { summarizeMessage, summarizeRaftMessage } from './content.ts';
 
-const content = (kind: string, fields: object = {}) => contentOf({ kind, bytes: 0, ...fields }, ['own']);
+const content = (kind: string, fields: object = {}) =>
+  summarizeMessage({ kind, bytes: 0, ...fields }, ['own']);
 const entry = (index: number, data: object | null, conf: object | null = null) => ({ index, data, conf });
 
 test.each<[string, object, string]>([
@@ -86,7 +87,7 @@ describe('a Raft message', () => {
       'MsgBroadcast write',
     ],
   ])('is told by its answer or its entries: %s %j', (type, fields, gist) => {
-    const { what, of, name } = raftContentOf(raftMessageOf(type, fields), []);
+    const { what, of, name } = summarizeRaftMessage(raftMessageOf(type, fields), []);
     expect([name, [what, ...of].join(' ')]).toEqual([type, gist]);
   });
 

@@ -6,7 +6,7 @@ import type { EtcdPeerMessage, EtcdRequest, EtcdResponse } from '../../systems/e
 import type { PdMessage } from '../../systems/pd/msg.ts';
 import type { TicdcMessage } from '../../systems/ticdc/msg.ts';
 import type { TikvMessage } from '../../systems/tikv/msg.ts';
-import { namesIn, valuesAt } from './names.ts';
+import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
 
 type Known = TikvMessage | PdMessage | TicdcMessage | EtcdRequest | EtcdResponse | EtcdPeerMessage;
 type Gist = readonly [what: string, ...of: string[]];
@@ -47,18 +47,18 @@ const TS_FIELDS = ['ts', 'last', 'checkpointTs', 'checkpoint', 'candidate', 'com
  * Summarises a message for display. A Raft batch is summarised by its first message, and a capture's report by the first of its spans that
  * is in `spans`.
  */
-export function contentOf(sent: Message, spans: readonly string[] = []): MessageContent {
+export function summarizeMessage(sent: Message, spans: readonly string[] = []): MessageContent {
   const message = sent as Known;
-  if (message.kind === 'etcd.raft') return raftContentOf(message.message, []);
+  if (message.kind === 'etcd.raft') return summarizeRaftMessage(message.message, []);
   const [first] = message.kind === 'raft.batch' ? message.items : [];
-  if (first !== undefined) return raftContentOf(first.message, [first.region]);
-  const [error] = valuesAt(message, 'error', 'type');
+  if (first !== undefined) return summarizeRaftMessage(first.message, [first.region]);
+  const [error] = valuesAtFieldPath(message, 'error', 'type');
   const [what, ...of] = typeof error === 'string' ? ['error', error] : gistOf(message, spans);
-  const { regions, keys } = namesIn(message);
+  const { regions, keys } = entitiesNamedIn(message);
   const facts = factsOf({
     region: regions.slice(0, 8),
-    term: valuesAt(message, 'term').map(String),
-    ts: stampsIn(TS_FIELDS.flatMap((field) => valuesAt(message, field))).slice(0, 1),
+    term: valuesAtFieldPath(message, 'term').map(String),
+    ts: stampsIn(TS_FIELDS.flatMap((field) => valuesAtFieldPath(message, field))).slice(0, 1),
     key: keys.slice(0, 1),
   });
   return { what, of, name: realNameOf(message), facts };
@@ -106,7 +106,7 @@ function gistOf(message: Known, spans: readonly string[]): Gist {
   }
 }
 
-export function raftContentOf(message: RaftMessage, region: readonly number[]): MessageContent {
+export function summarizeRaftMessage(message: RaftMessage, region: readonly number[]): MessageContent {
   const [what, ...of] = raftGistOf(message);
   const index = message.entries.at(-1)?.index ?? message.snapshot?.index ?? message.index;
   const facts = factsOf({
@@ -114,7 +114,7 @@ export function raftContentOf(message: RaftMessage, region: readonly number[]): 
     term: [message.term],
     index: index > 0 ? [index] : [],
     commit: message.commit > 0 ? [message.commit] : [],
-    ts: stampsIn(valuesAt(message, 'entries', 'data', 'ts')).slice(-1),
+    ts: stampsIn(valuesAtFieldPath(message, 'entries', 'data', 'ts')).slice(-1),
   });
   return { what, of, name: message.type, facts };
 }
@@ -131,7 +131,7 @@ function raftGistOf({ type, reject, entries }: RaftMessage): Gist {
 
 function typeOfEntry({ conf, data }: Entry): string {
   if (conf !== null) return 'membership';
-  const [type = 'entry'] = valuesAt(data, 'type');
+  const [type = 'entry'] = valuesAtFieldPath(data, 'type');
   return data === null ? 'new-term' : String(type);
 }
 

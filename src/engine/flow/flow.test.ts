@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { FlowSpec } from '../../model/flow.ts';
-import { recordOf, stub } from '../journal/testing.ts';
-import { flowOf, recordedUntil } from './flow.ts';
-import type { FlowItem, Recording } from './recorder.ts';
+import { fakeTraceRecord, stub } from '../journal/testing.ts';
+import { buildMessageFlow, flowRecordingEnd } from './flow.ts';
+import type { FlowItem, MessageFlowRecording } from './recorder.ts';
 import { sentItem, timerItem } from './testing.ts';
 
 const ACTION = { do: 'pause', process: 'store-3' } as const;
@@ -29,12 +29,17 @@ function flowUpTo(
 ) {
   const last = must(items.at(-1), 'step');
   const records = [...like, last].map(({ at, seq, cause, process }) =>
-    recordOf(at, { kind: 'capture.registered' }, { by: process, item: seq, cause }),
+    fakeTraceRecord(at, { kind: 'capture.registered' }, { by: process, item: seq, cause }),
   );
-  const before = stub<Recording['before']>({ stores: [], regions: [], captures: [], processes: PROCESSES });
+  const before = stub<MessageFlowRecording['before']>({
+    stores: [],
+    regions: [],
+    captures: [],
+    processes: PROCESSES,
+  });
   const recording = { before, processes: before.processes, items: [...like, ...items, ...later], records };
   const steps = [{ at: 10 }, { at: last.at, record: last.at }];
-  return flowOf({ action: ACTION, from: 10, steps }, recording);
+  return buildMessageFlow({ action: ACTION, from: 10, steps }, recording);
 }
 
 /** Builds messages numbered from 1, each of which causes the next. */
@@ -42,7 +47,7 @@ const chain = (...messages: (readonly [way: string, kind: string])[]) =>
   messages.map(([way, kind], i) => sentItem(i + 1, i, way, kind));
 
 test('a recording must reach 20 ms beyond the last step, or beyond the command', () => {
-  const until = (steps: FlowSpec['steps']) => recordedUntil({ action: ACTION, from: 10, steps });
+  const until = (steps: FlowSpec['steps']) => flowRecordingEnd({ action: ACTION, from: 10, steps });
   expect([until([{ at: 90 }, { at: 50 }]), until([])]).toEqual([20_090, 20_010]);
 });
 

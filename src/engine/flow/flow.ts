@@ -3,9 +3,9 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { chooseMessages } from './choose.ts';
-import { laneIdOf, rankOf, rolesOf } from './lanes.ts';
+import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
 import type { MessagePart } from './parts.ts';
-import type { Recording } from './recorder.ts';
+import type { MessageFlowRecording } from './recorder.ts';
 import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
 
 /** How long messages are still recorded after a command's last step, whose immediate effects may first wait for a disk. */
@@ -20,13 +20,13 @@ const WOKEN_US = 5_000;
 const lastStepAt = ({ from, steps }: FlowSpec) => Math.max(from, ...steps.map(({ at }) => at));
 
 /** The time up to which messages must be recorded to draw a command's message diagram. */
-export function recordedUntil(spec: FlowSpec): SimTime {
+export function flowRecordingEnd(spec: FlowSpec): SimTime {
   return lastStepAt(spec) + TAIL_US;
 }
 
-export function flowOf(spec: FlowSpec, whole: Recording): Flow {
+export function buildMessageFlow(spec: FlowSpec, whole: MessageFlowRecording): Flow {
   // The recording may extend further because of an earlier query; cut it, so that the result is always the same.
-  const until = recordedUntil(spec);
+  const until = flowRecordingEnd(spec);
   const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
   const recording = { ...whole, items };
   const own = recordsOfSteps(spec, recording.records);
@@ -36,7 +36,7 @@ export function flowOf(spec: FlowSpec, whole: Recording): Flow {
 
 function flowAlong(
   spec: FlowSpec,
-  recording: Recording,
+  recording: MessageFlowRecording,
   own: readonly (TraceRecord | null)[],
   like: readonly TraceRecord[],
 ): Flow {
@@ -46,7 +46,7 @@ function flowAlong(
   const subject = subjectOf(action, own, like);
   const named = 'process' in action ? (action.process ?? '') : '';
   const target = recording.processes.find(({ id }) => id === named);
-  const processes = recording.processes.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const processes = recording.processes.toSorted((a, b) => laneSortKey(a) - laneSortKey(b));
   const laneIds = new Map(processes.map((row) => [row.id, laneIdOf(row, subject, target)]));
   const eventOf = eventsIn(recording);
 
@@ -87,7 +87,9 @@ function flowAlong(
     id,
     processes: processes.map((row) => row.id).filter((process) => laneIds.get(process) === id),
     roles: laneIds.has(id)
-      ? rolesOf(id, recording, { ...subject, regions }, [from, to], ({ at, item }) => eventOf(at, item))
+      ? processRolesOverTime(id, recording, { ...subject, regions }, [from, to], ({ at, item }) =>
+          eventOf(at, item),
+        )
       : [],
   }));
   const sent = items.filter((item) => item.sent !== null && item.sent.delivery.sentAt >= from).length;
@@ -118,7 +120,7 @@ function folded(
  * Returns a function that finds the timer, if any, that triggered an event during item `seq`. A poll does not count, since it only passes
  * work on.
  */
-function eventsIn({ items }: Recording): (at: SimTime, seq: number) => FlowEvent {
+function eventsIn({ items }: MessageFlowRecording): (at: SimTime, seq: number) => FlowEvent {
   const bySeq = new Map(items.map((item) => [item.seq, item]));
   return (at, seq) => {
     let item = bySeq.get(seq);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { recordOf, stub } from '../journal/testing.ts';
+import { fakeTraceRecord, stub } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
-import { laneIdOf, rankOf, rolesOf } from './lanes.ts';
-import type { Recording } from './recorder.ts';
+import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
+import type { MessageFlowRecording } from './recorder.ts';
 
 const PD = { id: 'pd-2', kind: 'pd', cluster: 'upstream' } as const;
 const ETCD = { id: 'etcd-1', kind: 'etcd', cluster: 'upstream' } as const;
@@ -25,7 +25,7 @@ test('PD, etcd and the downstream cluster have one lane each, unless the flow is
 });
 
 test('PD comes before stores and captures, and the downstream cluster last', () => {
-  expect([R_STORE, CAPTURE, R_PD, STORE, PD].toSorted((a, b) => rankOf(a) - rankOf(b))).toEqual([
+  expect([R_STORE, CAPTURE, R_PD, STORE, PD].toSorted((a, b) => laneSortKey(a) - laneSortKey(b))).toEqual([
     PD,
     STORE,
     CAPTURE,
@@ -35,7 +35,7 @@ test('PD comes before stores and captures, and the downstream cluster last', () 
 });
 
 describe('the roles of a process from 10 to 50 µs', () => {
-  const before = stub<Recording['before']>({
+  const before = stub<MessageFlowRecording['before']>({
     stores: [2, 1].map((id) => ({ id, process: `store-${id}` })),
     processes: [
       { id: 'capture-b', health: 'paused' },
@@ -53,11 +53,17 @@ describe('the roles of a process from 10 to 50 µs', () => {
   });
   type Happened = readonly [at: number, event: PartialEvent, by?: string];
   function roles(process: string, events: readonly Happened[] = [], subject = SUBJECT) {
-    const records = events.map(([at, event, by = process]) => recordOf(at, event, { by }));
-    return rolesOf(process, { before, records, processes: [], items: [] }, subject, [10, 50], ({ at }) => ({
-      at,
-      timer: '',
-    }));
+    const records = events.map(([at, event, by = process]) => fakeTraceRecord(at, event, { by }));
+    return processRolesOverTime(
+      process,
+      { before, records, processes: [], items: [] },
+      subject,
+      [10, 50],
+      ({ at }) => ({
+        at,
+        timer: '',
+      }),
+    );
   }
 
   test('begin as they were just before, as far as they concern the subject', () => {

@@ -2,11 +2,11 @@ import type { FlowEvent, FlowLane, FlowRole } from '../../model/flow.ts';
 import type { ProcessRow } from '../../model/frame.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import { samePlain } from '../../base/same.ts';
-import { serverKind } from '../../model/servers.ts';
+import { isDeepEqual } from '../../base/same.ts';
+import { serverTraitsOf } from '../../model/servers.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { SpanState, TraceEvent, TraceRecord } from '../../model/trace.ts';
-import type { Recording } from './recorder.ts';
+import type { MessageFlowRecording } from './recorder.ts';
 import type { FlowSubject } from './subject.ts';
 
 type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
@@ -26,17 +26,17 @@ export function laneIdOf(
 }
 
 /** The sort key of a process's lane: clients first, then PD, stores and captures, and last the changefeeds' targets. */
-export function rankOf({ kind, cluster }: Process): number {
-  return (cluster === 'recovery' ? 10 : 0) + serverKind(kind).rank;
+export function laneSortKey({ kind, cluster }: Process): number {
+  return (cluster === 'recovery' ? 10 : 0) + serverTraitsOf(kind).rank;
 }
 
 /**
  * Returns a process's role for the Regions and spans that a command concerns, such as leader or owner, just before `from` and after each
  * change up to `to`.
  */
-export function rolesOf(
+export function processRolesOverTime(
   process: ProcessId,
-  { before, records }: Recording,
+  { before, records }: MessageFlowRecording,
   subject: Pick<FlowSubject, 'regions' | 'spans'>,
   [from, to]: readonly [SimTime, SimTime],
   eventOf: (record: TraceRecord) => FlowEvent,
@@ -66,7 +66,7 @@ export function rolesOf(
   const roles = [{ ...role, at: from - 1, timer: '' }];
   for (const record of records) {
     const next = record.at > to ? role : after(record.event, record.by === process);
-    if (samePlain(next, role)) continue;
+    if (isDeepEqual(next, role)) continue;
     role = next;
     if (roles.at(-1)?.at === record.at) roles.pop();
     roles.push({ ...role, ...eventOf(record) });

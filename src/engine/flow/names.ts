@@ -11,11 +11,13 @@ export interface NamedEntities {
 }
 
 /** Returns the values at a path of field names. An array along the path is expanded to its elements. */
-export function valuesAt(value: unknown, ...path: readonly string[]): unknown[] {
-  if (Array.isArray(value)) return value.flatMap((member) => valuesAt(member, ...path));
+export function valuesAtFieldPath(value: unknown, ...path: readonly string[]): unknown[] {
+  if (Array.isArray(value)) return value.flatMap((member) => valuesAtFieldPath(member, ...path));
   const [field, ...rest] = path;
   if (field === undefined) return value === undefined || value === null ? [] : [value];
-  return typeof value === 'object' && value !== null ? valuesAt(Reflect.get(value, field), ...rest) : [];
+  return typeof value === 'object' && value !== null
+    ? valuesAtFieldPath(Reflect.get(value, field), ...rest)
+    : [];
 }
 
 const PATHS = {
@@ -24,10 +26,11 @@ const PATHS = {
   keys: ['key', 'pairs.key', 'rows.key'],
 };
 
-export function namesIn(thing: object): NamedEntities {
-  const read = (paths: readonly string[]) => paths.flatMap((path) => valuesAt(thing, ...path.split('.')));
+export function entitiesNamedIn(thing: object): NamedEntities {
+  const read = (paths: readonly string[]) =>
+    paths.flatMap((path) => valuesAtFieldPath(thing, ...path.split('.')));
   // The rows of an initial scan concern the subscription, so their keys are ignored.
-  const isScan = valuesAt(thing, 'initialized').includes(true);
+  const isScan = valuesAtFieldPath(thing, 'initialized').includes(true);
   return {
     regions: read(PATHS.regions).filter((id) => typeof id === 'number'),
     spans: read(PATHS.spans).filter((id) => typeof id === 'string'),

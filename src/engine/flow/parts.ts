@@ -2,8 +2,8 @@ import type { FlowArrow, MessageContent } from '../../model/flow.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { EtcdRaft } from '../../systems/etcd/msg.ts';
 import { raftBatchOf } from '../frames/inspect-message.ts';
-import { contentOf, raftContentOf } from './content.ts';
-import { namesIn, valuesAt } from './names.ts';
+import { summarizeMessage, summarizeRaftMessage } from './content.ts';
+import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
 import type { NamedEntities } from './names.ts';
 import type { FlowItem } from './recorder.ts';
 import type { FlowSubject } from './subject.ts';
@@ -46,7 +46,7 @@ export function messagePartsOf(item: FlowItem, subject: FlowSubject): MessagePar
     const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD.test(label));
     // A workload transaction's entries and rows name only their Region, but they too concern other keys.
     const names = isOfWorkload && named !== 'other-region' ? 'other-key' : named;
-    const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAt(message, field));
+    const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAtFieldPath(message, field));
     const dueAt = fate === 'waits' ? delivery.dueAt : item.at;
     return {
       ...{ item, kind, from, to, at, dueAt, fate, family, content, label, call, raft, names, isSilent },
@@ -56,15 +56,17 @@ export function messagePartsOf(item: FlowItem, subject: FlowSubject): MessagePar
   if (kind === 'etcd.raft') {
     const raft = { group: 0, message: (message as EtcdRaft).message };
     const isOwn = subject.isPd && raft.message.type.includes('Vote');
-    return [partOf(contentOf(message), isOwn ? 'subject' : 'nothing', raft)];
+    return [partOf(summarizeMessage(message), isOwn ? 'subject' : 'nothing', raft)];
   }
   const batch = raftBatchOf(message);
   if (batch === null)
-    return [partOf(contentOf(message, subject.spans), relation(namesIn(message), subject), null)];
+    return [
+      partOf(summarizeMessage(message, subject.spans), relation(entitiesNamedIn(message), subject), null),
+    ];
   return batch.items.map(({ region, message: raft }) => {
-    const keys = raft.entries.flatMap(({ data }) => (data === null ? [] : namesIn(data).keys));
+    const keys = raft.entries.flatMap(({ data }) => (data === null ? [] : entitiesNamedIn(data).keys));
     const names = relation({ regions: [region], spans: [], keys }, subject);
-    return partOf(raftContentOf(raft, [region]), names, { group: region, message: raft });
+    return partOf(summarizeRaftMessage(raft, [region]), names, { group: region, message: raft });
   });
 }
 

@@ -1,15 +1,15 @@
 import type { FlowArrow } from '../../model/flow.ts';
-import type { FlightFamily, Frame } from '../../model/frame.ts';
+import type { MessageFamily, Frame } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Delivery } from '../../sim/item.ts';
-import { isLoss } from '../../sim/delivery-forecast.ts';
+import { isLossForecast } from '../../sim/delivery-forecast.ts';
 import type { DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import { frameOf } from '../frames/frame.ts';
-import { handleNext } from '../frames/spacetime.ts';
+import { handleNextQueueItem } from '../frames/spacetime.ts';
 import type { Run } from '../run/run.ts';
-import { familyOf } from '../servers/flights.ts';
+import { messageFamilyOf } from '../servers/flights.ts';
 
 /** The most items in a recording, which bounds its memory and the time needed to choose messages. */
 const ITEMS_MAX = 100_000;
@@ -24,12 +24,12 @@ export interface FlowItem {
   readonly timer: string | null;
   readonly sent: {
     readonly delivery: Pick<Delivery, 'from' | 'to' | 'sentAt' | 'dueAt' | 'message'>;
-    readonly family: FlightFamily;
+    readonly family: MessageFamily;
     readonly fate: FlowArrow['fate'];
   } | null;
 }
 
-export interface Recording {
+export interface MessageFlowRecording {
   /** The cluster just before the command. */
   readonly before: Frame;
   /** All processes, including those started after the command. */
@@ -39,7 +39,7 @@ export interface Recording {
 }
 
 /** Replays a copy of the run from just before a command, and keeps every item with its payload. */
-export class Recorder {
+export class MessageFlowRecorder {
   private readonly before: Frame;
   private readonly items: FlowItem[] = [];
   private readonly records: TraceRecord[] = [];
@@ -59,7 +59,7 @@ export class Recorder {
     const { run } = this;
     for (let i = 0; i < itemsMax; i++) {
       if (this.hasEnded || this.isFull || run.nextAt > until) return true;
-      this.hasEnded = !handleNext(run, (item, prospect) => {
+      this.hasEnded = !handleNextQueueItem(run, (item, prospect) => {
         const { seq, cause, to: process } = item;
         if (item.type === 'deliver') this.items.push(this.messageOf(item, prospect, run.world.now));
         else {
@@ -71,7 +71,7 @@ export class Recorder {
     return false;
   }
 
-  get recording(): Recording {
+  get recording(): MessageFlowRecording {
     const { world } = this.run;
     const onTheirWay = [
       ...world.backlogs().map((waiting) => this.messageOf(waiting, 'waits', Infinity)),
@@ -84,14 +84,14 @@ export class Recorder {
   private messageOf(delivery: Delivery, prospect: DeliveryForecast, at: SimTime): FlowItem {
     const { seq, cause, to: process } = delivery;
     const kept = prospect === 'waits' ? 'waits' : 'arrives';
-    const family = familyOf(delivery, this.run.world);
+    const family = messageFamilyOf(delivery, this.run.world);
     return {
       seq,
       cause,
       at,
       process,
       timer: null,
-      sent: { delivery, family, fate: isLoss(prospect) ? 'lost' : kept },
+      sent: { delivery, family, fate: isLossForecast(prospect) ? 'lost' : kept },
     };
   }
 }

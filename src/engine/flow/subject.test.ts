@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FlowSpec } from '../../model/flow.ts';
-import { recordOf } from '../journal/testing.ts';
+import { fakeTraceRecord } from '../journal/testing.ts';
 import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
 
 const PUT = { do: 'put', key: 'k', value: 'v' } as const;
@@ -9,8 +9,8 @@ const KILL = { do: 'kill', process: 'store-1' } as const;
 
 test('a step has the record that it names, else the one with the command’s key, else the last of its moment', () => {
   const records = [
-    recordOf(0, { kind: 'command.applied' }),
-    ...['a', 'k', 'z'].map((key, n) => recordOf(10, { kind: 'sink.wrote', key }, { n: n + 1 })),
+    fakeTraceRecord(0, { kind: 'command.applied' }),
+    ...['a', 'k', 'z'].map((key, n) => fakeTraceRecord(10, { kind: 'sink.wrote', key }, { n: n + 1 })),
   ];
   const numbers = (action: FlowSpec['action']) =>
     recordsOfSteps(
@@ -23,8 +23,8 @@ test('a step has the record that it names, else the one with the command’s key
 
 test('the records like a step’s own have its kind and role, lie after the step before, and are of the Region that the command names', () => {
   const change = (at: number, role: 'leader' | 'follower' = 'leader', region = 2) =>
-    recordOf(at, { kind: 'raft.role-changed', role, region });
-  const [first, own] = [recordOf(10, { kind: 'pd.elected' }), change(50)];
+    fakeTraceRecord(at, { kind: 'raft.role-changed', role, region });
+  const [first, own] = [fakeTraceRecord(10, { kind: 'pd.elected' }), change(50)];
   const records = [
     change(5),
     first,
@@ -49,10 +49,13 @@ test('the records like a step’s own have its kind and role, lie after the step
 test('the subject is what the command and its steps name, without lists of Regions', () => {
   const own = [
     null,
-    recordOf(1, { kind: 'raft.role-changed', region: 4 }),
-    recordOf(2, { kind: 'cdc.resolved', regions: [6] }),
+    fakeTraceRecord(1, { kind: 'raft.role-changed', region: 4 }),
+    fakeTraceRecord(2, { kind: 'cdc.resolved', regions: [6] }),
   ];
-  const like = [recordOf(3, { kind: 'span.state-changed', span: 's' }), recordOf(4, { kind: 'pd.elected' })];
+  const like = [
+    fakeTraceRecord(3, { kind: 'span.state-changed', span: 's' }),
+    fakeTraceRecord(4, { kind: 'pd.elected' }),
+  ];
   expect(subjectOf(SPLIT, own, like)).toEqual({ regions: [2, 4], spans: ['s'], key: null, isPd: true });
   expect(subjectOf(PUT, own, [])).toEqual({ regions: [4], spans: [], key: 'k', isPd: false });
 });

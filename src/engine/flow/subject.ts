@@ -1,7 +1,7 @@
 import type { FlowSpec } from '../../model/flow.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { namesIn, valuesAt } from './names.ts';
+import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
 
 /** What a message flow is about: the Regions, spans and key that the command and its steps' records name. */
 export interface FlowSubject {
@@ -23,7 +23,7 @@ export function recordsOfSteps(
     // A measured step, such as "caught up", has only a time and no record, so pick a record of that time.
     return (
       then.find(({ n }) => n === record) ??
-      then.find(({ event }) => key !== null && namesIn(event).keys.includes(key)) ??
+      then.find(({ event }) => key !== null && entitiesNamedIn(event).keys.includes(key)) ??
       then.at(-1) ??
       null
     );
@@ -38,8 +38,9 @@ export function similarRecords(
 ): TraceRecord[] {
   const { regions } = subjectOf(action, own, []);
   const isAbout = ({ event }: TraceRecord) =>
-    namesIn(action).regions.length === 0 || namesIn(event).regions.some((id) => regions.includes(id));
-  const sortOf = ({ event }: TraceRecord) => [event.kind, ...valuesAt(event, 'role')].join();
+    entitiesNamedIn(action).regions.length === 0 ||
+    entitiesNamedIn(event).regions.some((id) => regions.includes(id));
+  const sortOf = ({ event }: TraceRecord) => [event.kind, ...valuesAtFieldPath(event, 'role')].join();
   return own.flatMap((record, i) => {
     if (record === null || record.n !== steps[i]?.record) return [];
     const since = steps[i - 1]?.at ?? from;
@@ -61,7 +62,7 @@ export function subjectOf(
 ): FlowSubject {
   const events = [...own, ...like].flatMap((record) => record?.event ?? []);
   // An event with a list of Regions, such as a resolved ts, is about none of them in particular.
-  const names = [action, ...events.filter((event) => !('regions' in event))].map(namesIn);
+  const names = [action, ...events.filter((event) => !('regions' in event))].map(entitiesNamedIn);
   return {
     regions: [...new Set(names.flatMap(({ regions }) => regions))],
     spans: [...new Set(names.flatMap(({ spans }) => spans))],
@@ -72,6 +73,6 @@ export function subjectOf(
 
 /** The key that a command is about; null if it also names a Region, since the key is then only a boundary. */
 function keyOf(action: FlowSpec['action']): string | null {
-  const { regions, keys } = namesIn(action);
+  const { regions, keys } = entitiesNamedIn(action);
   return regions.length === 0 ? (keys[0] ?? null) : null;
 }

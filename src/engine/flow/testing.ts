@@ -1,4 +1,4 @@
-import type { FlightFamily } from '../../model/frame.ts';
+import type { MessageFamily } from '../../model/frame.ts';
 import type { FlowItem } from './recorder.ts';
 
 /** Test helpers that build the items of a recording. */
@@ -10,7 +10,7 @@ export function sentItem(
   way: string,
   kind: string,
   fields: object = {},
-  family: FlightFamily = 'pd',
+  family: MessageFamily = 'pd',
 ): FlowItem {
   const [from = '', to = ''] = way.split('>');
   const [sentAt, dueAt] = [10 * seq, 10 * seq + 5];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { candidateRules, neededTogether } from './candidates.ts';
-import { finish } from './testing.ts';
+import { candidateRules, rulesNeededTogether } from './candidates.ts';
+import { runSlicedWork } from './testing.ts';
 
 test('the rules that guard the violated check are tried first, then those that were switched off, then those that are off by default', () => {
   const off = ['R-VOTE-LOG-CHECK', 'R-FLUSH-LEADER'];
@@ -20,9 +20,9 @@ test.each([
   ['BCD', 'BCD'],
   ['AE', ''],
 ])('of the rules A to D, a violation that only %s prevent together names "%s"', (needed, named) => {
-  const search = neededTogether(['A', 'B', 'C', 'D'], function* (rules) {
+  const search = rulesNeededTogether(['A', 'B', 'C', 'D'], function* (rules) {
     yield 0;
     return needed.split('').every((id) => rules.includes(id));
   });
-  expect(finish(search).result.join('')).toBe(named);
+  expect(runSlicedWork(search).result.join('')).toBe(named);
 });

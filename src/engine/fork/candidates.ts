@@ -1,5 +1,5 @@
 import type { RuleSet } from '../../model/config.ts';
-import { GUARDED_RULES, ruleHolds } from '../../scenario/rules/index.ts';
+import { CHECKED_RULES, ruleHolds } from '../../scenario/rules/index.ts';
 import type { SlicedWork } from './work.ts';
 
 /**
@@ -8,9 +8,9 @@ import type { SlicedWork } from './work.ts';
  * default.
  */
 export function candidateRules(rules: RuleSet, check: string): string[] {
-  const rank = ({ id, guards }: (typeof GUARDED_RULES)[number]) =>
+  const rank = ({ id, guards }: (typeof CHECKED_RULES)[number]) =>
     (guards.includes(check) ? 0 : 2) + (rules.off.includes(id) ? 0 : 1);
-  return GUARDED_RULES.filter(({ id }) => !ruleHolds(rules, id))
+  return CHECKED_RULES.filter(({ id }) => !ruleHolds(rules, id))
     .sort((a, b) => rank(a) - rank(b))
     .map(({ id }) => id);
 }
@@ -19,7 +19,7 @@ export function candidateRules(rules: RuleSet, check: string): string[] {
  * Returns the rules that only together prevent a violation, out of `rules` that each fail to prevent it alone. Empty if the violation
  * occurs even with all of them on.
  */
-export function* neededTogether(
+export function* rulesNeededTogether(
   rules: readonly string[],
   prevents: (rules: readonly string[]) => SlicedWork<boolean>,
 ): SlicedWork<readonly string[]> {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { messageOf, ms } from '../../model/fork-testing.ts';
-import { cardsOf } from './cards.ts';
-import type { HandledItem } from './recording.ts';
-import { deliveryOf, searchOf, timesOf, workOf } from './testing.ts';
+import { testMessage, ms } from '../../model/fork-testing.ts';
+import { buildExplanationCards } from './cards.ts';
+import type { HandledQueueItem } from './recording.ts';
+import { fakeDeliveryItem, fakeSearchResult, recordTimesMs, fakeWorkItem } from './testing.ts';
 
 /** Builds the event cards for the records marked `*`, and for the step at which the disabled rule matters. */
-function drawn(trace: string, items: Readonly<Record<number, HandledItem>> = {}) {
-  const search = searchOf(trace, '', items);
+function drawn(trace: string, items: Readonly<Record<number, HandledQueueItem>> = {}) {
+  const search = fakeSearchResult(trace, '', items);
   const chosen = search.cards.flatMap(({ isStep, events }) => (isStep ? [] : events));
-  return cardsOf(search, {
+  return buildExplanationCards(search, {
     history: search.records.filter(({ event }) => chosen.includes(event)),
     instead: [],
   });
@@ -74,13 +74,13 @@ describe('faults', () => {
 
 describe('an arrow', () => {
   test('joins two cards if a message leads from one to the other', () => {
-    const message = messageOf('raw.write', 'client-1>store-1', 10, 20);
+    const message = testMessage('raw.write', 'client-1>store-1', 10, 20);
     const { cards, arrows } = drawn(
       '* 10 client-1 client.invoked\n* 20 store-1 raw.locked\n* 21 store-1 raw.stamped',
       {
-        1: workOf(0, 10, 'client-1'),
-        2: deliveryOf(1, message),
-        3: workOf(2, 21, 'store-1'),
+        1: fakeWorkItem(0, 10, 'client-1'),
+        2: fakeDeliveryItem(1, message),
+        3: fakeWorkItem(2, 21, 'store-1'),
       },
     );
     expect(arrows).toEqual([{ from: 0, to: 1, messages: [message] }]);
@@ -88,7 +88,7 @@ describe('an arrow', () => {
   });
 
   test("carries a resolved ts to the receiver's first later card with that value, though a timer lies between", () => {
-    const message = messageOf('cdc.resolved', 'store-1>capture-a', 10, 20);
+    const message = testMessage('cdc.resolved', 'store-1>capture-a', 10, 20);
     const { cards, arrows } = drawn(
       `
     * 10 store-1 cdc.resolved ts=40
@@ -96,14 +96,14 @@ describe('an arrow', () => {
     * 30 capture-b puller.resolved ts=40
     * 40 capture-a puller.resolved ts=35
     * 50 capture-a changefeed.checkpoint checkpoint=40`,
-      { 8: deliveryOf(1, { ...message, kind: 'cdc.events' }), 9: deliveryOf(1, message) },
+      { 8: fakeDeliveryItem(1, { ...message, kind: 'cdc.events' }), 9: fakeDeliveryItem(1, message) },
     );
-    expect(timesOf(cards)).toEqual([10, 15, 30, 40, 50]);
+    expect(recordTimesMs(cards)).toEqual([10, 15, 30, 40, 50]);
     expect(arrows).toEqual([{ from: 0, to: 4, messages: [message] }]);
   });
 
   test('is not drawn for a resolved ts that no card takes up', () => {
-    const message = messageOf('cdc.resolved', 'store-1>capture-a', 10, 20);
-    expect(drawn('* 10 store-1 cdc.resolved ts=40', { 9: deliveryOf(1, message) }).arrows).toEqual([]);
+    const message = testMessage('cdc.resolved', 'store-1>capture-a', 10, 20);
+    expect(drawn('* 10 store-1 cdc.resolved ts=40', { 9: fakeDeliveryItem(1, message) }).arrows).toEqual([]);
   });
 });

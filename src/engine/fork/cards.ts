@@ -1,18 +1,18 @@
 import type { CardArrow, EventCard, Fork } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { FAULT_EVENT_KINDS, type ChosenEvents } from './choose.ts';
-import { messagesFrom, messagesTo } from './messages.ts';
-import { processesOf } from './relevance.ts';
+import { FAULT_EVENT_KINDS, type ExplainingEvents } from './choose.ts';
+import { messagesSentByItem, messagesLeadingToItem } from './messages.ts';
+import { processesAffectedBy } from './relevance.ts';
 import type { StepSearchResult } from './search.ts';
-import { ofKind, type CardRecord } from './lookups.ts';
+import { recordsOfKind, type CardRecord } from './lookups.ts';
 
 const TOGETHER_MAX = 3;
 const PLAIN = { isStep: false, healedAt: null, appliedAt: null, messages: [] };
 
 /** Builds the cards that explain a violation, one per chosen event, and the arrows for the messages between the cards. */
-export function cardsOf(
+export function buildExplanationCards(
   { broken: { records, items }, step }: StepSearchResult,
-  { history, instead }: ChosenEvents,
+  { history, instead }: ExplainingEvents,
 ): Pick<Fork, 'cards' | 'arrows' | 'instead'> {
   const actor = step?.by ?? '';
   const placed = history
@@ -27,13 +27,13 @@ export function cardsOf(
   const sources = placed.map(({ item }) => item);
   const arrows: CardArrow[] = [];
   const cards = placed.map(({ item, card }, to): EventCard => {
-    const { source: from, messages } = messagesTo(items, item, sources);
+    const { source: from, messages } = messagesLeadingToItem(items, item, sources);
     if (from >= 0 && messages.length > 0) arrows.push({ from, to, messages });
     return { ...card, messages };
   });
   // A capture acts on a resolved ts only at its next tick, so that message is in no chain of causes and must be matched by its value.
   for (const [from, item] of sources.entries())
-    for (const message of messagesFrom(items, item).filter(({ kind }) => kind === 'cdc.resolved')) {
+    for (const message of messagesSentByItem(items, item).filter(({ kind }) => kind === 'cdc.resolved')) {
       const to = cards.findIndex(
         (card) =>
           card.process === message.to &&
@@ -54,10 +54,10 @@ function watermarkOf(card: EventCard | undefined): number | null {
 
 function cardOf(record: CardRecord, records: readonly TraceRecord[], actor: string): EventCard {
   const { at, event } = record;
-  const ends = processesOf(record);
+  const ends = processesAffectedBy(record);
   const card = { ...PLAIN, at, process: ends.includes(actor) ? actor : (ends[0] ?? ''), events: [event] };
   if (event.kind === 'raw.proposed' || event.kind === 'txn.commit-proposed') {
-    const applied = ofKind(records, 'raft.applied').find(
+    const applied = recordsOfKind(records, 'raft.applied').find(
       ({ event: { store, region, from, terms } }) =>
         store === event.store && region === event.region && terms[event.index - from] === event.term,
     );
@@ -70,7 +70,7 @@ function cardOf(record: CardRecord, records: readonly TraceRecord[], actor: stri
         each.n > n && each.event.kind === 'fault.healed' && 'id' in fault && each.event.id === fault.id,
     )?.at ?? null;
   const healedAt = healOf(record);
-  const others = ofKind(records, event.kind).filter(
+  const others = recordsOfKind(records, event.kind).filter(
     (each) => each !== record && each.at === at && healOf(each) === healedAt,
   );
   const together = [record, ...others].slice(0, TOGETHER_MAX).sort((a, b) => a.n - b.n);

@@ -1,40 +1,45 @@
 import { describe, expect, test } from 'vitest';
-import { traceOf, violationOf } from '../../model/fork-testing.ts';
-import { chooseEvents, recordsBefore } from './choose.ts';
+import { parseTestTrace, testViolation } from '../../model/fork-testing.ts';
+import { chooseExplainingEvents, recordsBeforeViolation } from './choose.ts';
 import type { RuleEventKinds } from './rule-events.ts';
-import { searchOf, timesOf } from './testing.ts';
+import { fakeSearchResult, recordTimesMs } from './testing.ts';
 
 /** A stale-read violation, whose evidence is the last two writes of key `a` and the last read. */
-const STALE_READ = violationOf(100, 'linearizability.read', 'a');
+const STALE_READ = testViolation(100, 'linearizability.read', 'a');
 const END = `
   90 client-1 client.acked request=7 op=get key=a value=old
   100 - check.violated check=linearizability`;
 
 function chosen(trace: string, concerns: RuleEventKinds = {}, { areFaultsNeeded = true, saved = '' } = {}) {
-  const { history, instead } = chooseEvents(
-    searchOf(trace + END, saved),
+  const { history, instead } = chooseExplainingEvents(
+    fakeSearchResult(trace + END, saved),
     STALE_READ,
     concerns,
     areFaultsNeeded,
   );
-  return { history: timesOf(history), instead: timesOf(instead) };
+  return { history: recordTimesMs(history), instead: recordTimesMs(instead) };
 }
 
 test('the past of a violation ends at its own record', () => {
-  const { records } = traceOf(`
+  const { records } = parseTestTrace(`
     50 - check.violated check=linearizability
     100 - check.violated check=causality
     100 - check.violated check=linearizability
     100 - check.violated check=linearizability`);
-  expect(recordsBefore(records, STALE_READ)).toEqual(records.slice(0, 2));
+  expect(recordsBeforeViolation(records, STALE_READ)).toEqual(records.slice(0, 2));
 });
 
 test('a violation without witnesses of its own is shown by the write that it names', () => {
-  const search = searchOf(`
+  const search = fakeSearchResult(`
     10 store-1 raw.proposed key=a ts=40
     20 - check.violated check=target-contents`);
-  const { history } = chooseEvents(search, violationOf(20, 'target-contents.differs', 'a', 40), {}, true);
-  expect(timesOf(history)).toEqual([10]);
+  const { history } = chooseExplainingEvents(
+    search,
+    testViolation(20, 'target-contents.differs', 'a', 40),
+    {},
+    true,
+  );
+  expect(recordTimesMs(history)).toEqual([10]);
 });
 
 describe('of the events that concern the rule', () => {

@@ -1,17 +1,21 @@
-import type { CardKind, TimedViolation } from '../../model/fork.ts';
+import type { CardEventKind, TimedViolation } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { RuleEventKinds } from './rule-events.ts';
-import { unrelatedTo, isTurningPoint, RULE_STEP_BONUS, relevanceTo } from './relevance.ts';
+import { unrelatedEventTest, isNotableEvent, RULE_STEP_BONUS, eventRelevanceScorer } from './relevance.ts';
 import type { StepSearchResult } from './search.ts';
-import { namedWrite, ofKind, type CardRecord } from './lookups.ts';
+import { writeNamedInViolation, recordsOfKind, type CardRecord } from './lookups.ts';
 import { evidenceLookupsOf } from './evidence.ts';
 
 /** The maximum number of event cards that explain a violation, including the card of the step at which the disabled rule matters. */
 const CARDS_MAX = 6;
 
-export const FAULT_EVENT_KINDS: readonly CardKind[] = ['fault.began', 'process.crashed', 'process.paused'];
+export const FAULT_EVENT_KINDS: readonly CardEventKind[] = [
+  'fault.began',
+  'process.crashed',
+  'process.paused',
+];
 
-export interface ChosenEvents {
+export interface ExplainingEvents {
   /** The chosen events of the run with the protocol rule off, in trace order. Events of the step at which the rule matters share one card. */
   readonly history: readonly CardRecord[];
   readonly instead: readonly CardRecord[];
@@ -21,19 +25,19 @@ export interface ChosenEvents {
  * Chooses the events that explain a violation: first those that the violation names, then those that concern the rule, then the faults that
  * it needs.
  */
-export function chooseEvents(
+export function chooseExplainingEvents(
   { broken, step, saved }: StepSearchResult,
   origin: TimedViolation,
   concerns: RuleEventKinds,
   areFaultsNeeded: boolean,
-): ChosenEvents {
-  const past = recordsBefore(broken.records, origin);
+): ExplainingEvents {
+  const past = recordsBeforeViolation(broken.records, origin);
   const witnesses = evidenceLookupsOf(origin.says);
-  const evidence = (witnesses.length > 0 ? witnesses : [namedWrite(origin.says)]).flatMap((witness) =>
-    witness(past),
+  const evidence = (witnesses.length > 0 ? witnesses : [writeNamedInViolation(origin.says)]).flatMap(
+    (witness) => witness(past),
   );
-  const relevance = relevanceTo(evidence, step?.by ?? '');
-  const isElsewhere = unrelatedTo(evidence, past);
+  const relevance = eventRelevanceScorer(evidence, step?.by ?? '');
+  const isElsewhere = unrelatedEventTest(evidence, past);
   const isOfStep = ({ item }: TraceRecord) => item === step?.item;
   const isAfter = (record: TraceRecord) => record.n >= (step?.n ?? Infinity) && !isOfStep(record);
   const before = past.filter((record) => !isAfter(record)).reverse();
@@ -45,11 +49,11 @@ export function chooseEvents(
     if (record !== undefined && (isOfStep(record) || cards < CARDS_MAX)) chosen.add(record);
   };
   /** Returns the most relevant record of these kinds. `records` is ordered nearest first, so the nearest wins a tie. */
-  const best = (records: readonly TraceRecord[], kinds: readonly CardKind[]) => {
+  const best = (records: readonly TraceRecord[], kinds: readonly CardEventKind[]) => {
     const score = (record: CardRecord) => relevance(record) + (isOfStep(record) ? RULE_STEP_BONUS : 0);
     return records
       .filter((record): record is CardRecord => (kinds as readonly string[]).includes(record.event.kind))
-      .filter((record) => !chosen.has(record) && isTurningPoint(record))
+      .filter((record) => !chosen.has(record) && isNotableEvent(record))
       .filter((record) => isOfStep(record) || !isElsewhere(record))
       .reduce<CardRecord | undefined>((a, b) => (a === undefined || score(b) > score(a) ? b : a), undefined);
   };
@@ -78,7 +82,7 @@ export function chooseEvents(
 }
 
 /** Returns the trace records that precede a violation. */
-export function recordsBefore(
+export function recordsBeforeViolation(
   records: readonly TraceRecord[],
   { at, check }: TimedViolation,
 ): readonly TraceRecord[] {
@@ -90,8 +94,8 @@ export function recordsBefore(
 
 /** Returns the answer to the wrong read in the run with the rule, if that answer has a different value. */
 function sameRead(evidence: readonly CardRecord[], records: readonly TraceRecord[]): CardRecord | undefined {
-  const read = ofKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
-  return ofKind(records, 'client.acked').find(
+  const read = recordsOfKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
+  return recordsOfKind(records, 'client.acked').find(
     ({ event }) =>
       event.op === 'get' &&
       event.request === read?.request &&

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { ms, traceOf } from '../../model/fork-testing.ts';
-import { parseTimed } from '../../scenario/actions/parse-action.ts';
+import { ms, parseTestTrace } from '../../model/fork-testing.ts';
+import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { commandsNotOnCards, schemaCommandsOf, withoutUnneededFaults } from './commands.ts';
-import { timesOf } from './testing.ts';
+import { commandsNotOnCards, ddlCommandIndexesOf, withoutUnneededFaults } from './commands.ts';
+import { recordTimesMs } from './testing.ts';
 
 /** Commands as for `--do`, at 10 ms, 20 ms and so on. */
 function commandsOf(...lines: string[]): ScenarioCommand[] {
   return lines.map((line, i) => {
-    const parsed = parseTimed(`at=1s ${line}`);
+    const parsed = parseTimedCommand(`at=1s ${line}`);
     if (!parsed.ok) throw new Error(parsed.error);
     return { ...parsed.value.action, at: ms(10 * (i + 1)) };
   });
@@ -16,7 +16,7 @@ function commandsOf(...lines: string[]): ScenarioCommand[] {
 
 test('the crashes and restarts of commands that are not needed leave the trace, and their consequences stay', () => {
   const commands = commandsOf('kill process=store-1', 'kill process=store-2', 'restart process=store-1');
-  const { records } = traceOf(`
+  const { records } = parseTestTrace(`
     10#1 - command.applied id=c1
     10#1 - process.crashed process=store-1
     20#2 - command.applied id=c2
@@ -27,7 +27,7 @@ test('the crashes and restarts of commands that are not needed leave the trace, 
     30#8 - process.resumed process=store-1`);
   const dropped = (kept: number[]) => {
     const left = withoutUnneededFaults(records, commands, kept);
-    return timesOf(records.filter((each) => !left.includes(each)));
+    return recordTimesMs(records.filter((each) => !left.includes(each)));
   };
   expect(dropped([0, 1, 2])).toEqual([]);
   expect(dropped([1])).toEqual([10, 30]);
@@ -36,7 +36,7 @@ test('the crashes and restarts of commands that are not needed leave the trace, 
 
 describe('a needed command is listed beside the cards', () => {
   const isListed = (command: string, trace: string) => {
-    const { cards, records } = traceOf(`10#1 - command.applied id=c1\n${trace}`);
+    const { cards, records } = parseTestTrace(`10#1 - command.applied id=c1\n${trace}`);
     return commandsNotOnCards(cards, records, commandsOf(command), [0]).length > 0;
   };
 
@@ -76,11 +76,11 @@ describe('a needed command is listed beside the cards', () => {
 
 test('the second commit of a schema change belongs to the second command for it', () => {
   const commands = commandsOf(...['t', 'u', 't'].map((table) => `ddl op=truncateTable table=${table}`));
-  const { records } = traceOf(`
+  const { records } = parseTestTrace(`
     11 tidb-1 ddl.done verb="TRUNCATE TABLE" table=bank.t
     21 tidb-1 ddl.done verb="TRUNCATE TABLE" table=bank.u
     25 tidb-1 ddl.done verb="ADD COLUMN" table=bank.t
     31 tidb-1 ddl.done verb="TRUNCATE TABLE" table=bank.t`);
-  expect(schemaCommandsOf(records, records, commands)).toEqual([0, 1, 2]);
-  expect(schemaCommandsOf(records.slice(-1), records, commands)).toEqual([2]);
+  expect(ddlCommandIndexesOf(records, records, commands)).toEqual([0, 1, 2]);
+  expect(ddlCommandIndexesOf(records.slice(-1), records, commands)).toEqual([2]);
 });

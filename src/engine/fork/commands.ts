@@ -1,10 +1,10 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { actionStatement } from '../../model/actions/index.ts';
 import type { EventCard, CardEvent } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { ofKind } from './lookups.ts';
+import { recordsOfKind } from './lookups.ts';
 
 /** The kinds of events that a command produces directly, at the time of the command. */
 const DIRECT: readonly TraceKind[] = [
@@ -45,7 +45,7 @@ export function commandsNotOnCards(
   const drawn = records.filter(({ event }) => shown.has(event));
   const onCards = [
     ...drawn.map(commandsBehind(records, commands)),
-    ...schemaCommandsOf(drawn, records, commands),
+    ...ddlCommandIndexesOf(drawn, records, commands),
   ];
   const hasResultOnCard = (command: ScenarioCommand | undefined) =>
     command !== undefined &&
@@ -58,17 +58,17 @@ export function commandsNotOnCards(
  * Returns the indexes of the commands whose schema changes commit in `some`, a part of `records`. The changes of one table commit in the
  * order of their commands.
  */
-export function schemaCommandsOf(
+export function ddlCommandIndexesOf(
   some: readonly TraceRecord[],
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],
 ): number[] {
-  return ofKind(some, 'ddl.done').flatMap(({ n, event: { verb, table } }) => {
-    const earlier = ofKind(records, 'ddl.done').filter(
+  return recordsOfKind(some, 'ddl.done').flatMap(({ n, event: { verb, table } }) => {
+    const earlier = recordsOfKind(records, 'ddl.done').filter(
       (each) => each.n < n && each.event.verb === verb && each.event.table === table,
     );
     const alike = commands.flatMap((each, i) =>
-      samePlain(actionStatement(each), ['do.ddl', verb, table]) ? i : [],
+      isDeepEqual(actionStatement(each), ['do.ddl', verb, table]) ? i : [],
     );
     return alike[earlier.length] ?? [];
   });

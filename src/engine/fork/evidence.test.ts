@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { eventOf, violationOf } from '../../model/fork-testing.ts';
+import { parseTestEvent, testViolation } from '../../model/fork-testing.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { evidenceLookupsOf } from './evidence.ts';
@@ -444,10 +444,10 @@ function changed(value: unknown): unknown {
   return typeof value === 'number' ? value + 1000 : `other-${String(value)}`;
 }
 
-const eventIn = (line: string) => eventOf(line.replace(/^- | \|/, ''));
+const eventIn = (line: string) => parseTestEvent(line.replace(/^- | \|/, ''));
 
 function nearMissesOf(line: string): TraceEvent[] {
-  const { kind: _, ...identity } = eventOf(line.replace(/ \|.*/, ''));
+  const { kind: _, ...identity } = parseTestEvent(line.replace(/ \|.*/, ''));
   return Object.entries(identity).map(([field, value]) => ({ ...eventIn(line), [field]: changed(value) }));
 }
 
@@ -465,7 +465,7 @@ test.each(CASES.map(([shows, says, trace]) => [says[0], shows, says, trace] as c
       event,
     }));
     const chosen = new Set(
-      evidenceLookupsOf(violationOf(0, ...says).says).flatMap((witness) => witness(past)),
+      evidenceLookupsOf(testViolation(0, ...says).says).flatMap((witness) => witness(past)),
     );
     expect([...chosen].map(({ n }) => n - misses.length).sort((a, b) => a - b)).toEqual(
       trace.flatMap((line, i) => (isWanted(line) ? i : [])),

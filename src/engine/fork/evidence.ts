@@ -10,12 +10,12 @@ import {
   lastDownstreamWrite,
   lastElection,
   firstEvent,
-  invertedWrites,
-  followedBy,
+  writesWithInvertedTs,
+  chainLookups,
   lastViewEvent,
-  orElse,
+  lookupWithFallback,
   outOfOrderDdl,
-  overwrittenCopy,
+  overwrittenDownstreamWrite,
   checkpointReaching,
   resolvedTsBeforeWrite,
   lastRead,
@@ -34,14 +34,14 @@ const WITNESSES: readonly ViolationCase<readonly EvidenceLookup[]>[] = [
     ];
   }),
   violationCase(['linearizability.read', 'read-your-writes.never-written'], ([, key]) => [
-    invertedWrites(key),
+    writesWithInvertedTs(key),
     lastRead(key),
   ]),
   violationCase(['causality.earlier', 'cas-chain.earlier', 'cas-chain.broken'], ([, key]) => [
-    invertedWrites(key),
+    writesWithInvertedTs(key),
   ]),
   violationCase(['linearizability.swapped'], ([, key]) => [
-    invertedWrites(key, 2),
+    writesWithInvertedTs(key, 2),
     lastEvent('client.acked', (event) => event.key === key && event.op === 'cas'),
   ]),
   violationCase(['read-your-writes.older'], ([, key, , , , ts]) => [
@@ -205,7 +205,7 @@ const WITNESSES: readonly ViolationCase<readonly EvidenceLookup[]>[] = [
   violationCase(['checkpoint-soundness.lacks', 'target-completeness.lacks'], (says) => {
     const [, changefeed, checkpoint, key, ts] = says;
     return [
-      orElse(overwrittenCopy(key, ts), upstreamWrite(key, ts)),
+      lookupWithFallback(overwrittenDownstreamWrite(key, ts), upstreamWrite(key, ts)),
       collectedTombstone(key, ts),
       resolvedTsBeforeWrite(key, ts),
       lastEvent(
@@ -257,7 +257,7 @@ const WITNESSES: readonly ViolationCase<readonly EvidenceLookup[]>[] = [
   violationCase(['target-contents.untrue'], ([, , , key]) => [
     outOfOrderDdl,
     ...TARGET_WRITE_KINDS.map((kind) =>
-      followedBy(
+      chainLookups(
         lastEvent(kind, ({ keys }) => keys.includes(key)),
         ({ keys, tss }) =>
           tss
@@ -409,7 +409,7 @@ const WITNESSES: readonly ViolationCase<readonly EvidenceLookup[]>[] = [
     return [
       lastEvent('region.destroyed', (event) => event.region === source && event.store === store),
       lastEvent('region.merge-prepared', (event) => event.region === source && event.store === store),
-      orElse(
+      lookupWithFallback(
         [lastEvent('region.merge-prepared', (event) => isLast(event) && event.store === store)],
         [firstEvent('region.merge-prepared', isLast)],
       ),

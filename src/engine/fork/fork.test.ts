@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { withRule } from '../../scenario/rules/index.ts';
-import { findFork, findRule, judgeRule } from './index.ts';
-import { finish } from './testing.ts';
+import { withRuleSwitched } from '../../scenario/rules/index.ts';
+import { findFork, findRuleBehindViolation, rerunWithRuleOn } from './index.ts';
+import { runSlicedWork } from './testing.ts';
 
 /** The searches run a cluster, so these tests use one of the smallest stories: two writes around a leader transfer, and a read. */
 const RULE = 'R-FLUSH-LEADER';
 const STORY = must(libraryDoc('h1-transfer-without-flush'), 'the story');
-const withFlush = (isOn: boolean) => ({ ...STORY, rules: withRule(STORY.rules, RULE, isOn) });
+const withFlush = (isOn: boolean) => ({ ...STORY, rules: withRuleSwitched(STORY.rules, RULE, isOn) });
 const BROKEN = withFlush(false);
 
 /** The first violation of each check, with a rule that does not help. */
-const violations = finish(judgeRule(BROKEN, 'R-PREVOTE')).result.remaining;
+const violations = runSlicedWork(rerunWithRuleOn(BROKEN, 'R-PREVOTE')).result.remaining;
 const harm = must(
   violations.find(({ check }) => check === 'causality'),
   'a violation',
@@ -20,7 +20,7 @@ const harm = must(
 
 describe('the search for a rule', () => {
   test('finds the one that was switched off at its first try', () => {
-    expect(finish(findRule(BROKEN)).result).toMatchObject({
+    expect(runSlicedWork(findRuleBehindViolation(BROKEN)).result).toMatchObject({
       first: violations[0],
       rule: RULE,
       tried: [RULE],
@@ -30,7 +30,11 @@ describe('the search for a rule', () => {
   });
 
   test('finds nothing in a run that holds', () => {
-    expect(finish(findRule(withFlush(true))).result).toMatchObject({ first: null, rule: null, tried: [] });
+    expect(runSlicedWork(findRuleBehindViolation(withFlush(true))).result).toMatchObject({
+      first: null,
+      rule: null,
+      tried: [],
+    });
   });
 
   test('lists each check once that still fails with a given rule', () => {
@@ -41,7 +45,8 @@ describe('the search for a rule', () => {
 });
 
 describe('a fork', () => {
-  const search = (rule: string | null) => finish(findFork({ scenario: BROKEN, rule, harm, violations }));
+  const search = (rule: string | null) =>
+    runSlicedWork(findFork({ scenario: BROKEN, rule, harm, violations }));
 
   test('has its step on the new leader, between the two writes, and ends clean with the rule', () => {
     const { result, progress } = search(RULE);

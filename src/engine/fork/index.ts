@@ -1,21 +1,21 @@
 import type { Fork, TimedViolation } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { cardsOf } from './cards.ts';
-import { chooseEvents, recordsBefore } from './choose.ts';
-import { commandsNotOnCards, schemaCommandsOf, withoutUnneededFaults } from './commands.ts';
+import { buildExplanationCards } from './cards.ts';
+import { chooseExplainingEvents, recordsBeforeViolation } from './choose.ts';
+import { commandsNotOnCards, ddlCommandIndexesOf, withoutUnneededFaults } from './commands.ts';
 import { EVENT_KINDS_BY_RULE } from './rule-events.ts';
-import { historyOf } from './history/index.ts';
+import { buildRaceHistory } from './history/index.ts';
 import { findNeededCommands } from './needs.ts';
 import { checksToHold, rootViolationOf } from './origin.ts';
-import { retrialsOf } from './retrials.ts';
-import { findRuleStep, recordViolation } from './search.ts';
+import { createFailureRerun } from './retrials.ts';
+import { findStepWhereRuleMatters, recordRunUntilViolation } from './search.ts';
 import { evidenceLookupsOf } from './evidence.ts';
 import { withProgressRange, type SlicedWork } from './work.ts';
 
-export { findRule, judgeRule } from './rule.ts';
+export { findRuleBehindViolation, rerunWithRuleOn } from './rule.ts';
 export type { SlicedWork } from './work.ts';
 
-export interface Failure {
+export interface ViolationToExplain {
   /** The scenario of the failing run, with the protocol rule off. */
   readonly scenario: ScenarioDoc;
   /** The id of the protocol rule that is off; null if no rule prevents the violation. */
@@ -26,25 +26,28 @@ export interface Failure {
 }
 
 /** Finds out why a run fails, by running variations of it: the step at which the rule matters, and the commands that the failure needs. */
-export function* findFork({ scenario, rule, harm, violations }: Failure): SlicedWork<Fork> {
+export function* findFork({ scenario, rule, harm, violations }: ViolationToExplain): SlicedWork<Fork> {
   const origin = rootViolationOf(harm, violations);
   const search =
     rule === null
-      ? recordViolation(scenario, origin)
-      : findRuleStep(scenario, rule, checksToHold(origin, harm), origin);
+      ? recordRunUntilViolation(scenario, origin)
+      : findStepWhereRuleMatters(scenario, rule, checksToHold(origin, harm), origin);
   const whole = yield* withProgressRange([0, 0.5], search);
-  const past = recordsBefore(whole.broken.records, origin);
+  const past = recordsBeforeViolation(whole.broken.records, origin);
   const evidence = evidenceLookupsOf(origin.says).flatMap((witness) => witness(past));
-  const witnessed = schemaCommandsOf(evidence, past, scenario.commands);
-  const needed = findNeededCommands(scenario, origin, witnessed, retrialsOf(scenario, origin));
+  const witnessed = ddlCommandIndexesOf(evidence, past, scenario.commands);
+  const needed = findNeededCommands(scenario, origin, witnessed, createFailureRerun(scenario, origin));
   const { kept, isProved } = yield* withProgressRange([0.5, 1], needed);
   const records = withoutUnneededFaults(whole.broken.records, scenario.commands, kept);
   const found = { ...whole, broken: { items: whole.broken.items, leases: whole.broken.leases, records } };
-  const drawn = cardsOf(found, chooseEvents(found, origin, EVENT_KINDS_BY_RULE[rule ?? ''] ?? {}, isProved));
+  const drawn = buildExplanationCards(
+    found,
+    chooseExplainingEvents(found, origin, EVENT_KINDS_BY_RULE[rule ?? ''] ?? {}, isProved),
+  );
   const needs = {
     all: kept,
     commands: commandsNotOnCards(drawn.cards, records, scenario.commands, kept),
     isProved,
   };
-  return { ...drawn, needs, history: historyOf(whole, drawn, origin), origin, ending: found.ending };
+  return { ...drawn, needs, history: buildRaceHistory(whole, drawn, origin), origin, ending: found.ending };
 }

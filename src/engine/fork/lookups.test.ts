@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { traceOf } from '../../model/fork-testing.ts';
+import { parseTestTrace } from '../../model/fork-testing.ts';
 import type { Ts } from '../../model/ts.ts';
 import {
   collectedTombstone,
-  invertedWrites,
-  namedWrite,
+  writesWithInvertedTs,
+  writeNamedInViolation,
   outOfOrderDdl,
   resolvedTsBeforeWrite,
   type EvidenceLookup,
 } from './lookups.ts';
-import { timesOf } from './testing.ts';
+import { recordTimesMs } from './testing.ts';
 
-const found = (witness: EvidenceLookup, trace: string) => timesOf(witness(traceOf(trace).records));
+const found = (witness: EvidenceLookup, trace: string) =>
+  recordTimesMs(witness(parseTestTrace(trace).records));
 
 describe('a write that hides later ones', () => {
   /** The writes come at 1 ms, 2 ms and so on. */
@@ -19,17 +20,17 @@ describe('a write that hides later ones', () => {
     tss.map((ts, i) => `${i + 1} store-1 raw.proposed cluster=upstream key=a ts=${ts}`).join('\n');
 
   test('is the one with the highest timestamp, shown with the last write that it hides', () => {
-    expect(found(invertedWrites('a'), writes(10, 50, 20, 30, 60))).toEqual([2, 4]);
+    expect(found(writesWithInvertedTs('a'), writes(10, 50, 20, 30, 60))).toEqual([2, 4]);
   });
 
   test('is shown with as many hidden writes as were asked for, and only those after it', () => {
-    expect(found(invertedWrites('a', 2), writes(10, 50, 20, 30, 40, 60))).toEqual([2, 4, 5]);
-    expect(found(invertedWrites('a', 3), writes(10, 50, 20))).toEqual([2, 3]);
+    expect(found(writesWithInvertedTs('a', 2), writes(10, 50, 20, 30, 40, 60))).toEqual([2, 4, 5]);
+    expect(found(writesWithInvertedTs('a', 3), writes(10, 50, 20))).toEqual([2, 3]);
   });
 
   test('gives way to the last two writes if the timestamps only rise', () => {
-    expect(found(invertedWrites('a'), writes(10, 20, 30))).toEqual([2, 3]);
-    expect(found(invertedWrites('a'), '')).toEqual([]);
+    expect(found(writesWithInvertedTs('a'), writes(10, 20, 30))).toEqual([2, 3]);
+    expect(found(writesWithInvertedTs('a'), '')).toEqual([]);
   });
 });
 
@@ -38,7 +39,7 @@ test('a violation names a write by both its key and its timestamp', () => {
     1 store-1 raw.proposed key=a ts=40
     2 store-1 raw.proposed key=a ts=50
     3 store-1 raw.proposed key=b ts=40`;
-  expect(found(namedWrite(['any', 'a', 40]), trace)).toEqual([1]);
+  expect(found(writeNamedInViolation(['any', 'a', 40]), trace)).toEqual([1]);
 });
 
 test('a broken promise is the last resolved ts of the Region that covered a write before it was proposed', () => {

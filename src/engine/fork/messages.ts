@@ -1,5 +1,5 @@
 import type { SentMessage } from '../../model/fork.ts';
-import type { HandledItem } from './recording.ts';
+import type { HandledQueueItem } from './recording.ts';
 
 const HOPS_MAX = 12;
 /** A timer up to this long is a store batching its work, so a chain of causes continues through it. */
@@ -11,8 +11,8 @@ const MESSAGES_MAX = 2;
  * Returns the messages that led to the queue item `last`, oldest first, back to the nearest item in `sources`. `source` is that item's
  * index, or −1 if the chain reaches none.
  */
-export function messagesTo(
-  items: ReadonlyMap<number, HandledItem>,
+export function messagesLeadingToItem(
+  items: ReadonlyMap<number, HandledQueueItem>,
   last: number,
   sources: readonly number[],
 ): { readonly source: number; readonly messages: readonly SentMessage[] } {
@@ -37,8 +37,8 @@ export function messagesTo(
 }
 
 /** Returns the delivered messages that a queue item sent. */
-export function messagesFrom(
-  items: ReadonlyMap<number, HandledItem>,
+export function messagesSentByItem(
+  items: ReadonlyMap<number, HandledQueueItem>,
   source: number,
 ): readonly SentMessage[] {
   return [...items.values()].flatMap(({ cause, message, by, at }) =>

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { ms, violationOf } from '../../model/fork-testing.ts';
+import { ms, testViolation } from '../../model/fork-testing.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { commandAt, tinyScenario } from '../causes/testing.ts';
 import { findNeededCommands } from './needs.ts';
-import { finish } from './testing.ts';
+import { runSlicedWork } from './testing.ts';
 
-const VIOLATION = violationOf(100, 'linearizability.read', 'a');
+const VIOLATION = testViolation(100, 'linearizability.read', 'a');
 const put = (time: number, key: string) => commandAt(ms(time), `put key=${key} value=x`);
 const PUTS = [put(10, 'a'), put(20, 'b'), put(30, 'c'), put(40, 'd')];
 
@@ -17,7 +17,7 @@ function search(
   { witnessed = [] as number[], events = 1 } = {},
 ) {
   const runs: (readonly ScenarioCommand[])[] = [];
-  const { result, progress } = finish(
+  const { result, progress } = runSlicedWork(
     findNeededCommands({ ...tinyScenario(), commands }, VIOLATION, witnessed, function* (scenario, share) {
       yield share;
       runs.push(scenario.commands);

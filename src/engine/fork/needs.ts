@@ -1,11 +1,11 @@
-import { faultEndsOf } from '../../hunt/healing.ts';
+import { faultEndingCommands } from '../../hunt/healing.ts';
 import { Shrinker } from '../../hunt/shrink.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { TimedViolation } from '../../model/fork.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Retrial } from './retrials.ts';
+import type { FailureRerun } from './retrials.ts';
 import type { SlicedWork } from './work.ts';
 
 const NO_PRINT = { steps: 0, digits: [] };
@@ -25,17 +25,17 @@ export function* findNeededCommands(
   scenario: ScenarioDoc,
   harm: TimedViolation,
   witnessed: readonly number[],
-  retry: Retrial,
+  retry: FailureRerun,
 ): SlicedWork<NeededCommands> {
   const { at, check, says } = harm;
-  const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
-  const ends = faultEndsOf(scenario.commands).filter((_, i) => places.includes(i));
+  const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinueRun(each) ? i : []));
+  const ends = faultEndingCommands(scenario.commands).filter((_, i) => places.includes(i));
   // `continueRun` and later commands stay: without `continueRun` the load differs, and without later commands the run may end before the
   // violation. Later commands are delayed until after the trial run, so that none can substitute for a command that is left out.
   const fixed = scenario.commands
     .filter((_, i) => !places.includes(i))
     .map((each) =>
-      isContinuation(each) || ends.includes(each)
+      isContinueRun(each) || ends.includes(each)
         ? each
         : { ...each, at: Math.max(each.at, at + VIOLATION_GRACE_US + 1) },
     );

@@ -1,4 +1,4 @@
-import { isSlow } from '../../model/fork.ts';
+import { isSlowMessage } from '../../model/fork.ts';
 import type { SentMessage } from '../../model/fork.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -6,10 +6,10 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { RaftBatch } from '../../systems/tikv/msg.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
-import type { Trial } from './trial.ts';
+import type { RuleTrialRun } from './trial.ts';
 
 /** A queue item that the simulator has handled, with its cause. */
-export interface HandledItem {
+export interface HandledQueueItem {
   readonly cause: number;
   readonly at: SimTime;
   readonly by: ProcessId;
@@ -43,16 +43,16 @@ export interface LeaseChange {
 const KEPT_MAX = 400_000;
 
 /** Records a trial's trace, queue items and rule checks, from now until a given time. */
-export class Recording {
+export class TrialRecording {
   readonly records: TraceRecord[] = [];
-  items = new Map<number, HandledItem>();
+  items = new Map<number, HandledQueueItem>();
   readonly consultations: RuleCheck[] = [];
 
   readonly leases: LeaseChange[] = [];
   private readonly leased = new Map<ProcessId, ReadonlyMap<RegionId, SimTime>>();
 
   /** The trace has no record of a leader lease, so with `probesLeases` each store is asked for its leases after each of its queue items. */
-  constructor(trial: Trial, until: SimTime, probesLeases = false) {
+  constructor(trial: RuleTrialRun, until: SimTime, probesLeases = false) {
     const { run } = trial;
     const { world } = run;
     let [next, handled, n] = [world.nextItem(), world.handled, world.traceLength];
@@ -101,9 +101,9 @@ export class Recording {
   }
 }
 
-function sentOf({ message, from, sentAt }: Delivery, at: SimTime): HandledItem['message'] {
+function sentOf({ message, from, sentAt }: Delivery, at: SimTime): HandledQueueItem['message'] {
   const sent = { kind: message.kind, from, sentAt };
-  if (message.kind !== 'raft.batch' || !isSlow({ sentAt, at })) return sent;
+  if (message.kind !== 'raft.batch' || !isSlowMessage({ sentAt, at })) return sent;
   return {
     ...sent,
     batch: (message as RaftBatch).items.map((item) => [item.region, item.message.type] as const),

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { traceOf } from '../../model/fork-testing.ts';
-import { unrelatedTo, isTurningPoint, processesOf, relevanceTo } from './relevance.ts';
+import { parseTestTrace } from '../../model/fork-testing.ts';
+import {
+  unrelatedEventTest,
+  isNotableEvent,
+  processesAffectedBy,
+  eventRelevanceScorer,
+} from './relevance.ts';
 
-const recordOf = (line: string) => must(traceOf(`1 ${line}`).records[0], 'a record');
+const recordOf = (line: string) => must(parseTestTrace(`1 ${line}`).records[0], 'a record');
 const WRITE = recordOf('store-1 txn.commit-proposed region=1 key=a startTs=30 ts=40');
 
 test.each([
@@ -14,11 +19,12 @@ test.each([
   ['- fault.began says=["fault.disk-slow","store-1",5]', ['store-1']],
   ['- fault.began says=["fault.zone-cut-off","az-1"]', []],
 ])('%s happens to %j', (line, processes) => {
-  expect(processesOf(recordOf(line))).toEqual(processes);
+  expect(processesAffectedBy(recordOf(line))).toEqual(processes);
 });
 
 describe('relevance', () => {
-  const score = (line: string, evidence = [WRITE]) => relevanceTo(evidence, 'store-2')(recordOf(line));
+  const score = (line: string, evidence = [WRITE]) =>
+    eventRelevanceScorer(evidence, 'store-2')(recordOf(line));
 
   test("falls from the transaction to the key, the Region, the rule's process, and nothing in common", () => {
     const scores = [
@@ -49,7 +55,7 @@ describe('relevance', () => {
 
 describe('an event is about something else than the evidence', () => {
   const isElsewhere = (line: string, past = '', evidence = [WRITE]) =>
-    unrelatedTo(evidence, traceOf(past).records)(recordOf(`store-1 ${line}`));
+    unrelatedEventTest(evidence, parseTestTrace(past).records)(recordOf(`store-1 ${line}`));
 
   test.each([
     ['txn.locked key=b region=1', true],
@@ -88,10 +94,10 @@ test.each([
   ['store-1 quorum.answered what=vote asker=2 store=1', 'store-1 quorum.answered what=vote asker=1 store=1'],
   ['store-1 quorum.answered what=vote asker=2 store=1', 'store-1 quorum.answered what=read asker=2 store=1'],
 ])('%s is a turning point, and %s is routine', (notable, routine) => {
-  expect([notable, routine].map((line) => isTurningPoint(recordOf(line)))).toEqual([true, false]);
+  expect([notable, routine].map((line) => isNotableEvent(recordOf(line)))).toEqual([true, false]);
 });
 
 test('a restart is a turning point, and the first start is not', () => {
   const started = recordOf('- process.started process=store-1');
-  expect([started, { ...started, at: 0 }].map(isTurningPoint)).toEqual([true, false]);
+  expect([started, { ...started, at: 0 }].map(isNotableEvent)).toEqual([true, false]);
 });

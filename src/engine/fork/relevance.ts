@@ -39,7 +39,7 @@ function valuesOf(event: TraceRecord['event'], fields: readonly string[]): unkno
 }
 
 /** Returns the processes that an event happens to. The event is drawn on the lane of the first. */
-export function processesOf({ by, event }: Pick<CardRecord, 'by' | 'event'>): readonly ProcessId[] {
+export function processesAffectedBy({ by, event }: Pick<CardRecord, 'by' | 'event'>): readonly ProcessId[] {
   if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
   const [name, first, second] = event.says;
   if (name === 'fault.zone-cut-off') return [];
@@ -52,7 +52,7 @@ export function processesOf({ by, event }: Pick<CardRecord, 'by' | 'event'>): re
  * Returns a function that scores how closely an event relates to the key, transaction and Region in `evidence`, and to the process `actor`
  * that checked the rule.
  */
-export function relevanceTo(
+export function eventRelevanceScorer(
   evidence: readonly CardRecord[],
   actor: ProcessId,
 ): (record: CardRecord) => number {
@@ -66,8 +66,8 @@ export function relevanceTo(
   const stores = evidence.map(({ by }) => by).filter((by) => by.startsWith('store-'));
   return (record) => {
     if (record.event.kind === 'fault.began')
-      return Number(processesOf(record).some((end) => end === actor || stores.includes(end)));
-    const isActors = !HANDOVERS.includes(record.event.kind) && processesOf(record).includes(actor);
+      return Number(processesAffectedBy(record).some((end) => end === actor || stores.includes(end)));
+    const isActors = !HANDOVERS.includes(record.event.kind) && processesAffectedBy(record).includes(actor);
     return harmed
       .filter(({ fields, values }) => valuesOf(record.event, fields).some((value) => values.has(value)))
       .reduce((sum, { weight }) => sum + weight, Number(isActors));
@@ -75,7 +75,7 @@ export function relevanceTo(
 }
 
 /** Returns a test that is true for an event about other keys or Regions than `evidence`, with no transaction or timestamp in common. */
-export function unrelatedTo(
+export function unrelatedEventTest(
   evidence: readonly CardRecord[],
   past: readonly TraceRecord[],
 ): (record: CardRecord) => boolean {
@@ -101,7 +101,7 @@ export function unrelatedTo(
  * False for routine events that the explanation of a violation should not show, such as a peer becoming a follower, or a process's first
  * start.
  */
-export function isTurningPoint({ at, by, event }: CardRecord): boolean {
+export function isNotableEvent({ at, by, event }: CardRecord): boolean {
   switch (event.kind) {
     case 'raft.role-changed':
       return event.role === 'leader' && !by.startsWith('r-');

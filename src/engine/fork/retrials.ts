@@ -3,7 +3,7 @@ import type { TimedViolation } from '../../model/fork.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isSameFailure } from './same-failure.ts';
 import { runTrial } from './search.ts';
-import { Trial } from './trial.ts';
+import { RuleTrialRun } from './trial.ts';
 import type { SlicedWork } from './work.ts';
 
 const KEYFRAMES_MAX = 24;
@@ -12,7 +12,7 @@ const KEYFRAMES_MAX = 24;
  * Runs a document with fewer commands, and returns whether the same failure occurs and how many events that took. It yields `share` as its
  * progress.
  */
-export type Retrial = (
+export type FailureRerun = (
   scenario: ScenarioDoc,
   share: number,
 ) => SlicedWork<{ readonly fails: boolean; readonly events: number }>;
@@ -21,8 +21,8 @@ export type Retrial = (
  * Returns a function that reruns a scenario with fewer commands and looks for the same violation. Runs that share their first commands
  * agree up to the next one, so each continues from a saved copy of an earlier run.
  */
-export function retrialsOf({ commands }: ScenarioDoc, harm: TimedViolation): Retrial {
-  const keyframes = new Map<string, Trial>();
+export function createFailureRerun({ commands }: ScenarioDoc, harm: TimedViolation): FailureRerun {
+  const keyframes = new Map<string, RuleTrialRun>();
   const isHarm = (found: TimedViolation) => isSameFailure(found, harm, commands);
   return function* (scenario, share) {
     const until = harm.at + VIOLATION_GRACE_US;
@@ -32,7 +32,7 @@ export function retrialsOf({ commands }: ScenarioDoc, harm: TimedViolation): Ret
     const keyAt = (moment: number) => keyOf(scenario.commands, moment);
     const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
     const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
-    const trial = newest?.withCommandsOf(scenario) ?? Trial.of(scenario, '', false, harm);
+    const trial = newest?.withCommandsOf(scenario) ?? RuleTrialRun.of(scenario, '', false, harm);
     const { world } = trial.run;
     const before = world.handled;
     const fails = () => trial.violations.some(isHarm);

@@ -1,13 +1,13 @@
-import type { CardKind } from '../../model/fork.ts';
+import type { CardEventKind } from '../../model/fork.ts';
 
 /** The kinds of events that explain a rule, besides the events that its violation names. A kind that is listed twice yields two events. */
 export interface RuleEventKinds {
   /** Kinds of events to show from the step at which the disabled rule matters, or from before it. */
-  readonly before?: readonly CardKind[];
+  readonly before?: readonly CardEventKind[];
   /** Kinds of events to show from between the step at which the disabled rule matters and the violation. */
-  readonly after?: readonly CardKind[];
+  readonly after?: readonly CardEventKind[];
   /** The kind of event that shows the rule working, in the run with the rule on. */
-  readonly instead?: CardKind;
+  readonly instead?: CardEventKind;
 }
 
 /** The events to show for each rule, by rule id. They describe rules, not stories, so they apply to any run without the rule. */

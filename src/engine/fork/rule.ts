@@ -1,17 +1,17 @@
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
-import type { TimedViolation, RuleVerdict } from '../../model/fork.ts';
+import type { TimedViolation, PreventingRuleResult } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { withRule } from '../../scenario/rules/index.ts';
-import { candidateRules, neededTogether } from './candidates.ts';
+import { withRuleSwitched } from '../../scenario/rules/index.ts';
+import { candidateRules, rulesNeededTogether } from './candidates.ts';
 import { runTrial } from './search.ts';
-import { Trial } from './trial.ts';
+import { RuleTrialRun } from './trial.ts';
 import type { SlicedWork } from './work.ts';
 
 /** The maximum number of rules to try, since each costs a whole run. */
 const CANDIDATES_MAX = 12;
 
 /** Finds the rule whose absence causes a run's first violation, by repeating the run with each disabled rule switched on. */
-export function* findRule(scenario: ScenarioDoc): SlicedWork<RuleVerdict> {
+export function* findRuleBehindViolation(scenario: ScenarioDoc): SlicedWork<PreventingRuleResult> {
   const harms = yield* firstHarms(scenario);
   const [first] = harms;
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
@@ -23,23 +23,23 @@ export function* findRule(scenario: ScenarioDoc): SlicedWork<RuleVerdict> {
   const harmed = { first, forfeited: harms.filter(({ isForfeited }) => isForfeited) };
   for (const [i, rule] of tried.entries()) {
     const remaining = yield* firstViolations(
-      Trial.of(scenario, rule, true, first),
+      RuleTrialRun.of(scenario, rule, true, first),
       hasIt,
       (i + 1) / (tried.length + 1),
     );
     if (!hasIt(remaining)) return { ...harmed, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
   }
-  const together = yield* neededTogether(tried, function* (ids) {
-    const rules = ids.reduce((all, id) => withRule(all, id, true), scenario.rules);
-    const trial = Trial.of({ ...scenario, rules }, '', false, first);
+  const together = yield* rulesNeededTogether(tried, function* (ids) {
+    const rules = ids.reduce((all, id) => withRuleSwitched(all, id, true), scenario.rules);
+    const trial = RuleTrialRun.of({ ...scenario, rules }, '', false, first);
     return !hasIt(yield* firstViolations(trial, hasIt, tried.length / (tried.length + 1)));
   });
   return { ...harmed, rule: null, remaining: [], tried, untried, together };
 }
 
 /** Runs a scenario with a rule switched on, and returns the checks that still fail. */
-export function* judgeRule(scenario: ScenarioDoc, rule: string): SlicedWork<RuleVerdict> {
-  const remaining = yield* firstViolations(Trial.of(scenario, rule, true, {}), () => false, 0);
+export function* rerunWithRuleOn(scenario: ScenarioDoc, rule: string): SlicedWork<PreventingRuleResult> {
+  const remaining = yield* firstViolations(RuleTrialRun.of(scenario, rule, true, {}), () => false, 0);
   return { first: null, rule, remaining, tried: [rule], untried: 0 };
 }
 
@@ -48,17 +48,17 @@ export function* judgeRule(scenario: ScenarioDoc, rule: string): SlicedWork<Rule
  * voided.
  */
 function* firstHarms(scenario: ScenarioDoc): SlicedWork<TimedViolation[]> {
-  const trial = Trial.of(scenario, '', false, {});
+  const trial = RuleTrialRun.of(scenario, '', false, {});
   const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
   if (violations.length > 0 || !trial.hasDamage) return violations.slice(0, 1);
   const forfeited = { isForfeited: true };
-  const damage = yield* firstViolations(Trial.of(scenario, '', false, forfeited), () => false, 0);
+  const damage = yield* firstViolations(RuleTrialRun.of(scenario, '', false, forfeited), () => false, 0);
   return damage.map((each) => ({ ...each, ...forfeited }));
 }
 
 /** Returns the first violation of each check in a trial, which runs to its end or until `isEnough` holds. */
 function* firstViolations(
-  trial: Trial,
+  trial: RuleTrialRun,
   isEnough: (found: readonly TimedViolation[]) => boolean,
   share: number,
 ): SlicedWork<TimedViolation[]> {

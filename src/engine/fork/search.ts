@@ -3,19 +3,19 @@ import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isLeaseCheck } from './history/states.ts';
-import { Recording, type RuleCheck } from './recording.ts';
-import { Trial } from './trial.ts';
+import { TrialRecording, type RuleCheck } from './recording.ts';
+import { RuleTrialRun } from './trial.ts';
 import { findLastPassing, type SlicedWork } from './work.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { Fork, TimedViolation } from '../../model/fork.ts';
 
 export interface StepSearchResult {
   /** The recording of the run without the rule, up to the violation. */
-  readonly broken: Pick<Recording, 'records' | 'items' | 'leases'>;
+  readonly broken: Pick<TrialRecording, 'records' | 'items' | 'leases'>;
   /** The simulation step at which switching the protocol rule on prevents the violation; null if no such step was confirmed. */
   readonly step: RuleCheck | null;
   /** The recording of the run with the rule on from `step`, or from the start if there is no step. */
-  readonly saved: Pick<Recording, 'records' | 'leases'>;
+  readonly saved: Pick<TrialRecording, 'records' | 'leases'>;
   readonly ending: Fork['ending'];
 }
 
@@ -27,7 +27,7 @@ const KEYFRAMES = 12;
  * the trial.
  */
 export function* runTrial(
-  trial: Trial,
+  trial: RuleTrialRun,
   until: SimTime,
   isDone: () => boolean,
   share: number,
@@ -41,10 +41,13 @@ export function* runTrial(
 }
 
 /** Records the run up to a violation that no rule prevents. */
-export function* recordViolation(scenario: ScenarioDoc, harm: TimedViolation): SlicedWork<StepSearchResult> {
+export function* recordRunUntilViolation(
+  scenario: ScenarioDoc,
+  harm: TimedViolation,
+): SlicedWork<StepSearchResult> {
   const { at: harmAt, check } = harm;
-  const trial = Trial.of(scenario, '', false, harm);
-  const broken = new Recording(trial, harmAt, isLeaseCheck(check));
+  const trial = RuleTrialRun.of(scenario, '', false, harm);
+  const broken = new TrialRecording(trial, harmAt, isLeaseCheck(check));
   while (!trial.advance(harmAt, PORTION_ITEMS)) yield trial.run.world.now / harmAt;
   return { broken, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
 }
@@ -53,17 +56,17 @@ export function* recordViolation(scenario: ScenarioDoc, harm: TimedViolation): S
  * Finds the rule's step: the check of the rule at which switching it on still prevents the violation, while switching it on at the next
  * check does not. A violation of any of `checks` counts; `origin` is the first one.
  */
-export function* findRuleStep(
+export function* findStepWhereRuleMatters(
   scenario: ScenarioDoc,
   rule: string,
   checks: readonly string[],
   origin: TimedViolation,
-): SlicedWork<StepSearchResult & { readonly broken: Recording }> {
+): SlicedWork<StepSearchResult & { readonly broken: TrialRecording }> {
   const harmAt = origin.at;
-  const first = Trial.of(scenario, rule, false, origin);
+  const first = RuleTrialRun.of(scenario, rule, false, origin);
   const probesLeases = checks.some(isLeaseCheck);
-  const broken = new Recording(first, harmAt, probesLeases);
-  const keyframes: Trial[] = [];
+  const broken = new TrialRecording(first, harmAt, probesLeases);
+  const keyframes: RuleTrialRun[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
     // A saved copy of the run that no check of the rule follows is dropped, since no trial run would start from it.
     if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
@@ -73,7 +76,7 @@ export function* findRuleStep(
   }
 
   let left = 0.6;
-  function* isSaved(trial: Trial, until: SimTime, store?: StoreId): SlicedWork<boolean> {
+  function* isSaved(trial: RuleTrialRun, until: SimTime, store?: StoreId): SlicedWork<boolean> {
     left *= 0.85;
     try {
       while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
@@ -107,7 +110,7 @@ export function* findRuleStep(
       ];
     if (own === undefined) return null;
     const trial = forkAt(own);
-    const saved = new Recording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
+    const saved = new TrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
     yield* isSaved(trial, harmAt + VIOLATION_GRACE_US, store);
     return { step: own, saved };
   }
@@ -120,7 +123,7 @@ export function* findRuleStep(
     const step = candidates[index];
     if (step === undefined) break;
     const trial = forkAt(step);
-    const saved = new Recording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
+    const saved = new TrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
     if (yield* isSaved(trial, Infinity)) {
       const own = yield* stepOfCulprit(step);
       return own === null
@@ -130,8 +133,8 @@ export function* findRuleStep(
     putOff ??= { step, saved };
     candidates = candidates.slice(0, index);
   }
-  const always = Trial.of(scenario, rule, true, origin);
-  const saved = new Recording(always, 0);
+  const always = RuleTrialRun.of(scenario, rule, true, origin);
+  const saved = new TrialRecording(always, 0);
   const failed = { broken, step: null, saved, ending: 'harmed' } as const;
   if (!(yield* isSaved(always, harmAt + VIOLATION_GRACE_US))) return failed;
   if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
@@ -141,4 +144,4 @@ export function* findRuleStep(
 
 const isOfStore = ({ by }: RuleCheck, store: StoreId) => by.endsWith(`store-${store}`);
 
-const endingOf = ({ isClean }: Trial) => (isClean ? 'clean' : 'spared');
+const endingOf = ({ isClean }: RuleTrialRun) => (isClean ? 'clean' : 'spared');

@@ -32,7 +32,7 @@ class Switch implements RuleSwitch {
 export type ViolationScope = Pick<TimedViolation, 'isForfeited'>;
 
 /** A run with checks in which one rule is on only from a given step. A step is a queue item, a command or a sample. */
-export class Trial {
+export class RuleTrialRun {
   /** Called after each step, with the step's number and whether a process checked the rule in it. */
   onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
 
@@ -68,24 +68,24 @@ export class Trial {
     rule: string,
     isOn: boolean,
     { isForfeited = false }: ViolationScope,
-  ): Trial {
+  ): RuleTrialRun {
     const live = new Switch(rule, isOn);
     const rules: RunRules = { ...scenario.rules, switch: live };
     const started = startRun({ ...scenario, rules, stopOnViolation: false }, false);
     assert(started.ok, 'a run that has failed can be built');
     const judges = createCheckRunner(scenario);
     judges.isStrict = isForfeited;
-    return new Trial(started.value, judges, live, isOn ? 0 : Infinity, 0);
+    return new RuleTrialRun(started.value, judges, live, isOn ? 0 : Infinity, 0);
   }
 
   /** Returns a copy of this trial in which the rule is on from the step `onFrom`. */
-  fork(onFrom: number): Trial {
+  fork(onFrom: number): RuleTrialRun {
     this.setSwitch();
-    return new Trial(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
+    return new RuleTrialRun(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
   }
 
   /** Returns a copy of this trial that continues with another document's commands, which must be the same up to now. */
-  withCommandsOf(scenario: ScenarioDoc): Trial {
+  withCommandsOf(scenario: ScenarioDoc): RuleTrialRun {
     const copy = this.fork(this.onFrom);
     copy.run.scenario = { ...copy.run.scenario, commands: scenario.commands };
     return copy;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from './testing.ts';
+import { runSlicedWork } from './testing.ts';
 import { findLastPassing, withProgressRange } from './work.ts';
 
 test('the progress of a part is scaled to its range of the whole', () => {
@@ -7,7 +7,7 @@ test('the progress of a part is scaled to its range of the whole', () => {
     yield* [0, 0.5, 1];
     return 'done';
   }
-  expect(finish(withProgressRange([0.25, 0.75], part()))).toEqual({
+  expect(runSlicedWork(withProgressRange([0.25, 0.75], part()))).toEqual({
     result: 'done',
     progress: [0.25, 0.5, 0.75],
   });
@@ -15,7 +15,7 @@ test('the progress of a part is scaled to its range of the whole', () => {
 
 /** Searches 0 to `length` − 1, of which those up to `last` pass. The progress lists the elements that were tried. */
 const searched = (length: number, last: number) =>
-  finish(
+  runSlicedWork(
     findLastPassing([...Array(length).keys()], function* (each) {
       yield each;
       return each <= last;

@@ -1,5 +1,5 @@
 import type { Cause } from '../../model/cause.ts';
-import { RunMoment } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import type { ChangefeedPosition } from '../outcome/positions.ts';
 import { readsRow } from '../reads/index.ts';
@@ -25,7 +25,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureStatus } from '../../systems/ticdc/index.ts';
 import type { LedRegion, StoreStatus } from '../../systems/tikv/index.ts';
-import { backlogRows, flightRows } from '../servers/flights.ts';
+import { backlogRows, inFlightMessageRows } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor, captureClusters, captureRows, captures } from '../servers/captures.ts';
 import { clients } from '../servers/clients.ts';
@@ -33,17 +33,23 @@ import { etcdRow } from '../servers/etcd.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { transactionsRow } from '../servers/transactions.ts';
-import { lagUs } from '../run/monitors.ts';
+import { tsLagUs } from '../run/monitors.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
 import type { CheckResults } from '../analysis/findings.ts';
 import { zonesOf } from '../servers/zones.ts';
 import { streamRows } from '../streaming/index.ts';
-import { markCaptures, markChangefeeds, pdCause, markRegions, markViews } from './late.ts';
-import { waitRows } from './waits.ts';
-import { hasReaders, hasTransactions } from '../../scenario/workloads/traits.ts';
+import {
+  markLateCaptures,
+  markLateChangefeeds,
+  pdOutageCause,
+  markLateRegions,
+  markLateViews,
+} from './late.ts';
+import { pendingTimersAndQuorums } from './waits.ts';
+import { hasReadWorkloads, hasTransactions } from '../../scenario/workloads/traits.ts';
 import { whyImpossible } from '../actions/index.ts';
-import { undoRowOf } from '../recovery/index.ts';
+import { undoProgressOf } from '../recovery/index.ts';
 import { relayingRowOf } from './relaying.ts';
 
 /** Builds the snapshot of a run that the UI draws (a frame) at the current time: plain rows, made from each server's status. */
@@ -55,7 +61,7 @@ export function frameOf(run: Run): Frame {
   const regions = regionRows(stores, changefeeds, run);
   const sent = watch.rates.replication();
   const relayed = scenario.config.replication.mode === 'leader' ? undefined : regions[0];
-  const present = new RunMoment(run);
+  const present = new CauseSearchContext(run);
 
   const { outcome, caveats } = outcomeOf(run, standing, present);
   const waiting = new Map(
@@ -74,22 +80,22 @@ export function frameOf(run: Run): Frame {
     stores: stores.map((shown) => storeRow(shown, world)),
     peers: allPeerRows(stores, regions),
     regions:
-      waiting.size === 0 ? regions : markRegions(regions, (row) => causeOver(row, waiting, run), present),
-    ...flightRows(world),
+      waiting.size === 0 ? regions : markLateRegions(regions, (row) => causeOver(row, waiting, run), present),
+    ...inFlightMessageRows(world),
     backlogs: backlogRows(world),
     pd: pdRows(world),
-    pdCause: pdCause(present),
+    pdCause: pdOutageCause(present),
     etcd: etcdRow(world),
-    captures: markCaptures(captureRows(world), waiting, present),
+    captures: markLateCaptures(captureRows(world), waiting, present),
     targets: targetRows(run, standing.targets),
     tables: tablesRow(run, standing),
-    changefeeds: markChangefeeds(changefeeds, waiting, present),
+    changefeeds: markLateChangefeeds(changefeeds, waiting, present),
     streams:
       scenario.cluster.streaming === undefined
         ? []
-        : markViews(streamRows(scenario, world), outcome.delivery),
+        : markLateViews(streamRows(scenario, world), outcome.delivery),
     workloads: clients(world).flatMap((client) => client.status()),
-    reads: hasReaders(scenario) ? readsRow(run, present) : null,
+    reads: hasReadWorkloads(scenario) ? readsRow(run, present) : null,
     transactions: hasTransactions(scenario) ? transactionsRow(world) : null,
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
@@ -99,11 +105,11 @@ export function frameOf(run: Run): Frame {
     alerts: standing.alerts,
     alertGauges: standing.alertGauges,
     recovery: standing.recovery,
-    undo: undoRowOf(world),
+    undo: undoProgressOf(world),
     rehearsal: rehearsalProgressOf(watch.rehearsal),
     census: standing.counts,
     faults: conductor.faults,
-    ...waitRows(run, regions),
+    ...pendingTimersAndQuorums(run, regions),
     links: watch.rates.links().map((link) => ({
       ...link,
       usdPerMonth: link.from === link.to ? 0 : usdPerMonth(link.bytesPerS, scenario),
@@ -383,7 +389,7 @@ function processRows({ world, scenario, conductor }: Run): ProcessRow[] {
 export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
   const pdNowUs = world.now + world.wallOffsetUs(world.process(pdLeader(world)));
   const lag = (ts: Ts): number | null => {
-    const us = lagUs(pdNowUs, ts);
+    const us = tsLagUs(pdNowUs, ts);
     return us < 0 ? null : us;
   };
   return captureClusters(world).flatMap((cluster, i): ChangefeedRow[] => {

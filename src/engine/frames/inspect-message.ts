@@ -1,10 +1,10 @@
 import type { InspectionFact } from '../../model/inspection.ts';
 import type { Phrase } from '../../model/words/index.ts';
-import type { Label } from '../../model/words/inspection.ts';
+import type { InspectorLabelId } from '../../model/words/inspection.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch } from '../../systems/tikv/msg.ts';
-import { fact, label, verbatim } from './inspection.ts';
+import { inspectorFact, inspectorLabel, verbatim } from './inspection.ts';
 
 /** The most Raft messages shown of one batch; the rest are only counted. */
 const SHOWN_MAX = 8;
@@ -20,22 +20,22 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
     const { message, region, epoch, fromPeer, fromStore, toPeer } = item;
     const group = verbatim(`Region ${region}: ${message.type}`);
     facts.push(
-      fact(group, 'from', ['inspect.peer-on', fromPeer, fromStore], 'peer'),
-      fact(group, 'to', `peer ${toPeer}`, 'peer'),
-      fact(group, 'senderEpoch', `${epoch.confVer}.${epoch.version}`, 'RegionEpoch'),
-      ...fields(message).map(([name, value, term]) => fact(group, name, value, term)),
+      inspectorFact(group, 'from', ['inspect.peer-on', fromPeer, fromStore], 'peer'),
+      inspectorFact(group, 'to', `peer ${toPeer}`, 'peer'),
+      inspectorFact(group, 'senderEpoch', `${epoch.confVer}.${epoch.version}`, 'RegionEpoch'),
+      ...fields(message).map(([name, value, term]) => inspectorFact(group, name, value, term)),
     );
   }
   const more = batch.items.length - SHOWN_MAX;
-  if (more > 0) facts.push(fact('batch', 'moreMessages', more));
+  if (more > 0) facts.push(inspectorFact('batch', 'moreMessages', more));
   return facts;
 }
 
-type Field = readonly [name: Label, value: Phrase | number, term?: string];
+type Field = readonly [name: InspectorLabelId, value: Phrase | number, term?: string];
 
 /** Describes the fields of a Raft message. Their meaning depends on the message's type. */
 function fields(message: RaftMessage): Field[] {
-  const out: Field[] = [['term', message.term === 0 ? label('localMessage') : message.term, 'term']];
+  const out: Field[] = [['term', message.term === 0 ? inspectorLabel('localMessage') : message.term, 'term']];
   switch (message.type) {
     case 'MsgApp':
     case 'MsgBroadcast':
@@ -59,14 +59,18 @@ function fields(message: RaftMessage): Field[] {
     case 'MsgVote':
     case 'MsgPreVote':
       out.push(['lastEntry', ['inspect.index-of-term', message.index, message.logTerm]]);
-      out.push(['kind', message.context === '' ? label('afterATimeout') : label('afterTransfer'), 'vote']);
+      out.push([
+        'kind',
+        message.context === '' ? inspectorLabel('afterATimeout') : inspectorLabel('afterTransfer'),
+        'vote',
+      ]);
       if (message.commitTerm > 0)
         out.push(['knowsAsCommitted', ['inspect.entry', message.commit, message.commitTerm], 'committed']);
       if (message.priority !== 0) out.push(['priority', message.priority, 'vote']);
       break;
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      out.push(['answer', label(message.reject ? 'against' : 'for'), 'vote']);
+      out.push(['answer', inspectorLabel(message.reject ? 'against' : 'for'), 'vote']);
       break;
     case 'MsgHeartbeat':
       out.push(['committedUpTo', message.commit, 'committed']);
@@ -84,31 +88,31 @@ function fields(message: RaftMessage): Field[] {
         out.push(['voters', snapshot.confState.voters.join(', ')]);
         if (snapshot.confState.votersOutgoing.length > 0)
           out.push(['votersUntilThen', snapshot.confState.votersOutgoing.join(', '), 'joint consensus']);
-        out.push(['learners', snapshot.confState.learners.join(', ') || label('none'), 'learner']);
+        out.push(['learners', snapshot.confState.learners.join(', ') || inspectorLabel('none'), 'learner']);
       }
       break;
     }
     case 'MsgTimeoutNow':
-      out.push(['asks', label('campaignNow'), 'leader transfer']);
+      out.push(['asks', inspectorLabel('campaignNow'), 'leader transfer']);
       break;
     default:
       out.push(['index', message.index]);
       out.push(['entries', entriesWords(message.entries)]);
       out.push(['committedUpTo', message.commit, 'committed']);
-      if (message.reject) out.push(['answer', label('refused')]);
+      if (message.reject) out.push(['answer', inspectorLabel('refused')]);
   }
   return out;
 }
 
 /** Describes a heartbeat's context: the number of the newest waiting read, which the response echoes. */
 function readsWords(context: string): Phrase {
-  return context === '' ? label('none') : ['inspect.reads-up-to', context];
+  return context === '' ? inspectorLabel('none') : ['inspect.reads-up-to', context];
 }
 
 function entriesWords(entries: readonly Entry[]): Phrase {
   const first = entries[0];
   const last = entries[entries.length - 1];
-  if (first === undefined || last === undefined) return label('none');
+  if (first === undefined || last === undefined) return inspectorLabel('none');
   const changesMembers = entries.some((entry) => entry.conf !== null);
   return ['inspect.entries', first.index, last.index, first.term, last.term, changesMembers];
 }

@@ -15,9 +15,9 @@ import type { Process } from '../../sim/process.ts';
 import type { PeerDetail } from '../../systems/tikv/index.ts';
 import { safeTsFacts } from '../reads/index.ts';
 import { frameOf } from './frame.ts';
-import { fact, label, importedClusterFacts, verbatim, yesOrNo } from './inspection.ts';
+import { inspectorFact, inspectorLabel, importedClusterFacts, verbatim, yesOrNo } from './inspection.ts';
 import { storeIds, storeProcess, storeActor } from '../servers/stores.ts';
-import { mergeTarget } from '../actions/regions.ts';
+import { defaultMergeTarget } from '../actions/regions.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { offerAction } from './offer.ts';
@@ -59,27 +59,37 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   const process = run.world.process(storeProcess(store));
   const detail = storeActor(process).detail(region, 1, 0, run.world.now);
   const facts = [
-    fact(
+    inspectorFact(
       'raft',
       'role',
-      shown.member === 'voter' ? shown.role : ['inspect.role', shown.role, label(shown.member)],
+      shown.member === 'voter' ? shown.role : ['inspect.role', shown.role, inspectorLabel(shown.member)],
       'role',
     ),
-    fact('raft', 'peerId', shown.peer, 'peer'),
-    fact('raft', 'term', shown.term, 'term'),
-    fact('raft', 'follows', shown.lead === 0 ? label('nobody') : `peer ${shown.lead}`, 'leader'),
-    fact('log', 'lastIndex', shown.last),
-    fact('log', 'onDisk', shown.persisted, 'persisted'),
-    fact('log', 'committed', shown.commit, 'committed'),
-    fact('log', 'applied', shown.applied, 'applied'),
+    inspectorFact('raft', 'peerId', shown.peer, 'peer'),
+    inspectorFact('raft', 'term', shown.term, 'term'),
+    inspectorFact(
+      'raft',
+      'follows',
+      shown.lead === 0 ? inspectorLabel('nobody') : `peer ${shown.lead}`,
+      'leader',
+    ),
+    inspectorFact('log', 'lastIndex', shown.last),
+    inspectorFact('log', 'onDisk', shown.persisted, 'persisted'),
+    inspectorFact('log', 'committed', shown.commit, 'committed'),
+    inspectorFact('log', 'applied', shown.applied, 'applied'),
   ];
   if (shown.role === 'follower')
     facts.push(
-      fact('raft', 'electionTimeoutLeft', `${Math.round(shown.electionLeft * 100)} %`, 'election timeout'),
+      inspectorFact(
+        'raft',
+        'electionTimeoutLeft',
+        `${Math.round(shown.electionLeft * 100)} %`,
+        'election timeout',
+      ),
     );
   if (shown.votesNeeded > 0) {
     facts.push(
-      fact(
+      inspectorFact(
         'raft',
         'votes',
         ['inspect.votes', shown.votesGranted, shown.votesRejected, shown.votesNeeded],
@@ -87,7 +97,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
       ),
     );
   }
-  if (shown.note !== '') facts.push(fact('raft', 'now', shown.note));
+  if (shown.note !== '') facts.push(inspectorFact('raft', 'now', shown.note));
   facts.push(...safeTsFacts(region, store, run));
   if (detail !== null)
     facts.push(...detailFacts(detail, shown.role === 'leader'), ...relayFacts(detail, run));
@@ -112,7 +122,7 @@ function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
   const { config } = status;
   const names = (ids: readonly number[]): Phrase =>
     ids.length === 0
-      ? label('nobody')
+      ? inspectorLabel('nobody')
       : ids
           .map((id) => {
             const store = region.peers.find((peer) => peer.id === id)?.storeId;
@@ -121,17 +131,18 @@ function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
           .join(', ');
   const joint = config.outgoing.length > 0;
   const facts = [
-    fact('members', joint ? 'votersToCome' : 'voters', names(config.incoming), 'joint consensus'),
+    inspectorFact('members', joint ? 'votersToCome' : 'voters', names(config.incoming), 'joint consensus'),
   ];
   if (joint) {
     facts.push(
-      fact('members', 'votersUntilThen', names(config.outgoing), 'joint consensus'),
-      fact('members', 'toAgree', label('bothMajorities'), 'joint consensus'),
+      inspectorFact('members', 'votersUntilThen', names(config.outgoing), 'joint consensus'),
+      inspectorFact('members', 'toAgree', inspectorLabel('bothMajorities'), 'joint consensus'),
     );
   }
-  if (config.learners.length > 0) facts.push(fact('members', 'learners', names(config.learners), 'learner'));
+  if (config.learners.length > 0)
+    facts.push(inspectorFact('members', 'learners', names(config.learners), 'learner'));
   if (config.learnersNext.length > 0)
-    facts.push(fact('members', 'learnersToCome', names(config.learnersNext), 'learner'));
+    facts.push(inspectorFact('members', 'learnersToCome', names(config.learnersNext), 'learner'));
   return facts;
 }
 
@@ -152,7 +163,7 @@ function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
         pendingSnapshot,
         recentActive,
       ];
-      return fact('progress', verbatim(`store ${store}`), says, 'Progress');
+      return inspectorFact('progress', verbatim(`store ${store}`), says, 'Progress');
     });
 }
 
@@ -162,7 +173,9 @@ function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionF
   const storeOf = (id: number): number => region.peers.find((each) => each.id === id)?.storeId ?? 0;
   return status.progress
     .filter((pr) => pr.id !== peer)
-    .map((pr) => fact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), sourceOf(pr, storeOf(pr.agent))));
+    .map((pr) =>
+      inspectorFact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), sourceOf(pr, storeOf(pr.agent))),
+    );
 }
 
 /** Describes where a follower gets its entries. `agentStore` is the store of the follower that relays entries to it, if there is one. */
@@ -172,36 +185,46 @@ function sourceOf(
 ): Statement {
   if (state === 'snapshot' && agent !== 0) return ['inspect.snapshot-from', agentStore];
   if (direct !== null) return ['inspect.from-leader', direct];
-  return agent === 0 ? label('fromLeaderAsRelay') : ['inspect.from-relay', agentStore];
+  return agent === 0 ? inspectorLabel('fromLeaderAsRelay') : ['inspect.from-relay', agentStore];
 }
 
 function voteFacts({ region, status }: PeerDetail): InspectionFact[] {
   return status.votes.map(({ id, granted }) => {
     const store = region.peers.find((each) => each.id === id)?.storeId ?? 0;
-    return fact('votes', verbatim(`store ${store}`), label(granted ? 'for' : 'against'), 'vote');
+    return inspectorFact(
+      'votes',
+      verbatim(`store ${store}`),
+      inspectorLabel(granted ? 'for' : 'against'),
+      'vote',
+    );
   });
 }
 
 /** Lists a peer's details. `leads` comes from the frame, because a dead store's leftover state may still say that it leads. */
 function detailFacts(detail: PeerDetail, leads: boolean): InspectionFact[] {
   const facts = [
-    fact('epoch', 'confVer', detail.region.epoch.confVer, 'RegionEpoch'),
-    fact('epoch', 'version', detail.region.epoch.version, 'RegionEpoch'),
-    fact('cdc', 'observed', yesOrNo(detail.observed), 'observe id'),
+    inspectorFact('epoch', 'confVer', detail.region.epoch.confVer, 'RegionEpoch'),
+    inspectorFact('epoch', 'version', detail.region.epoch.version, 'RegionEpoch'),
+    inspectorFact('cdc', 'observed', yesOrNo(detail.observed), 'observe id'),
   ];
   if (leads) {
     facts.push(
-      fact(
+      inspectorFact(
         'leader',
         'leaseLeft',
-        detail.leaseLeftUs === 0 ? label('noLease') : formatDuration(detail.leaseLeftUs),
+        detail.leaseLeftUs === 0 ? inspectorLabel('noLease') : formatDuration(detail.leaseLeftUs),
         'lease',
       ),
-      fact('leader', 'mayStampWrites', label(detail.synced ? 'yes' : 'awaitsTimestamps'), 'causal timestamp'),
+      inspectorFact(
+        'leader',
+        'mayStampWrites',
+        inspectorLabel(detail.synced ? 'yes' : 'awaitsTimestamps'),
+        'causal timestamp',
+      ),
     );
   }
   facts.push(...memberFacts(detail), ...progressFacts(detail), ...voteFacts(detail));
-  if (detail.merging !== 0) facts.push(fact('merge', 'into', `Region ${detail.merging}`, 'merge'));
+  if (detail.merging !== 0) facts.push(inspectorFact('merge', 'into', `Region ${detail.merging}`, 'merge'));
   return facts;
 }
 
@@ -209,30 +232,37 @@ function detailFacts(detail: PeerDetail, leads: boolean): InspectionFact[] {
 function idleFacts(id: RegionId, { world }: Run): InspectionFact[] {
   return pdOf(world)
     .state.idleAbout(id, world.now)
-    .map(([name, why]) => fact('nothingToDo', verbatim(name), why));
+    .map(([name, why]) => inspectorFact('nothingToDo', verbatim(name), why));
 }
 
 function regionFacts(row: RegionRow): InspectionFact[] {
   const facts = [
-    fact('range', 'from', row.startWords),
-    fact('range', 'to', row.endWords),
-    fact('epoch', 'confVer', row.confVer, 'RegionEpoch'),
-    fact('epoch', 'version', row.version, 'RegionEpoch'),
-    fact('replicas', 'stores', row.stores.join(', '), 'peer'),
-    fact('replicas', 'leader', row.leader === 0 ? label('none') : `store ${row.leader}`, 'leader'),
-    fact('data', 'keys', row.keys),
-    fact('data', 'bytes', row.bytes),
-    fact('data', 'writesPerSecond', row.writeQps),
-    fact('data', 'readsPerSecond', row.readQps),
-    fact('tide', 'largestAppliedTs', formatTs(row.maxTs), 'Ts'),
-    fact('tide', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
-    fact('tide', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
-    fact('tide', 'locks', row.inFlightTotal, 'memory lock'),
+    inspectorFact('range', 'from', row.startWords),
+    inspectorFact('range', 'to', row.endWords),
+    inspectorFact('epoch', 'confVer', row.confVer, 'RegionEpoch'),
+    inspectorFact('epoch', 'version', row.version, 'RegionEpoch'),
+    inspectorFact('replicas', 'stores', row.stores.join(', '), 'peer'),
+    inspectorFact(
+      'replicas',
+      'leader',
+      row.leader === 0 ? inspectorLabel('none') : `store ${row.leader}`,
+      'leader',
+    ),
+    inspectorFact('data', 'keys', row.keys),
+    inspectorFact('data', 'bytes', row.bytes),
+    inspectorFact('data', 'writesPerSecond', row.writeQps),
+    inspectorFact('data', 'readsPerSecond', row.readQps),
+    inspectorFact('tide', 'largestAppliedTs', formatTs(row.maxTs), 'Ts'),
+    inspectorFact('tide', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
+    inspectorFact('tide', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
+    inspectorFact('tide', 'locks', row.inFlightTotal, 'memory lock'),
   ];
-  if (row.cause !== undefined) facts.push(fact('tide', 'heldBy', row.cause.says, 'resolved ts'));
+  if (row.cause !== undefined) facts.push(inspectorFact('tide', 'heldBy', row.cause.says, 'resolved ts'));
   for (const { lock, key, ts, sinceUs } of row.inFlight.slice(0, 5)) {
     const [group, term] = IN_FLIGHT[lock];
-    facts.push(fact(group, verbatim(key), ['inspect.lock', formatTs(ts), formatDuration(sinceUs)], term));
+    facts.push(
+      inspectorFact(group, verbatim(key), ['inspect.lock', formatTs(ts), formatDuration(sinceUs)], term),
+    );
   }
   return facts;
 }
@@ -251,8 +281,13 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
   if (leader !== undefined) {
     const left = leader.peer.leaseLeftUs;
     facts.push(
-      fact('raft', 'term', leader.peer.status.term, 'term'),
-      fact('raft', 'leaseLeft', left === 0 ? label('noLease') : formatDuration(left), 'lease'),
+      inspectorFact('raft', 'term', leader.peer.status.term, 'term'),
+      inspectorFact(
+        'raft',
+        'leaseLeft',
+        left === 0 ? inspectorLabel('noLease') : formatDuration(left),
+        'lease',
+      ),
       ...memberFacts(leader.peer),
       ...progressFacts(leader.peer),
       ...relayFacts(leader.peer, run),
@@ -260,7 +295,7 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
   }
   for (const { store, peer } of details) {
     const { term, vote } = peer.status;
-    facts.push(fact('votes', verbatim(`store ${store}`), ['inspect.vote', vote, term], 'vote'));
+    facts.push(inspectorFact('votes', verbatim(`store ${store}`), ['inspect.vote', vote, term], 'vote'));
   }
   return facts;
 }
@@ -271,7 +306,7 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
   const rows = pdOf(run.world).state.regions();
   const at = rows.findIndex(({ region }) => region.id === id);
   const before = rows[at - 1]?.region;
-  const after = mergeTarget(id, run.world);
+  const after = defaultMergeTarget(id, run.world);
   if (after !== null)
     actions.push(
       offerAction(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ACCOUNTS_ONLY, withJob } from '../../model/catalogue.ts';
-import { ACCOUNTS, encodeRow } from '../../model/table-row.ts';
+import { ACCOUNTS_ONLY_HISTORY, withCommittedJob } from '../../model/catalogue.ts';
+import { ACCOUNTS_TABLE, encodeRow } from '../../model/table-row.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
@@ -11,8 +11,8 @@ const ROW: CdcTxnRow = {
   phase: 'prewrite',
   key: 't1_r3',
   op: 'put',
-  value: encodeRow(ACCOUNTS, [95, null]),
-  oldValue: encodeRow(ACCOUNTS, [100, null]),
+  value: encodeRow(ACCOUNTS_TABLE, [95, null]),
+  oldValue: encodeRow(ACCOUNTS_TABLE, [100, null]),
   startTs: composeTs(5, 1),
   commitTs: TS_ZERO,
 };
@@ -30,7 +30,7 @@ function batch(over: Partial<CdcEventBatch>): CdcEventBatch {
   };
 }
 
-function words(message: CdcEventBatch, catalogue = ACCOUNTS_ONLY): string[] {
+function words(message: CdcEventBatch, catalogue = ACCOUNTS_ONLY_HISTORY): string[] {
   return rowFacts(message, catalogue).map(({ group, name, value }) =>
     [group, name, value]
       .map((each) => (typeof each === 'string' ? each : formatStatement(each, english)))
@@ -65,9 +65,9 @@ test('a lock says the value to come and the one before, in columns where the key
 
 test('a row gets the schema from just before its commit ts', () => {
   const fee = { id: 4, name: 'fee', type: 'int', default: 7 } as const;
-  const after = { ...ACCOUNTS, columns: [...ACCOUNTS.columns, fee] };
-  const job = { version: 1, op: 'addColumn', column: 'fee', before: ACCOUNTS, after } as const;
-  const catalogue = withJob(ACCOUNTS_ONLY, job, composeTs(6, 0));
+  const after = { ...ACCOUNTS_TABLE, columns: [...ACCOUNTS_TABLE.columns, fee] };
+  const job = { version: 1, op: 'addColumn', column: 'fee', before: ACCOUNTS_TABLE, after } as const;
+  const catalogue = withCommittedJob(ACCOUNTS_ONLY_HISTORY, job, composeTs(6, 0));
   const lastAt = (logical: number) =>
     words(batch({ txns: [{ ...ROW, phase: 'committed', commitTs: composeTs(6, logical) }] }), catalogue).at(
       -1,

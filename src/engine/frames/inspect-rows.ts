@@ -1,13 +1,13 @@
-import { ACCOUNTS_ONLY, lastDefinition, tableAt } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_HISTORY, lastTableDefinition, tableAt } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import type { InspectionFact } from '../../model/inspection.ts';
 import type { Phrase, Statement } from '../../model/words/index.ts';
 import { tableOfKey } from '../../model/record-key.ts';
-import { decodeRow, isRow, readableValue, storedColumns } from '../../model/table-row.ts';
+import { decodeRow, isEncodedRow, readableValue, storedColumns } from '../../model/table-row.ts';
 import { formatTs, TS_MAX } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
-import { fact, label, verbatim } from './inspection.ts';
+import { inspectorFact, inspectorLabel, verbatim } from './inspection.ts';
 
 /** The most rows shown of one message; the rest are only counted. */
 const SHOWN_MAX = 12;
@@ -22,13 +22,18 @@ export function cdcRowBatchOf(message: Message): CdcEventBatch | null {
 }
 
 /** Describes each row of a batch for the inspector, including the old value of a transaction's row. */
-export function rowFacts({ rows, txns = [] }: CdcEventBatch, catalogue = ACCOUNTS_ONLY): InspectionFact[] {
+export function rowFacts(
+  { rows, txns = [] }: CdcEventBatch,
+  catalogue = ACCOUNTS_ONLY_HISTORY,
+): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const { key, value, ts } of rows.slice(0, SHOWN_MAX))
-    facts.push(fact('rows', verbatim(key), ['inspect.value-at', valueWords(key, value), formatTs(ts)]));
+    facts.push(
+      inspectorFact('rows', verbatim(key), ['inspect.value-at', valueWords(key, value), formatTs(ts)]),
+    );
   for (const row of txns.slice(0, SHOWN_MAX)) facts.push(...txnFacts(row, catalogue));
   const more = Math.max(0, rows.length - SHOWN_MAX) + Math.max(0, txns.length - SHOWN_MAX);
-  if (more > 0) facts.push(fact('rows', 'moreRows', more));
+  if (more > 0) facts.push(inspectorFact('rows', 'moreRows', more));
   return facts;
 }
 
@@ -37,13 +42,17 @@ function txnFacts(
   catalogue: Catalogue,
 ): InspectionFact[] {
   const group: Statement = ['inspect.phase-of', phase, key];
-  const facts = [fact(group, 'startTs', formatTs(startTs), 'start ts')];
+  const facts = [inspectorFact(group, 'startTs', formatTs(startTs), 'start ts')];
   if (phase === 'rollback') return facts;
-  if (phase !== 'prewrite') facts.push(fact(group, 'commitTs', formatTs(commitTs), 'start ts'));
+  if (phase !== 'prewrite') facts.push(inspectorFact(group, 'commitTs', formatTs(commitTs), 'start ts'));
   if (phase === 'commit') return facts;
   facts.push(
-    fact(group, 'value', valueWords(key, value)),
-    fact(group, 'oldValue', oldValue === null ? label('noOldValue') : valueWords(key, oldValue)),
+    inspectorFact(group, 'value', valueWords(key, value)),
+    inspectorFact(
+      group,
+      'oldValue',
+      oldValue === null ? inspectorLabel('noOldValue') : valueWords(key, oldValue),
+    ),
     // A prewrite's lock has no commit ts yet. Its row will be decoded with the newest schema at its commit, so use the newest now.
     ...mountingFacts(group, key, value, phase === 'prewrite' ? TS_MAX : commitTs - 1, catalogue),
   );
@@ -59,23 +68,24 @@ function mountingFacts(
   catalogue: Catalogue,
 ): InspectionFact[] {
   const id = tableOfKey(key);
-  const last = lastDefinition(catalogue, id);
-  if (value === null || !isRow(value) || last === undefined) return [];
+  const last = lastTableDefinition(catalogue, id);
+  if (value === null || !isEncodedRow(value) || last === undefined) return [];
   const hex = Array.from(value.slice(0, BYTES_MAX), (byte) =>
     byte.charCodeAt(0).toString(16).padStart(2, '0'),
   );
-  const bytes = fact(group, 'bytes', `${hex.join(' ')}${value.length > BYTES_MAX ? ' …' : ''}`);
+  const bytes = inspectorFact(group, 'bytes', `${hex.join(' ')}${value.length > BYTES_MAX ? ' …' : ''}`);
   const table = tableAt(catalogue, id, ts);
-  if (table === null) return [bytes, fact(group, 'schema', ['inspect.no-schema', last.name, id], 'mounter')];
+  if (table === null)
+    return [bytes, inspectorFact(group, 'schema', ['inspect.no-schema', last.name, id], 'mounter')];
   const since = table.changedTs === undefined ? null : formatTs(table.changedTs);
   const stored = storedColumns(value);
   const cells = decodeRow(table, value);
   return [
     bytes,
-    fact(group, 'schema', ['inspect.schema', table.name, id, since], 'mounter'),
+    inspectorFact(group, 'schema', ['inspect.schema', table.name, id, since], 'mounter'),
     ...table.columns.map((column, i) => {
       const cell = String(cells[i] ?? 'NULL');
-      return fact(
+      return inspectorFact(
         group,
         ['inspect.column', column.name],
         stored.has(column.id) ? cell : ['inspect.default', cell],
@@ -86,6 +96,6 @@ function mountingFacts(
 
 function valueWords(key: string, value: string | null): Phrase {
   const words = readableValue(key, value);
-  if (words === null) return label('deleted');
+  if (words === null) return inspectorLabel('deleted');
   return words.length > VALUE_CHARS_MAX ? `${words.slice(0, VALUE_CHARS_MAX)}…` : words;
 }

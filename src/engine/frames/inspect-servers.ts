@@ -11,8 +11,8 @@ import { clientActor } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { embeddedEtcd, pdOf } from '../servers/pd.ts';
 import { frameOf, tablesRow } from './frame.ts';
-import { fact, label, verbatim, yesOrNo } from './inspection.ts';
-import { isReader } from '../../model/reads.ts';
+import { inspectorFact, inspectorLabel, verbatim, yesOrNo } from './inspection.ts';
+import { isReadClient } from '../../model/reads.ts';
 
 const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
 
@@ -20,25 +20,25 @@ export function clientFacts(process: Process, run: Run): InspectionFact[] {
   const client = clientActor(process);
   const totals = client.totals();
   return [
-    ...(isReader(process.id) ? readerFacts(process, run) : []),
-    ...TOTALS.map((name) => fact('operations', name, totals[name])),
-    ...client.status().map(({ id, says }) => fact('workloads', verbatim(id), says)),
+    ...(isReadClient(process.id) ? readerFacts(process, run) : []),
+    ...TOTALS.map((name) => inspectorFact('operations', name, totals[name])),
+    ...client.status().map(({ id, says }) => inspectorFact('workloads', verbatim(id), says)),
   ];
 }
 
 export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
   const row = pdOf(world, process.id).status();
   return [
-    fact('tso', 'leader', yesOrNo(row.leader), 'leader'),
-    fact('tso', 'lastGranted', formatTs(row.tso), 'TSO'),
-    fact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
+    inspectorFact('tso', 'leader', yesOrNo(row.leader), 'leader'),
+    inspectorFact('tso', 'lastGranted', formatTs(row.tso), 'TSO'),
+    inspectorFact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
     ...embeddedEtcdFacts(process, world),
     ...gcFacts(process, world),
-    ...row.operators.map((says, i) => fact('operators', verbatim(i + 1), says, 'operator')),
+    ...row.operators.map((says, i) => inspectorFact('operators', verbatim(i + 1), says, 'operator')),
     ...(row.leader
       ? pdOf(world, process.id)
           .state.idle(world.now)
-          .map(([name, why]) => fact('nothingToDo', verbatim(name), why))
+          .map(([name, why]) => inspectorFact('nothingToDo', verbatim(name), why))
       : []),
   ];
 }
@@ -50,13 +50,18 @@ export function gcFacts(process: Process, world: World): InspectionFact[] {
   const nowMs = (world.now + world.wallOffsetUs(process)) / US_PER_MS;
   const { safePoint, lifeTimeUs, services } = pd.gcStatus(nowMs);
   return [
-    fact('gc', 'gcSafePoint', safePoint === TS_ZERO ? label('noneYet') : formatTs(safePoint), 'safe point'),
-    fact('gc', 'gcLifeTime', formatDuration(lifeTimeUs)),
+    inspectorFact(
+      'gc',
+      'gcSafePoint',
+      safePoint === TS_ZERO ? inspectorLabel('noneYet') : formatTs(safePoint),
+      'safe point',
+    ),
+    inspectorFact('gc', 'gcLifeTime', formatDuration(lifeTimeUs)),
     ...services.map(({ service, ts }) =>
-      fact(
+      inspectorFact(
         'serviceSafePoints',
         verbatim(service),
-        ts === TS_ZERO ? label('keepsAll') : formatTs(ts),
+        ts === TS_ZERO ? inspectorLabel('keepsAll') : formatTs(ts),
         'safe point',
       ),
     ),
@@ -68,10 +73,10 @@ export function etcdFacts(_: Process, { world }: Run): InspectionFact[] {
   return row === null
     ? []
     : [
-        fact('etcd', 'revision', row.revision),
-        fact('etcd', 'leases', row.leases, 'lease'),
-        fact('election', 'owner', row.owner ?? label('nobody'), 'owner'),
-        fact('election', 'leaseLeft', formatDuration(row.ownerLeaseLeftUs), 'lease'),
+        inspectorFact('etcd', 'revision', row.revision),
+        inspectorFact('etcd', 'leases', row.leases, 'lease'),
+        inspectorFact('election', 'owner', row.owner ?? inspectorLabel('nobody'), 'owner'),
+        inspectorFact('election', 'leaseLeft', formatDuration(row.ownerLeaseLeftUs), 'lease'),
       ];
 }
 
@@ -79,10 +84,12 @@ export function consumerFacts({ id }: Process, run: Run): InspectionFact[] {
   const reader = frameOf(run).targets.find((target) => target.reader?.process === id)?.reader;
   if (reader === undefined || reader === null) return [];
   return [
-    fact('data', 'rows', reader.rows),
-    fact('data', 'duplicates', reader.repeated),
-    fact('data', 'outOfOrder', reader.backwards),
-    ...(run.scenario.cluster.tables === undefined ? [] : [fact('data', 'beforeDdl', reader.beforeDdl)]),
+    inspectorFact('data', 'rows', reader.rows),
+    inspectorFact('data', 'duplicates', reader.repeated),
+    inspectorFact('data', 'outOfOrder', reader.backwards),
+    ...(run.scenario.cluster.tables === undefined
+      ? []
+      : [inspectorFact('data', 'beforeDdl', reader.beforeDdl)]),
   ];
 }
 
@@ -93,20 +100,21 @@ export function consumerFacts({ id }: Process, run: Run): InspectionFact[] {
 export function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
   const row = frameOf(run).streams.find(({ processes }) => processes.some((each) => each.id === id));
   if (row === undefined) return [];
-  if (kind === 'stream-frontend') return [fact('process', 'statement', row.running || label('none'))];
+  if (kind === 'stream-frontend')
+    return [inspectorFact('process', 'statement', row.running || inspectorLabel('none'))];
   if (kind === 'stream-meta')
-    return row.views.map(({ name, process }) => fact('views', verbatim(name), process));
+    return row.views.map(({ name, process }) => inspectorFact('views', verbatim(name), process));
   return row.views
     .filter(({ process }) => process === id)
-    .map(({ name, sql }) => fact('views', verbatim(name), sql));
+    .map(({ name, sql }) => inspectorFact('views', verbatim(name), sql));
 }
 
 function embeddedEtcdFacts({ id, health }: Process, world: World): InspectionFact[] {
   const etcd = embeddedEtcd(world, id);
   if (etcd === null || health === 'down') return [];
   return [
-    fact('etcd', 'leader', etcd.leader === '' ? label('nobody') : etcd.leader, 'leader'),
-    fact('etcd', 'revision', etcd.revision, 'etcd'),
+    inspectorFact('etcd', 'leader', etcd.leader === '' ? inspectorLabel('nobody') : etcd.leader, 'leader'),
+    inspectorFact('etcd', 'revision', etcd.revision, 'etcd'),
   ];
 }
 
@@ -114,26 +122,31 @@ export function captureFacts(process: Process, run: Run): InspectionFact[] {
   const { capture } = captureActor(process).status();
   if (process.health === 'down') return [];
   const facts = [
-    fact('capture', 'identity', capture.capture === '' ? label('notRegistered') : capture.capture, 'capture'),
-    fact('capture', 'owner', yesOrNo(capture.owner), 'owner'),
-    fact('capture', 'sorterRows', capture.sorterDepth, 'sorter'),
-    fact('capture', 'sorterGate', formatTs(capture.gateTs), 'resolved ts'),
-    fact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
-    fact('capture', 'rowsPerSecond', capture.eventsPerS),
+    inspectorFact(
+      'capture',
+      'identity',
+      capture.capture === '' ? inspectorLabel('notRegistered') : capture.capture,
+      'capture',
+    ),
+    inspectorFact('capture', 'owner', yesOrNo(capture.owner), 'owner'),
+    inspectorFact('capture', 'sorterRows', capture.sorterDepth, 'sorter'),
+    inspectorFact('capture', 'sorterGate', formatTs(capture.gateTs), 'resolved ts'),
+    inspectorFact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
+    inspectorFact('capture', 'rowsPerSecond', capture.eventsPerS),
   ];
   const catalogue = tablesRow(run)?.catalogue;
   for (const span of capture.spans) {
     const group = verbatim(`${span.changefeed} ${nameOfSpan(catalogue, span.span) ?? span.span}`);
     facts.push(
-      fact(group, 'state', span.tableState, 'replication set'),
-      fact(
+      inspectorFact(group, 'state', span.tableState, 'replication set'),
+      inspectorFact(
         group,
         'regionsInitialized',
         ['inspect.part-of', span.regionsInitialized, span.regions],
         'INITIALIZED',
       ),
-      fact(group, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
-      fact(group, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
+      inspectorFact(group, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
+      inspectorFact(group, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
     );
   }
   return facts;

@@ -7,7 +7,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { hasDisk, storeActor } from '../servers/stores.ts';
-import { fact, label, importedClusterFacts, verbatim } from './inspection.ts';
+import { inspectorFact, inspectorLabel, importedClusterFacts, verbatim } from './inspection.ts';
 import { offerAction } from './offer.ts';
 
 /** The most Regions for which the inspector explains why they are still on a leaving store. The first few are enough. */
@@ -17,16 +17,20 @@ export function storeFacts(process: Process, run: Run): InspectionFact[] {
   const { store } = storeActor(process).status(run.world.now);
   return [
     ...standingFacts(process, run),
-    fact('disk', 'slowScore', store.slowScore),
-    fact('store', 'peers', store.peers, 'peer'),
-    fact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
-    fact('store', 'diskQueue', store.raftLogQueue),
-    fact('store', 'applyQueue', store.applyQueue, 'applied'),
-    fact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),
-    fact('timestamps', 'next', formatTs(store.clockTs), 'causal timestamp'),
-    fact('timestamps', 'behindPd', behind(store.clockTs, run), 'causal timestamp'),
-    fact('timestamps', 'leftInTheCache', store.tsCached, 'CausalTsProvider'),
-    fact('writes', 'prePropose', store.preProposeUs === null ? '—' : formatDuration(store.preProposeUs)),
+    inspectorFact('disk', 'slowScore', store.slowScore),
+    inspectorFact('store', 'peers', store.peers, 'peer'),
+    inspectorFact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
+    inspectorFact('store', 'diskQueue', store.raftLogQueue),
+    inspectorFact('store', 'applyQueue', store.applyQueue, 'applied'),
+    inspectorFact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),
+    inspectorFact('timestamps', 'next', formatTs(store.clockTs), 'causal timestamp'),
+    inspectorFact('timestamps', 'behindPd', behind(store.clockTs, run), 'causal timestamp'),
+    inspectorFact('timestamps', 'leftInTheCache', store.tsCached, 'CausalTsProvider'),
+    inspectorFact(
+      'writes',
+      'prePropose',
+      store.preProposeUs === null ? '—' : formatDuration(store.preProposeUs),
+    ),
   ];
 }
 
@@ -46,22 +50,23 @@ function standingFacts(process: Process, { world, scenario }: Run): InspectionFa
   if (standing === null) return [];
   const facts = [
     ...importedClusterFacts(scenario.cluster.stores[store.id - 1]),
-    fact('pd', 'state', standing.state),
+    inspectorFact('pd', 'state', standing.state),
   ];
   const labels = Object.entries(standing.labels).map(([key, value]) => `${key}=${value}`);
-  if (labels.length > 0) facts.push(fact('pd', 'labels', labels.join(', ')));
-  if (standing.evicted) facts.push(fact('pd', 'mayLead', label('no')));
-  if (!hasDisk(process)) facts.push(fact('disk', 'lost', label('yes')));
+  if (labels.length > 0) facts.push(inspectorFact('pd', 'labels', labels.join(', ')));
+  if (standing.evicted) facts.push(inspectorFact('pd', 'mayLead', inspectorLabel('no')));
+  if (!hasDisk(process)) facts.push(inspectorFact('disk', 'lost', inspectorLabel('yes')));
   if (standing.state !== 'Offline') return facts;
   const left = pd.regions().filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
-  facts.push(fact('pd', 'replicasLeft', left.length));
+  facts.push(inspectorFact('pd', 'replicasLeft', left.length));
   for (const { region } of left.slice(0, REGIONS_MAX))
     for (const [name, why] of pd.idleAbout(region.id, world.now))
-      if (name === 'rule-checker') facts.push(fact('stillThere', verbatim(`Region ${region.id}`), why));
+      if (name === 'rule-checker')
+        facts.push(inspectorFact('stillThere', verbatim(`Region ${region.id}`), why));
   return facts;
 }
 
-export function storeActions(store: StoreId, run: Run): OfferedAction[] {
+export function offeredStoreActions(store: StoreId, run: Run): OfferedAction[] {
   const standing = pdOf(run.world).state.storeStanding(store);
   return [
     standing?.state === 'Offline'

@@ -4,7 +4,7 @@ import type { Statement } from '../../model/words/index.ts';
 import type { Process } from '../../sim/process.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../recovery/index.ts';
-import { fact, verbatim } from './inspection.ts';
+import { inspectorFact, verbatim } from './inspection.ts';
 
 /** How many of a partition's newest messages, or of a target's transactions, the inspector shows. */
 const SHOWN_MAX = 12;
@@ -20,7 +20,7 @@ export function brokerFacts(process: Process): InspectionFact[] {
       const from = Math.max(0, log.length - SHOWN_MAX);
       const group = verbatim(`${topic}, partition ${partition}`);
       log.slice(from).forEach(({ key, value }, i) => {
-        facts.push(fact(group, verbatim(`offset ${from + i}`), printable(key + value)));
+        facts.push(inspectorFact(group, verbatim(`offset ${from + i}`), printable(key + value)));
       });
     }
   return facts;
@@ -29,7 +29,9 @@ export function brokerFacts(process: Process): InspectionFact[] {
 /** Lists every file in an object store, with the start of its content. */
 export function objectStoreFacts(process: Process): InspectionFact[] {
   const store = objectStoreActor(process);
-  return store.paths().map((path) => fact('files', verbatim(path), printable(store.bodyOf(path) ?? '')));
+  return store
+    .paths()
+    .map((path) => inspectorFact('files', verbatim(path), printable(store.bodyOf(path) ?? '')));
 }
 
 /** Lists a database's newest transactions as SQL, and its current rows. */
@@ -39,15 +41,15 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
   const txns = server.log
     .slice(from)
     .map(({ statements }, i) =>
-      fact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
+      inspectorFact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
     );
   const rows = server.status().flatMap((table) => [
-    ...definitionFacts(verbatim(`DESCRIBE ${table.name}`), table),
+    ...tableDefinitionFacts(verbatim(`DESCRIBE ${table.name}`), table),
     ...server
       .rows(table.name)
       .slice(0, ROWS_MAX)
       .map(({ id, cells }) =>
-        fact(
+        inspectorFact(
           verbatim(table.name),
           verbatim(id),
           cells
@@ -60,11 +62,14 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
   return [...txns, ...rows];
 }
 
-export function definitionFacts(group: Statement, { columns, indexes, rows }: SqlTableRow): InspectionFact[] {
+export function tableDefinitionFacts(
+  group: Statement,
+  { columns, indexes, rows }: SqlTableRow,
+): InspectionFact[] {
   return [
-    fact(group, 'columns', columns.join(', ')),
-    ...(indexes.length === 0 ? [] : [fact(group, 'indexes', indexes.join(', '))]),
-    fact(group, 'rows', rows),
+    inspectorFact(group, 'columns', columns.join(', ')),
+    ...(indexes.length === 0 ? [] : [inspectorFact(group, 'indexes', indexes.join(', '))]),
+    inspectorFact(group, 'rows', rows),
   ];
 }
 
@@ -73,7 +78,7 @@ export function undoFacts(process: Process): InspectionFact[] {
   const txns = undoSqlOf(process)
     .split('BEGIN;\n')
     .slice(1, 1 + SHOWN_MAX);
-  return txns.map((statements, i) => fact('transactions', verbatim(i + 1), printable(statements)));
+  return txns.map((statements, i) => inspectorFact('transactions', verbatim(i + 1), printable(statements)));
 }
 
 /** Makes bytes printable: replaces control characters such as length prefixes with `·`, keeps line breaks, and shortens long text. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SERVERS } from '../../model/servers.ts';
+import { SERVER_TRAITS } from '../../model/servers.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, playScript, storyOf } from '../testing.ts';
 
@@ -39,7 +39,7 @@ test('every kind of message and of process can be inspected @full', () => {
       expect(engine.inspect(`process:${id}`)?.facts.length, id).toBeGreaterThan(0);
     }
   }
-  expect([...kinds].sort()).toEqual(Object.keys(SERVERS).sort());
+  expect([...kinds].sort()).toEqual(Object.keys(SERVER_TRAITS).sort());
   expect([...labels]).toEqual(expect.arrayContaining(['kv.prewrite', 'pd.register-store', 'sql.execute']));
   expect(labels.size).toBeGreaterThan(80);
 });

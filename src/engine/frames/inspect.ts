@@ -1,21 +1,21 @@
 import type { EntityRef, Inspection, InspectionFact } from '../../model/inspection.ts';
 import type { Phrase } from '../../model/words/index.ts';
-import { formatDuration, formatInstant } from '../../model/time.ts';
+import { formatDuration, formatTimeToUs } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
-import { changefeedCause } from '../causes/changefeed.ts';
-import { RunMoment } from '../causes/run-moment.ts';
+import { changefeedLagCause } from '../causes/changefeed.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
 import { changefeedLagUs } from '../outcome/delivery.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { targetRows } from '../servers/targets.ts';
 import { changefeedRows, tablesRow } from './frame.ts';
-import { familyOf, flightSeq, labelOf } from '../servers/flights.ts';
-import { fact, label, verbatim } from './inspection.ts';
-import { storeActions } from './inspect-store.ts';
+import { messageFamilyOf, messageSeqOfRowId, messageLabelOf } from '../servers/flights.ts';
+import { inspectorFact, inspectorLabel, verbatim } from './inspection.ts';
+import { offeredStoreActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
 import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
 import { rowFacts, cdcRowBatchOf } from './inspect-rows.ts';
-import { definitionFacts } from './inspect-target.ts';
+import { tableDefinitionFacts } from './inspect-target.ts';
 import { storeProcess, isStore, storeActor } from '../servers/stores.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor } from '../servers/captures.ts';
@@ -23,7 +23,7 @@ import { RECOVERY_PD } from '../servers/members.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { gcFacts } from './inspect-servers.ts';
 import { offerAction } from './offer.ts';
-import { SERVER_STATUSES } from './servers.ts';
+import { SERVER_INSPECTORS } from './servers.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
 import { ruleOn } from '../../model/config.ts';
@@ -65,18 +65,18 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   const process = world.process(id);
   const { health, zone, incarnation, kind, cluster } = process;
   const facts: InspectionFact[] = [
-    fact('process', 'health', label(health)),
-    fact('process', 'zone', zone),
-    fact('process', 'starts', incarnation),
-    fact('process', 'wallClock', offset(world.wallOffsetUs(process)), 'clock skew'),
+    inspectorFact('process', 'health', inspectorLabel(health)),
+    inspectorFact('process', 'zone', zone),
+    inspectorFact('process', 'starts', incarnation),
+    inspectorFact('process', 'wallClock', offset(world.wallOffsetUs(process)), 'clock skew'),
   ];
   if (process.fsyncUs !== null)
-    facts.push(fact('disk', 'lastFsync', formatDuration(process.fsyncUs), 'fsync'));
-  if (process.disk.depth > 0) facts.push(fact('disk', 'writesWaiting', process.disk.depth));
+    facts.push(inspectorFact('disk', 'lastFsync', formatDuration(process.fsyncUs), 'fsync'));
+  if (process.disk.depth > 0) facts.push(inspectorFact('disk', 'writesWaiting', process.disk.depth));
   for (const [lane, { depth, asideDepth }] of process.lanes)
-    facts.push(fact('lanes', verbatim(lane), ['inspect.lane', depth, asideDepth]));
-  if (process.held.length > 0) facts.push(fact('process', 'heldWhilePaused', process.held.length));
-  facts.push(...SERVER_STATUSES[kind].facts(process, run));
+    facts.push(inspectorFact('lanes', verbatim(lane), ['inspect.lane', depth, asideDepth]));
+  if (process.held.length > 0) facts.push(inspectorFact('process', 'heldWhilePaused', process.held.length));
+  facts.push(...SERVER_INSPECTORS[kind].facts(process, run));
   const store = isStore(process) ? storeActor(process).status(world.now).store.id : null;
   const name = store === null ? id : `store ${store}`;
   const actions = [
@@ -84,7 +84,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
     offerAction(`restart ${name}`, { do: 'restart', process: id }, run),
     offerAction(`pause ${name}`, { do: 'pause', process: id }, run),
     offerAction(`resume ${name}`, { do: 'resume', process: id }, run),
-    ...(store !== null && cluster === 'upstream' ? storeActions(store, run) : []),
+    ...(store !== null && cluster === 'upstream' ? offeredStoreActions(store, run) : []),
   ];
   if (kind === 'pd' && cluster === 'upstream')
     actions.push(offerAction('make the leader of PD resign', { do: 'resignPd' }, run));
@@ -93,7 +93,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   return {
     ref,
     title: store === null ? id : `Store ${store}`,
-    subtitle: ['inspect.process', kind, cluster, label(health)],
+    subtitle: ['inspect.process', kind, cluster, inspectorLabel(health)],
     facts,
     log: null,
     actions,
@@ -109,24 +109,24 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   // A changefeed keeps its state in etcd while it has no owner.
   const state = stateOfChangefeed(id, run.world) || 'creating';
   const lagUs = changefeedLagUs(run, id);
-  const cause = lagUs === null ? null : changefeedCause(id, lagUs, new RunMoment(run));
+  const cause = lagUs === null ? null : changefeedLagCause(id, lagUs, new CauseSearchContext(run));
   const { config, rules } = run.scenario;
   const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
   const facts = [
-    fact('changefeed', 'state', state),
-    fact('changefeed', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
-    fact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
-    fact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
-    fact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
+    inspectorFact('changefeed', 'state', state),
+    inspectorFact('changefeed', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
+    inspectorFact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
+    inspectorFact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
+    inspectorFact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
     ...gcFacts(run.world.process(row.copiesBack === true ? RECOVERY_PD : pdLeader(run.world)), run.world),
     ...(ruleOn(rules, R_GC_SAFEPOINT)
-      ? [fact('serviceSafePoints', 'updatedEvery', formatDuration(config.ticdc.gcUpdateUs))]
+      ? [inspectorFact('serviceSafePoints', 'updatedEvery', formatDuration(config.ticdc.gcUpdateUs))]
       : []),
     ...(cause === null ? [] : [...cause.chain, cause.says]).map((held, i) =>
-      fact('heldBy', verbatim(i + 1), held),
+      inspectorFact('heldBy', verbatim(i + 1), held),
     ),
     ...row.spans.map(({ span, state: spanState, primary, checkpointTs }) =>
-      fact(
+      inspectorFact(
         'spans',
         verbatim(nameOfSpan(catalogue, span) ?? span),
         ['inspect.span', spanState, primary, formatTs(checkpointTs)],
@@ -152,14 +152,19 @@ function inspectTable(name: string, run: Run): Inspection | null {
   const { id, columns, indexes = [], changedTs } = table;
   const names = columns.map((column) => column.name);
   const downstream = targetRows(run, []).flatMap(({ process, tables: held = [] }) =>
-    held.flatMap((each) => (each.name === name ? definitionFacts(verbatim(process), each) : [])),
+    held.flatMap((each) => (each.name === name ? tableDefinitionFacts(verbatim(process), each) : [])),
   );
   return {
     ref: `table:${name}`,
     title: name,
     subtitle: ['inspect.schema', name, id, changedTs === undefined ? null : formatTs(changedTs)],
     facts: [
-      ...definitionFacts(label('upstream'), { name, columns: names, indexes, rows: tables.rows[id] ?? 0 }),
+      ...tableDefinitionFacts(inspectorLabel('upstream'), {
+        name,
+        columns: names,
+        indexes,
+        rows: tables.rows[id] ?? 0,
+      }),
       ...downstream,
     ],
     log: null,
@@ -169,20 +174,20 @@ function inspectTable(name: string, run: Run): Inspection | null {
 
 function inspectMessage(id: number, run: Run): Inspection | null {
   const { world } = run;
-  const seq = flightSeq(id);
+  const seq = messageSeqOfRowId(id);
   const flight = world.flight(seq);
   if (flight === null) return null;
   const { from, to, message, sentAt, dueAt, cause } = flight;
   const facts = [
-    fact('message', 'number', seq),
-    fact('message', 'kind', message.kind),
-    fact('message', 'family', familyOf(flight, world)),
-    fact('message', 'size', ['inspect.bytes', message.bytes]),
-    fact('way', 'sent', formatInstant(sentAt)),
-    fact('way', 'due', formatInstant(dueAt)),
-    fact('way', 'left', formatDuration(Math.max(0, dueAt - world.now))),
-    fact('way', 'arrives', arrives(flight, world)),
-    fact('cause', 'sentDuring', ['inspect.item', cause]),
+    inspectorFact('message', 'number', seq),
+    inspectorFact('message', 'kind', message.kind),
+    inspectorFact('message', 'family', messageFamilyOf(flight, world)),
+    inspectorFact('message', 'size', ['inspect.bytes', message.bytes]),
+    inspectorFact('way', 'sent', formatTimeToUs(sentAt)),
+    inspectorFact('way', 'due', formatTimeToUs(dueAt)),
+    inspectorFact('way', 'left', formatDuration(Math.max(0, dueAt - world.now))),
+    inspectorFact('way', 'arrives', arrives(flight, world)),
+    inspectorFact('cause', 'sentDuring', ['inspect.item', cause]),
   ];
   const batch = raftBatchOf(message);
   if (batch !== null) facts.push(...raftMessageFacts(batch));
@@ -191,11 +196,11 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   for (const [name, value] of Object.entries(message)) {
     if (name === 'kind' || name === 'bytes' || value === undefined || batch !== null) continue;
     if (rows !== null && (name === 'rows' || name === 'txns')) continue;
-    facts.push(fact('content', verbatim(name), short(value)));
+    facts.push(inspectorFact('content', verbatim(name), short(value)));
   }
   return {
     ref: `message:${id}`,
-    title: labelOf(message),
+    title: messageLabelOf(message),
     subtitle: `${from} → ${to}`,
     facts,
     log: null,
@@ -204,10 +209,10 @@ function inspectMessage(id: number, run: Run): Inspection | null {
 }
 
 function arrives(flight: Delivery, world: World): Phrase {
-  if (flight.fate === 'lost' || flight.fate === 'discarded') return label('getsLost');
+  if (flight.fate === 'lost' || flight.fate === 'discarded') return inspectorLabel('getsLost');
   const prospect = world.prospect(flight);
-  if (prospect === 'waits') return label('hasToWait');
-  return label(prospect === 'arrives' ? 'yes' : 'cannotArrive');
+  if (prospect === 'waits') return inspectorLabel('hasToWait');
+  return inspectorLabel(prospect === 'arrives' ? 'yes' : 'cannotArrive');
 }
 
 const CONTENT_CHARS_MAX = 200;
@@ -218,5 +223,7 @@ function short(value: unknown): string {
 }
 
 function offset(us: number): Phrase {
-  return us === 0 ? label('clockRight') : ['inspect.clock-offset', formatDuration(Math.abs(us)), us > 0];
+  return us === 0
+    ? inspectorLabel('clockRight')
+    : ['inspect.clock-offset', formatDuration(Math.abs(us)), us > 0];
 }

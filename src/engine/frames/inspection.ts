@@ -1,28 +1,28 @@
 import type { InspectionFact } from '../../model/inspection.ts';
 import type { Phrase, Statement } from '../../model/words/index.ts';
-import type { Label } from '../../model/words/inspection.ts';
+import type { InspectorLabelId } from '../../model/words/inspection.ts';
 
 /**
  * Builds one line of the inspector. `group` and `name` are each a label's id or a statement. `term` is the glossary entry that explains the
  * name.
  */
-export function fact(
-  group: Label | Statement,
-  name: Label | Statement,
+export function inspectorFact(
+  group: InspectorLabelId | Statement,
+  name: InspectorLabelId | Statement,
   value: Phrase | number,
   term = '',
 ): InspectionFact {
   return {
-    group: typeof group === 'string' ? label(group) : group,
-    name: typeof name === 'string' ? label(name) : name,
+    group: typeof group === 'string' ? inspectorLabel(group) : group,
+    name: typeof name === 'string' ? inspectorLabel(name) : name,
     value: typeof value === 'number' ? String(value) : value,
     term,
   };
 }
 
-export const label = (id: Label): Statement => ['inspect.label', id];
+export const inspectorLabel = (id: InspectorLabelId): Statement => ['inspect.label', id];
 
-export const yesOrNo = (isSo: boolean): Statement => label(isSo ? 'yes' : 'no');
+export const yesOrNo = (isSo: boolean): Statement => inspectorLabel(isSo ? 'yes' : 'no');
 
 /** Wraps a name that is data, such as a key or a path, and so is the same in every language. */
 export const verbatim = (text: string | number): Statement => ['inspect.verbatim', String(text)];
@@ -33,7 +33,7 @@ export function importedClusterFacts(
 ): InspectionFact[] {
   const { realId, standsFor } = spec;
   return [
-    ...(realId === undefined ? [] : [fact('realCluster', 'realId', realId)]),
-    ...(standsFor === undefined ? [] : [fact('realCluster', 'standsFor', standsFor)]),
+    ...(realId === undefined ? [] : [inspectorFact('realCluster', 'realId', realId)]),
+    ...(standsFor === undefined ? [] : [inspectorFact('realCluster', 'standsFor', standsFor)]),
   ];
 }

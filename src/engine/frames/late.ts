@@ -5,11 +5,11 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import { physicalMs } from '../../model/ts.ts';
-import { lateUsOf } from '../causes/changefeed.ts';
-import { causeOf, isStop } from '../causes/wait-obstacle.ts';
-import { regionLateUs, spanLateUs } from '../causes/lateness.ts';
+import { changefeedLagLimitUs } from '../causes/changefeed.ts';
+import { causeOfObstacle, blocksAllProgress } from '../causes/wait-obstacle.ts';
+import { regionLagLimitUs, spanLagLimitUs } from '../causes/lateness.ts';
 import { pdObstacle } from '../causes/pd.ts';
-import type { RunMoment } from '../causes/run-moment.ts';
+import type { CauseSearchContext } from '../causes/run-moment.ts';
 import { regionLeadership } from '../causes/region.ts';
 import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
 
@@ -25,12 +25,12 @@ const CAUSES_MAX = 32;
  * Flags the late Regions, and adds their causes. A Region without subscribers has no resolved ts, and is late if the changefeed that covers
  * it waits.
  */
-export function markRegions(
+export function markLateRegions(
   rows: readonly RegionRow[],
   coveringCause: (row: RegionRow) => Cause | null,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): RegionRow[] {
-  const lateUs = regionLateUs(at.run.scenario);
+  const lateUs = regionLagLimitUs(at.run.scenario);
   let explained = 0;
   return rows.map((row) => {
     const isSubscribed = physicalMs(row.resolvedTs) > 0;
@@ -42,14 +42,14 @@ export function markRegions(
     const { leader, lost } = regionLeadership(region, at);
     if (leader !== null && !isSubscribed) return { ...row, isLate: true, cause: covering };
     const found = leader === null ? lost : resolvedTsObstacle(leader, region, at);
-    return { ...row, isLate: true, cause: causeOf(found, at.world.now - at.ageUs(row.resolvedTs)) };
+    return { ...row, isLate: true, cause: causeOfObstacle(found, at.world.now - at.ageUs(row.resolvedTs)) };
   });
 }
 
-export function markChangefeeds(
+export function markLateChangefeeds(
   rows: readonly ChangefeedRow[],
   waiting: ReadonlyMap<ChangefeedId, Cause>,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): ChangefeedRow[] {
   return rows.map((row) => {
     const cause = waiting.get(row.id);
@@ -62,22 +62,24 @@ export function markChangefeeds(
         innermostChainLink(cause, 'via.ddl') !== undefined && {
           ddl: { ...row.ddl, pending: row.ddl.pending.map((each) => ({ ...each, runningUs: null })) },
         }),
-      spans: row.spans.map((span) => marked(span, at.ageUs(span.checkpointTs) > lateUsOf(row.id, at))),
+      spans: row.spans.map((span) =>
+        marked(span, at.ageUs(span.checkpointTs) > changefeedLagLimitUs(row.id, at)),
+      ),
     };
   });
 }
 
-export function markCaptures(
+export function markLateCaptures(
   rows: readonly CaptureRow[],
   waiting: ReadonlyMap<ChangefeedId, Cause>,
-  at: RunMoment,
+  at: CauseSearchContext,
 ): CaptureRow[] {
-  const lateUs = spanLateUs(at.run.scenario);
+  const lateUs = spanLagLimitUs(at.run.scenario);
   return rows.map((row) => ({
     ...row,
     spans: row.spans.map((span) => {
       if (!waiting.has(span.changefeed)) return span;
-      const isCheckpointLate = at.ageUs(span.checkpointTs) > lateUsOf(span.changefeed, at);
+      const isCheckpointLate = at.ageUs(span.checkpointTs) > changefeedLagLimitUs(span.changefeed, at);
       return marked(
         isCheckpointLate ? { ...span, isCheckpointLate } : span,
         at.ageUs(span.resolvedTs) > lateUs,
@@ -86,7 +88,7 @@ export function markCaptures(
   }));
 }
 
-export function markViews(streams: readonly StreamRow[], delivery: readonly Delivery[]): StreamRow[] {
+export function markLateViews(streams: readonly StreamRow[], delivery: readonly Delivery[]): StreamRow[] {
   return streams.map((stream) => ({
     ...stream,
     views: stream.views.map((view) => {
@@ -97,9 +99,9 @@ export function markViews(streams: readonly StreamRow[], delivery: readonly Deli
   }));
 }
 
-export function pdCause(at: RunMoment): Cause | null {
+export function pdOutageCause(at: CauseSearchContext): Cause | null {
   const found = at.isDisturbed ? pdObstacle(at) : null;
-  return isStop(found) ? causeOf(found, at.world.now) : null;
+  return blocksAllProgress(found) ? causeOfObstacle(found, at.world.now) : null;
 }
 
 function marked<Row>(row: Row, isLate: boolean): Row {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { setPaths } from '../../scenario/document/set.ts';
+import { setScenarioFields } from '../../scenario/document/set.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
 test('the locks that a dead client left are on the tide and in the detail of their Region, and count', () => {
@@ -22,7 +22,7 @@ test('the locks that a dead client left are on the tide and in the detail of the
 });
 
 test('workloads are dealt out to all clients, and the report counts what each of them did', () => {
-  const scenario = setPaths(storyOf('txn-bank'), ['cluster.clients=2']);
+  const scenario = setScenarioFields(storyOf('txn-bank'), ['cluster.clients=2']);
   if (!scenario.ok) throw new Error(scenario.error);
   const [bank] = scenario.value.workload;
   if (bank?.kind !== 'bank') throw new Error('no bank');

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { Action } from '../../model/command.ts';
 import { describe as inWords } from '../../model/describe.ts';
-import { engineAt, engineOf, FIRST_LIGHT, SHORT_STORY } from '../testing.ts';
+import { engineAt, engineOf, FULL_CLUSTER_SCENARIO, SHORT_STORY } from '../testing.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
 
 test('a step is one item, one message or one raft tick', () => {
-  const engine = engineAt(FIRST_LIGHT, S);
+  const engine = engineAt(FULL_CLUSTER_SCENARIO, S);
   const { events } = engine;
   engine.step('event');
   expect(engine.events).toBe(events + 1);
@@ -23,7 +23,7 @@ test('a step is one item, one message or one raft tick', () => {
 });
 
 test('the frame has every part, within 64 kB, and flights are inside their time', () => {
-  const engine = engineAt(FIRST_LIGHT, 3 * S);
+  const engine = engineAt(FULL_CLUSTER_SCENARIO, 3 * S);
   const frame = engine.frame();
   expect(frame.regions.filter((region) => region.cluster === 'upstream')).toHaveLength(6);
   expect(frame.regions.filter((region) => region.cluster === 'recovery')).toHaveLength(1);
@@ -107,7 +107,7 @@ test('the log is pulled by window and filter, newest last', () => {
 });
 
 test('each kind of thing can be inspected, with actions and reasons', () => {
-  const engine = engineAt(FIRST_LIGHT, 3 * S);
+  const engine = engineAt(FULL_CLUSTER_SCENARIO, 3 * S);
   const region = engine.inspect('region:2');
   expect(region?.title).toBe('Region 2');
   expect(region?.log?.rows).toHaveLength(3);
@@ -115,7 +115,7 @@ test('each kind of thing can be inspected, with actions and reasons', () => {
   expect(region?.log?.rows.filter((row) => row.progress !== null)).toHaveLength(2);
   expect(region?.log?.rows.every((row) => row.terms.some((term) => term > 0))).toBe(true);
   const offered = (ref: string, wanted: Action) =>
-    engine.inspect(ref)?.actions.find(({ action }) => samePlain(action, wanted));
+    engine.inspect(ref)?.actions.find(({ action }) => isDeepEqual(action, wanted));
   expect(offered('region:2', { do: 'splitRegion', region: 2 })?.impossible).toBeNull();
   const leader = engine.frame().regions.find((row) => row.id === 2)?.leader ?? 0;
   expect(offered('region:2', { do: 'transferLeader', region: 2, store: leader })?.impossible).toEqual([
@@ -154,7 +154,7 @@ test('each kind of thing can be inspected, with actions and reasons', () => {
 });
 
 test('looking changes nothing', () => {
-  const engine = engineOf(FIRST_LIGHT);
+  const engine = engineOf(FULL_CLUSTER_SCENARIO);
   for (let moment = 0; moment <= 3 * S; moment += 100 * MS) {
     engine.advance(moment);
     engine.frame();
@@ -162,5 +162,5 @@ test('looking changes nothing', () => {
     engine.series(0, moment, 10);
     engine.report();
   }
-  expect(engine.fingerprint).toBe(engineAt(FIRST_LIGHT, 3 * S).fingerprint);
+  expect(engine.fingerprint).toBe(engineAt(FULL_CLUSTER_SCENARIO, 3 * S).fingerprint);
 });

@@ -1,11 +1,11 @@
-import type { RegionRow, RelayingRow } from '../../model/frame.ts';
+import type { RegionRow, FollowerRelayRow } from '../../model/frame.ts';
 import type { World } from '../../sim/world.ts';
 import type { LogRead } from '../../systems/tikv/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { storeActor, storeOf, storeProcess } from '../servers/stores.ts';
 
 /** What the leader of one Region, and the followers that relay its entries within their zones (agents), are doing now. */
-export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): RelayingRow {
+export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): FollowerRelayRow {
   const idOf = (process: string) => storeActor(world.process(process)).storeId;
   const messages = world
     .flights()

@@ -4,7 +4,7 @@ import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { WrittenFile } from '../api.ts';
 import { safePath } from '../export/safe-path.ts';
-import { brokerFiles, objectStoreFiles, sqlServerFiles, undoFiles } from '../export/written.ts';
+import { brokerFiles, objectStoreFiles, sqlServerFiles, undoSqlFiles } from '../export/written.ts';
 import type { Run } from '../run/run.ts';
 import {
   captureFacts,
@@ -25,7 +25,7 @@ interface ServerStatus {
 }
 
 /** The inspector facts and exported files of each kind of server. */
-export const SERVER_STATUSES: Readonly<Record<ProcessKind, ServerStatus>> = {
+export const SERVER_INSPECTORS: Readonly<Record<ProcessKind, ServerStatus>> = {
   client: { facts: clientFacts, files: null },
   pd: { facts: pdFacts, files: null },
   store: { facts: storeFacts, files: null },
@@ -34,7 +34,7 @@ export const SERVER_STATUSES: Readonly<Record<ProcessKind, ServerStatus>> = {
   broker: { facts: brokerFacts, files: brokerFiles },
   'object-store': { facts: objectStoreFacts, files: objectStoreFiles },
   'sql-server': { facts: sqlServerFacts, files: sqlServerFiles },
-  'recovery-tool': { facts: undoFacts, files: undoFiles },
+  'recovery-tool': { facts: undoFacts, files: undoSqlFiles },
   consumer: { facts: consumerFacts, files: null },
   'stream-meta': { facts: streamFacts, files: null },
   'stream-compute': { facts: streamFacts, files: null },
@@ -44,7 +44,7 @@ export const SERVER_STATUSES: Readonly<Record<ProcessKind, ServerStatus>> = {
 /** Returns the files of all servers, in one folder per server. Every path is made safe here. */
 export function writtenFilesIn(world: World): readonly WrittenFile[] {
   return [...world.allProcesses()].flatMap((process) =>
-    (SERVER_STATUSES[process.kind].files?.(process) ?? []).map(({ path, text }) => ({
+    (SERVER_INSPECTORS[process.kind].files?.(process) ?? []).map(({ path, text }) => ({
       path: safePath(`${process.id}/${path}`),
       text,
     })),

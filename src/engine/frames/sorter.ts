@@ -19,7 +19,7 @@ type Table = NonNullable<ReturnType<CaptureActor['tableAt']>>;
  * Selects the trace records that the sorter view needs besides the capture's state: rows still on their way to it, and rows that its sink
  * has written.
  */
-export const SORTER_FILTER: Omit<TraceFilter, 'before'> = {
+export const SORTER_TRACE_FILTER: Omit<TraceFilter, 'before'> = {
   kinds: ['txn.commit-proposed', 'raw.proposed', 'sink.wrote'],
   limit: 4_000,
   region: null,
@@ -43,7 +43,7 @@ interface Change extends ReadableChange {
   readonly state: SorterRow['state'] | 'written';
 }
 
-/** Returns the sorter view of the span that contains the user key `key`. `trace` is the result of {@link SORTER_FILTER}. */
+/** Returns the sorter view of the span that contains the user key `key`. `trace` is the result of {@link SORTER_TRACE_FILTER}. */
 export function sorterViewOf(
   run: Run,
   changefeed: ChangefeedId,

@@ -5,16 +5,22 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery, QueueItem } from '../../sim/item.ts';
-import { isLoss, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
+import { isLossForecast, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
-import { familyOf, labelOf, batchPartFor, regionOf, shapeOf } from '../servers/flights.ts';
+import {
+  messageFamilyOf,
+  messageLabelOf,
+  raftBatchPartForRegion,
+  regionOfMessage,
+  messageShapeOf,
+} from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
 
 /** The most items in a space-time diagram. More would be unreadable, and slow to send to the page. */
 export const SPACETIME_ITEMS_MAX = 12_000;
 
 /** Options for how a space-time diagram describes messages. */
-export interface MessageView {
+export interface MessageDisplayOptions {
   /** A Raft batch that contains a message for this Region is shown as that message. */
   readonly region: RegionId;
   readonly contentOf?: ((message: Message) => MessageContent) | undefined;
@@ -64,12 +70,12 @@ const NOTABLE: ReadonlySet<TraceKind> = new Set<TraceKind>([
  * Replays `[from, to]`, but not beyond `known`, and returns the handled items as a space-time diagram. `run` must be a disposable copy that
  * is before `from`.
  */
-export function spaceTimeOf(
+export function buildSpaceTimeDiagram(
   run: Run,
   from: SimTime,
   to: SimTime,
   known: SimTime,
-  view: MessageView,
+  view: MessageDisplayOptions,
 ): SpaceTime {
   if (from > 0 && run.world.now < from) run.advance(from - 1, Infinity);
   const items: SpaceTimeItem[] = [];
@@ -80,7 +86,7 @@ export function spaceTimeOf(
   const until = Math.min(to, known);
   const note = (item: QueueItem, prospect: DeliveryForecast) =>
     items.push(itemOf(item, run.world, prospect, view));
-  while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNext(run, note));
+  while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNextQueueItem(run, note));
   const cut = items.length >= SPACETIME_ITEMS_MAX;
   const { world } = run;
   return {
@@ -100,7 +106,10 @@ export function spaceTimeOf(
 }
 
 /** Takes one step of a run, and passes the queue item that it handled, if any, to `note`. False once the run has ended. */
-export function handleNext(run: Run, note: (item: QueueItem, prospect: DeliveryForecast) => void): boolean {
+export function handleNextQueueItem(
+  run: Run,
+  note: (item: QueueItem, prospect: DeliveryForecast) => void,
+): boolean {
   const { world } = run;
   const next = world.nextAt === run.nextAt ? world.nextItem() : null;
   const prospect = next?.type === 'deliver' ? world.prospect(next) : 'arrives';
@@ -111,7 +120,12 @@ export function handleNext(run: Run, note: (item: QueueItem, prospect: DeliveryF
   return true;
 }
 
-function itemOf(item: QueueItem, world: World, prospect: DeliveryForecast, view: MessageView): SpaceTimeItem {
+function itemOf(
+  item: QueueItem,
+  world: World,
+  prospect: DeliveryForecast,
+  view: MessageDisplayOptions,
+): SpaceTimeItem {
   const { seq, cause } = item;
   const common = { seq, cause, at: world.now, process: item.to };
   if (item.type === 'deliver')
@@ -132,10 +146,10 @@ function messageOf(
   flight: Delivery,
   world: World,
   prospect: DeliveryForecast,
-  { region, contentOf }: MessageView,
+  { region, contentOf }: MessageDisplayOptions,
 ): SpaceTimeMessage {
   const { seq, cause, from, to, sentAt, dueAt } = flight;
-  const message = batchPartFor(flight.message, region);
+  const message = raftBatchPartForRegion(flight.message, region);
   return {
     seq,
     cause,
@@ -143,12 +157,12 @@ function messageOf(
     to,
     sentAt,
     dueAt,
-    label: labelOf(message),
-    family: familyOf(flight, world),
-    shape: shapeOf(message),
-    region: regionOf(message),
+    label: messageLabelOf(message),
+    family: messageFamilyOf(flight, world),
+    shape: messageShapeOf(message),
+    region: regionOfMessage(message),
     bytes: message.bytes,
-    dropped: isLoss(prospect),
+    dropped: isLossForecast(prospect),
     ...(prospect === 'waits' && { waits: true }),
     ...(contentOf !== undefined && { content: contentOf(message) }),
   };

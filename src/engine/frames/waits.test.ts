@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Frame } from '../../model/frame.ts';
-import { engineAt, engineOf, FIRST_LIGHT, storyOf } from '../testing.ts';
+import { engineAt, engineOf, FULL_CLUSTER_SCENARIO, storyOf } from '../testing.ts';
 
 const MS = 1_000;
 
@@ -11,7 +11,7 @@ function frameAt(id: string, ms: number): Frame {
 }
 
 test('a healthy cluster waits for nothing, also while it starts', () => {
-  const engine = engineOf(FIRST_LIGHT, false);
+  const engine = engineOf(FULL_CLUSTER_SCENARIO, false);
   for (let at = 0; at < 3_000 * MS; at += at < 20 * MS ? MS : 37 * MS) {
     engine.advance(at);
     const { timers, rounds } = engine.frame();
@@ -78,7 +78,7 @@ test.each([
 });
 
 test('a replica that has not applied a split shows its own range', () => {
-  const engine = engineAt(FIRST_LIGHT, 1_000 * MS);
+  const engine = engineAt(FULL_CLUSTER_SCENARIO, 1_000 * MS);
   const before = engine.frame().regions.find(({ id }) => id === 1);
   engine.act({ do: 'kill', process: 'store-3' });
   engine.act({ do: 'splitRegion', region: 1, key: 'c' });

@@ -18,7 +18,7 @@ import { pdLeader, pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 
 /** Returns the timers and quorum rounds that the cluster waits for at this moment (`model/waits.ts`). */
-export function waitRows(
+export function pendingTimersAndQuorums(
   run: Run,
   regions: readonly RegionRow[],
 ): { timers: TimerRow[]; rounds: QuorumRoundRow[] } {

@@ -1,7 +1,13 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { GOLDEN_DIGEST, isReleaseName, RELEASE, RELEASED, VERSION } from '../../model/release.ts';
+import {
+  GOLDEN_DIGEST,
+  isReleaseName,
+  RELEASE_NAME,
+  RELEASED_DIGESTS,
+  VERSION,
+} from '../../model/release.ts';
 
 const readJson = (file: string): unknown => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
 
@@ -15,14 +21,14 @@ function goldenDigest(): string {
 
 test('no golden run changes under a released version', () => {
   const digest = goldenDigest();
-  if (VERSION in RELEASED)
+  if (VERSION in RELEASED_DIGESTS)
     expect(digest, `${VERSION} was released with other runs: raise the version (CONTRIBUTING.md)`).toBe(
-      RELEASED[VERSION],
+      RELEASED_DIGESTS[VERSION],
     );
   expect(GOLDEN_DIGEST, `set GOLDEN_DIGEST in src/model/release.ts to ${digest}`).toBe(digest);
 });
 
 test('the package has the same version, and a link can name it', () => {
   expect(readJson('../../../package.json')).toMatchObject({ version: VERSION });
-  expect(isReleaseName(RELEASE)).toBe(true);
+  expect(isReleaseName(RELEASE_NAME)).toBe(true);
 });

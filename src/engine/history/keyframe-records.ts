@@ -3,9 +3,9 @@ import { ByteReader, ByteWriter } from '../../base/bytes.ts';
 import type { GraphCodec } from '../../base/graph-codec.ts';
 import type { RecordStorage } from '../../base/record-list.ts';
 import type { PackedDelta } from '../../base/pack.ts';
-import { DeltaPacker, unpack } from '../../base/pack.ts';
+import { DeltaPacker, unpackDelta } from '../../base/pack.ts';
 import { ScratchBuffer } from '../../base/scratch-buffer.ts';
-import type { Sections } from '../../base/sections.ts';
+import type { SectionedBytes } from '../../base/sections.ts';
 import { NO_SECTIONS, oneSection } from '../../base/sections.ts';
 import type { Entry } from '../../raft/index.ts';
 import type { CdcRow } from '../../systems/tikv/msg.ts';
@@ -16,7 +16,7 @@ const ROW_FIELDS: readonly (keyof CdcRow)[] = ['key', 'value', 'ts'];
  * The kinds of object that are stored apart from keyframes, log entries and CDC rows, each identified by its field names in order of
  * creation.
  */
-export const RECORD_KINDS: readonly (readonly string[])[] = [ENTRY_FIELDS, ROW_FIELDS];
+export const SHARED_RECORD_SHAPES: readonly (readonly string[])[] = [ENTRY_FIELDS, ROW_FIELDS];
 const ENTRY = 0;
 const ROW_OF_CHANGES = 1;
 /** The placeholder term of a record that is not a log entry. It is never read. */
@@ -45,7 +45,7 @@ interface Block {
 
 interface Unpacked {
   readonly room: ScratchBuffer;
-  readonly block: Sections;
+  readonly block: SectionedBytes;
   /** The offset of each record in the block. The array may be longer than the number of records. */
   readonly starts: Uint32Array;
 }
@@ -145,7 +145,7 @@ export class KeyframeRecords implements RecordStorage {
     return must(this.blocks[low], 'block of a record');
   }
 
-  private sectionsOf(block: Block | null): Sections {
+  private sectionsOf(block: Block | null): SectionedBytes {
     return block === null ? NO_SECTIONS : this.unpack(block).block;
   }
 
@@ -154,7 +154,7 @@ export class KeyframeRecords implements RecordStorage {
     if (known !== undefined) return known;
     const base = this.sectionsOf(block.base);
     const { room, starts: old } = this.giveUpOldest() ?? { room: new ScratchBuffer(), starts: NO_STARTS };
-    const records = unpack(block.packed, base, room);
+    const records = unpackDelta(block.packed, base, room);
     const unpacked = { room, block: records, starts: startsIn(records.bytes, old) };
     this.unpacked.set(block, unpacked);
     return unpacked;

@@ -1,7 +1,7 @@
 import type { PackedDelta } from '../../base/pack.ts';
-import { DeltaPacker, unpack } from '../../base/pack.ts';
+import { DeltaPacker, unpackDelta } from '../../base/pack.ts';
 import { ScratchBuffer } from '../../base/scratch-buffer.ts';
-import type { Sections } from '../../base/sections.ts';
+import type { SectionedBytes } from '../../base/sections.ts';
 import { NO_SECTIONS } from '../../base/sections.ts';
 
 /**
@@ -34,9 +34,9 @@ export class PackedStates<About> {
   private readonly kept: PackedState<About>[] = [];
   private packedBytes = 0;
   /** Caches the state that was unpacked last: reads tend to stay close together, and the next state is stored as a delta from it. */
-  private unpacked: { readonly of: PackedState<About>; readonly state: Sections } | null = null;
+  private unpacked: { readonly of: PackedState<About>; readonly state: SectionedBytes } | null = null;
   /** An LRU cache of the unpacked states that are stored in full; the most recently used is last. */
-  private readonly wholes = new Map<PackedState<About>, Sections>();
+  private readonly wholes = new Map<PackedState<About>, SectionedBytes>();
   private readonly room = new ScratchBuffer();
   private readonly packer = new DeltaPacker();
 
@@ -55,7 +55,7 @@ export class PackedStates<About> {
     return this.kept[this.kept.length - 1] ?? null;
   }
 
-  push(about: About, unpacked: Sections): void {
+  push(about: About, unpacked: SectionedBytes): void {
     const { newest } = this;
     const place = newest === null ? 0 : (newest.place + 1) % GROUP_SIZE;
     const base = newest === null ? null : baseFor(place, newest);
@@ -67,11 +67,11 @@ export class PackedStates<About> {
   }
 
   /** Returns the bytes that {@link push} was given for `state`. They are valid until the next call. */
-  unpack(state: PackedState<About> | null): Sections {
+  unpack(state: PackedState<About> | null): SectionedBytes {
     if (state === null) return NO_SECTIONS;
     if (state.base === null) return this.wholeOf(state);
     if (this.unpacked?.of !== state)
-      this.unpacked = { of: state, state: unpack(state.packed, this.unpack(state.base), this.room) };
+      this.unpacked = { of: state, state: unpackDelta(state.packed, this.unpack(state.base), this.room) };
     return this.unpacked.state;
   }
 
@@ -103,9 +103,9 @@ export class PackedStates<About> {
     this.packedBytes += state.packed.bytes.length;
   }
 
-  private wholeOf(state: PackedState<About>): Sections {
+  private wholeOf(state: PackedState<About>): SectionedBytes {
     const { wholes } = this;
-    const whole = wholes.get(state) ?? unpack(state.packed, NO_SECTIONS, new ScratchBuffer());
+    const whole = wholes.get(state) ?? unpackDelta(state.packed, NO_SECTIONS, new ScratchBuffer());
     wholes.delete(state);
     wholes.set(state, whole);
     for (const oldest of wholes.keys()) {

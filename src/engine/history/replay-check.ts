@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 
 const PAGE = 65_536;
@@ -27,7 +27,7 @@ export class ReplayCheck {
     const page = this.pages[Math.floor(place / PAGE)] ?? this.addPage();
     if (n < this.count) {
       if (!isLast || page[place % PAGE] === (word & 0xff)) return false;
-      const what = `record ${n} or one shortly before it, at ${formatMoment(record.at)} (${record.event.kind}: ${JSON.stringify(record.event).slice(0, 200)})`;
+      const what = `record ${n} or one shortly before it, at ${formatTimeToMs(record.at)} (${record.event.kind}: ${JSON.stringify(record.event).slice(0, 200)})`;
       throw new AssertionError(`replay differs from the recorded run at ${what}`);
     }
     if (n !== this.count) throw new AssertionError(`record ${n} follows record ${this.count - 1}`);

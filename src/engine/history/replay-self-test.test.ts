@@ -6,7 +6,7 @@ import { ReplayCheck } from './replay-check.ts';
 import { ReplaySelfTest } from './replay-self-test.ts';
 import type { Run, RunChecker } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { FIRST_LIGHT } from '../testing.ts';
+import { FULL_CLUSTER_SCENARIO } from '../testing.ts';
 
 const KEYFRAMES = 6;
 const SILENT: RunChecker = {
@@ -16,7 +16,7 @@ const SILENT: RunChecker = {
 };
 
 function started(): Run {
-  const run = startRun(FIRST_LIGHT, true);
+  const run = startRun(FULL_CLUSTER_SCENARIO, true);
   if (!run.ok) throw new Error(run.error);
   return run.value;
 }

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { Keyframes } from './keyframes.ts';
 import type { ReplayCheck } from './replay-check.ts';
 import type { Run, RunChecker } from '../run/run.ts';
@@ -33,7 +33,7 @@ export class ReplaySelfTest {
       const isNew = replayCheck.note(record, run.world.fingerprint.short);
       assert(
         !isNew,
-        `a replay went on to record ${record.n} at ${formatMoment(record.at)}, which nothing has recorded`,
+        `a replay went on to record ${record.n} at ${formatTimeToMs(record.at)}, which nothing has recorded`,
       );
     };
     run.advance(now.world.now, now.world.handled - run.world.handled);
@@ -43,7 +43,7 @@ export class ReplaySelfTest {
     if (run.world.traceLength === now.world.traceLength)
       assert(
         run.world.fingerprint.hex() === now.world.fingerprint.hex(),
-        `a replay to ${formatMoment(now.world.now)} differs from the recorded run`,
+        `a replay to ${formatTimeToMs(now.world.now)} differs from the recorded run`,
       );
   }
 }

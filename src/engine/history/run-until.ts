@@ -1,10 +1,10 @@
 import type { RunCondition } from '../../model/condition.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
 import { concernsRegion, involvesProcess, eventHasText } from './trace-store.ts';
 import type { DescribeEvent } from './trace-store.ts';
-import type { Lags } from '../run/monitors.ts';
+import type { ChangefeedLagSample } from '../run/monitors.ts';
 
 /** Detects the record or sample at which the condition of `runUntil` becomes true. */
 export class ConditionWatcher {
@@ -38,12 +38,12 @@ export class ConditionWatcher {
   }
 
   /** Returns true if this sample makes the condition true. */
-  onSample(lags: Lags, at: number): boolean {
+  onSample(lags: ChangefeedLagSample, at: number): boolean {
     const { condition } = this;
     if (this.met !== null || condition.on !== 'lag' || condition.of === 'write') return false;
     const lagUs = condition.of === 'checkpoint' ? lags.checkpointUs : lags.resolvedUs;
     if (lagUs <= condition.aboveMs * US_PER_MS) return false;
-    this.met = `${condition.of} lag ${Math.round(lagUs / US_PER_MS)} ms at ${formatMoment(at)}`;
+    this.met = `${condition.of} lag ${Math.round(lagUs / US_PER_MS)} ms at ${formatTimeToMs(at)}`;
     return true;
   }
 

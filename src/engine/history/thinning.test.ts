@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { indexToDrop } from './thinning.ts';
+import { snapshotIndexToDrop } from './thinning.ts';
 
 /** Returns the positions that remain if a copy is made every `spacing` up to `end`, and at most `max` are kept. */
 function keptOf(max: number, spacing: number, end: number): readonly number[] {
   const places = [0];
   for (let place = spacing; place <= end; place += spacing) {
     places.push(place);
-    while (places.length > max) places.splice(indexToDrop(places, spacing), 1);
+    while (places.length > max) places.splice(snapshotIndexToDrop(places, spacing), 1);
   }
   return places;
 }
@@ -30,7 +30,7 @@ test('the first and the last keyframe are never chosen', () => {
     [0, 999, 1_000],
     [0, 1, 2, 3, 4_000],
   ]) {
-    const found = indexToDrop(places, 8);
+    const found = snapshotIndexToDrop(places, 8);
     expect(found).toBeGreaterThan(0);
     expect(found).toBeLessThan(places.length - 1);
   }

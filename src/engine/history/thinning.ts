@@ -3,7 +3,7 @@
  * for their age, but never the first or last. Gaps thus grow with the square root of the distance from the newest, since most seeks go back
  * a little but any is possible. `spacing` is the gap wanted at the newest end.
  */
-export function indexToDrop(places: readonly number[], spacing: number): number {
+export function snapshotIndexToDrop(places: readonly number[], spacing: number): number {
   const newest = places[places.length - 1] ?? 0;
   let found = 1;
   let least = Infinity;

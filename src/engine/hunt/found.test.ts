@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PlayedRun, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, storyVariantOf } from '../recovery/testing.ts';
 
 const SHORT_LIVES = ['config.pd.gcLifeTimeUs=1s', 'config.store.gcPollUs=250ms'];
 
@@ -190,7 +190,10 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
   const commands = script.map((line) => `at=${line}`);
-  const { engine } = new PlayedRun({ ...variantOf(story, commands, set), stopWhenDrained: false }, seconds);
+  const { engine } = new PlayedRun(
+    { ...storyVariantOf(story, commands, set), stopWhenDrained: false },
+    seconds,
+  );
   expect([engine.violations, engine.refusals, engine.unequalRegions]).toEqual([[], [], []]);
   expect(engine.atRest).toBe(true);
 });
@@ -206,7 +209,7 @@ test('a transaction sends its next heartbeat only when the last one is answered'
     (each) => `workload[0].${each}`,
   );
   const run = new PlayedRun(
-    variantOf('async-commit', script, [...set, 'cluster.splitKeys=[]', 'cluster.changefeeds=[]']),
+    storyVariantOf('async-commit', script, [...set, 'cluster.splitKeys=[]', 'cluster.changefeeds=[]']),
     3,
   );
   const beats = run.all('txn.heart-beat-proposed');
@@ -230,7 +233,7 @@ test('a compare-and-swap that comes before a hybrid clock is set goes on once it
     'cluster.changefeeds=[]',
     'cluster.leaderAz=az-1',
   ];
-  const run = new PlayedRun({ ...variantOf('nemesis-tikv', script, set), stopWhenDrained: false }, 1.9);
+  const run = new PlayedRun({ ...storyVariantOf('nemesis-tikv', script, set), stopWhenDrained: false }, 1.9);
   expect(run.all('client.acked').map(({ key }) => key)).toEqual(['a']);
 });
 
@@ -238,7 +241,7 @@ test('a Region still splits after so many failovers of PD that its ids have pass
   const failovers = Array.from({ length: 12 }, (_, i) => `at=${1 + 3 * i}s resignPd`);
   const script = [...failovers, 'at=40s splitRegion region=1 key=b', 'at=42s splitRegion region=1 key=d'];
   const run = new PlayedRun(
-    { ...variantOf('first-light', script, ['workload=[]']), stopWhenDrained: false },
+    { ...storyVariantOf('first-light', script, ['workload=[]']), stopWhenDrained: false },
     44,
   );
   expect([run.engine.violations, run.engine.refusals]).toEqual([[], []]);

@@ -1,7 +1,7 @@
 import { AssertionError, must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
-import type { Finding, HuntAnswer, HuntJob } from '../../hunt/job.ts';
-import { GOAL_MET } from '../../hunt/job.ts';
+import type { RunFailure, HuntJobResult, HuntJob } from '../../hunt/job.ts';
+import { GOAL_MET_CHECK_ID } from '../../hunt/job.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
@@ -9,9 +9,9 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
-import { firstMarksOf } from '../sweep/marks.ts';
-import { RarePaths } from '../sweep/rare-paths.ts';
-import { refusedIndexesIn, replayableFailure, withRecoveryChecks } from '../sweep/replayable.ts';
+import { trackFirstCoverageHits } from '../sweep/marks.ts';
+import { RareEventCounter } from '../sweep/rare-paths.ts';
+import { refusedCommandIndexes, replayableFailure, withRecoveryChecks } from '../sweep/replayable.ts';
 import { actionCounts, runTrial } from '../sweep/trial.ts';
 import { CHECKS } from '../../checks/index.ts';
 
@@ -20,7 +20,7 @@ const AFTER_FAILURE_US = 2 * US_PER_S;
 const ROUND_END_US = 100 * US_PER_MS;
 
 /** Does one job of the random search for failures: plays the run, and if it fails, a control run with the rules of `job.control`. */
-export function doHuntJob(job: HuntJob): HuntAnswer {
+export function doHuntJob(job: HuntJob): HuntJobResult {
   if (job.toEnd === true) return playToEnd(job);
   const answer = play(job);
   if (!answer.ok || job.control === null) return answer;
@@ -32,7 +32,7 @@ export function doHuntJob(job: HuntJob): HuntAnswer {
 }
 
 /** Plays a run with every check and past the first violation, the only way to learn whether a client would have noticed. */
-function playToEnd({ scenario }: HuntJob): HuntAnswer {
+function playToEnd({ scenario }: HuntJob): HuntJobResult {
   const built = createEngine({ ...scenario, stopOnViolation: false }, { history: false });
   if (!built.ok) return built;
   const engine = built.value;
@@ -63,7 +63,7 @@ function playToEnd({ scenario }: HuntJob): HuntAnswer {
  * Plays one run of the random search for failures. A run with random faults, or one that must become idle, is played by `runTrial`; what
  * that finds is then replayed as a shared link would be.
  */
-function play(job: HuntJob): HuntAnswer {
+function play(job: HuntJob): HuntJobResult {
   const forViolation = job.goal.on === 'violation';
   if (!job.nemesis && !(forViolation && job.scenario.stopWhenDrained)) return replay(job.scenario, job);
   const checks = forViolation ? checksOf(job) : [];
@@ -111,7 +111,7 @@ function held(scenario: ScenarioDoc, { hold }: HuntJob): ScenarioDoc {
   return { ...scenario, untilUs, commands: commands.filter(({ at }) => at <= untilUs) };
 }
 
-function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
+function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
   const forViolation = job.goal.on === 'violation';
   const scenario = { ...given, stopWhenDrained: false };
   const built = createEngine(
@@ -120,9 +120,9 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
   );
   if (!built.ok) return built;
   const engine = built.value;
-  const paths = new RarePaths(scenario, true);
+  const paths = new RareEventCounter(scenario, true);
   engine.onRecord = ({ event }) => paths.observe(event);
-  const marks = firstMarksOf(engine);
+  const marks = trackFirstCoverageHits(engine);
   const finding = findingOf(engine, job);
   const link =
     finding === null
@@ -134,19 +134,19 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
       finding,
       control: null,
       events: engine.events + link.events,
-      refused: refusedIndexesIn(engine),
+      refused: refusedCommandIndexes(engine),
     },
     ...{ actions: actionCounts(engine), paths: paths.tally, marks: [...marks.values()] },
     isJudged: finding !== null || !(engine.state === 'full' || engine.owesRecovery),
   });
 }
 
-function findingOf(engine: Engine, { goal }: HuntJob): Finding | null {
+function findingOf(engine: Engine, { goal }: HuntJob): RunFailure | null {
   const { untilUs } = engine.doc;
   try {
     if (goal.on !== 'violation') {
       const { met } = engine.runUntil(goal, untilUs);
-      return met === null ? null : unstated(GOAL_MET, met, engine.at);
+      return met === null ? null : unstated(GOAL_MET_CHECK_ID, met, engine.at);
     }
     playOut(engine);
   } catch (error) {
@@ -167,11 +167,11 @@ function playOut(engine: Engine): void {
   while (!engine.ended && (engine.owesRecovery || !engine.atRest)) engine.advance(engine.at + US_PER_S);
 }
 
-function unstated(check: string, words: string, at: number): Finding {
+function unstated(check: string, words: string, at: number): RunFailure {
   return { check, says: null, words, at, seenAt: at };
 }
 
-function cut(scenario: ScenarioDoc, { seenAt }: Finding): ScenarioDoc {
+function cut(scenario: ScenarioDoc, { seenAt }: RunFailure): ScenarioDoc {
   const endUs = Math.ceil((seenAt + AFTER_FAILURE_US) / ROUND_END_US) * ROUND_END_US;
   return {
     ...scenario,

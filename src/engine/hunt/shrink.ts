@@ -1,16 +1,20 @@
 import { Shrinker } from '../../hunt/shrink.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Failure } from '../sweep/trial.ts';
+import type { TrialFailure } from '../sweep/trial.ts';
 import { doHuntJob } from './job.ts';
 
 export interface ShrinkResult {
   readonly scenario: ScenarioDoc;
-  readonly failure: Failure;
+  readonly failure: TrialFailure;
   readonly tries: number;
 }
 
 /** Shrinks a failing scenario on this thread, as the random search for failures does with its workers. */
-export function shrink(scenario: ScenarioDoc, failure: Failure, checks?: readonly string[]): ShrinkResult {
+export function shrinkFailingScenario(
+  scenario: ScenarioDoc,
+  failure: TrialFailure,
+  checks?: readonly string[],
+): ShrinkResult {
   const judged = { goal: { on: 'violation' }, checks, control: null } as const;
   const first = doHuntJob({ ...judged, scenario, nemesis: false });
   if (!first.ok || first.value.finding?.check !== failure.id) return { scenario, failure, tries: 1 };

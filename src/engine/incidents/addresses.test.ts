@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replayIncident, WRITERS } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const FOUR = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((zone) => ({ az: zone })) };
 const REUSE = ['1s deleteStore store=1', '3s addStore az=az-1 addressOf=1'];
@@ -38,7 +38,7 @@ describe('a new store at an old address', () => {
         recovery: { az: 'az-3' },
         changefeeds: [{ id: 'cf-1' }],
       },
-      workload: [{ ...WRITERS, endAtUs: '7.5s' }],
+      workload: [{ ...WRITE_ONLY_WORKLOAD, endAtUs: '7.5s' }],
       script: [
         ...REUSE,
         '3.2s deleteStore store=5',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Incident } from './testing.ts';
-import { replayIncident, WRITERS } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const CHANGEFEED = { id: 'cf-1', bdrMode: true };
 const CLUSTER = {
@@ -62,7 +62,7 @@ describe('two clusters copy to each other', () => {
       cluster: {
         changefeeds: [CHANGEFEED, { id: 'mq', sink: 'kafka://broker:9092/t?protocol=open-protocol' }],
       },
-      workload: [HERE, THERE, { ...WRITERS, endAtUs: '3s' }],
+      workload: [HERE, THERE, { ...WRITE_ONLY_WORKLOAD, endAtUs: '3s' }],
     });
     expect(keysOf(run, 'cf-1-back')).toHaveLength(4);
     expect(keysOf(run, 'mq')).toEqual([...keysOf(run, 'cf-1'), ...keysOf(run, 'cf-1-back')].toSorted());

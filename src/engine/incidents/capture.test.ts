@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Incident } from './testing.ts';
-import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const CAPTURED = {
   splitKeys: ['i', 'q'],
@@ -11,7 +11,7 @@ const CAPTURED = {
 
 const captured = ({ cluster, ...incident }: Incident) =>
   replayIncident({
-    workload: [{ ...WRITERS, endAtUs: '6s' }],
+    workload: [{ ...WRITE_ONLY_WORKLOAD, endAtUs: '6s' }],
     ...incident,
     cluster: { ...CAPTURED, ...cluster },
   });
@@ -60,7 +60,9 @@ test('tikv#10117: the scans of a new changefeed hold up a running one, and wait 
   const scanned = (...more: string[]) => {
     const run = captured({
       seconds: 10,
-      workload: [{ ...WRITERS, thinkUs: '20ms', valueBytes: 8_192, startAtUs: '1s', endAtUs: '2s' }],
+      workload: [
+        { ...WRITE_ONLY_WORKLOAD, thinkUs: '20ms', valueBytes: 8_192, startAtUs: '1s', endAtUs: '2s' },
+      ],
       set: ['cdc.scanConcurrency=1', 'cdc.scanBytesPerS=102400'],
       script: [...more, '4s transferLeader region=2 store=1'],
     });

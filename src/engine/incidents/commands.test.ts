@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { variantOf } from '../recovery/testing.ts';
+import { storyVariantOf } from '../recovery/testing.ts';
 import { engineAt, refusalText } from '../testing.ts';
 import { replayIncident } from './testing.ts';
 
@@ -183,7 +183,7 @@ describe('tiflow#6042: a drained capture stays drained', () => {
 test('an order that is open in a keyframe goes on after a seek', () => {
   const script = ['kill process=cdc-owner', PAUSE, 'splitRegion region=1', 'put key=a value=1'];
   const engine = engineAt(
-    variantOf(
+    storyVariantOf(
       'first-light',
       script.map((line) => `at=3s ${line}`),
     ),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
-import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 /** Zone 1 has PD's leader, the Region's leader and the owner. The client is in zone 2. All is on production timers. */
 function played(seconds: number, ...script: string[]) {
@@ -10,7 +10,7 @@ function played(seconds: number, ...script: string[]) {
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
     changefeeds: [{ id: 'cf-1', sink: 'blackhole://' }],
   };
-  return replayIncident({ seconds, realClocks: true, cluster, workload: [WRITERS], script });
+  return replayIncident({ seconds, realClocks: true, cluster, workload: [WRITE_ONLY_WORKLOAD], script });
 }
 
 const cut = (fromMs: number, toMs: number, what = 'partition-az az=az-1') => [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
 
 /** Plays a light bank workload on one capture, whose changefeed gives up after eight seconds of errors. */
 function played(
@@ -15,7 +15,7 @@ function played(
     'config.ticdc.changefeedErrorStuckUs=8s',
     ...more,
   ];
-  return new PlayedRun(variantOf('mq-consumer', commands, set), untilS);
+  return new PlayedRun(storyVariantOf('mq-consumer', commands, set), untilS);
 }
 
 const statesOf = (run: PlayedRun) => run.all('changefeed.state-changed').map(({ state }) => state);
@@ -79,7 +79,7 @@ test('a row that exceeds max-message-bytes fails the changefeed in the end (tifl
 });
 
 test('no alert of TiCDC 8.5 fires while the queue of alerts-fire is down', () => {
-  const run = new PlayedRun(variantOf('alerts-fire', null), 9.9);
+  const run = new PlayedRun(storyVariantOf('alerts-fire', null), 9.9);
   const status = run.engine.scrape().samples.filter(({ name }) => name === 'ticdc_owner_status');
   expect(status.map(({ labels, value }) => [labels['changefeed'], value])).toContainEqual(['cf-queue', 6]);
   expect(run.engine.frame().alerts).toEqual([]);

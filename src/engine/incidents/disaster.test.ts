@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { replayIncident, WRITERS } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 test('a disaster takes the upstream stores and PD in the downstream cluster’s zone too, but no capture there', () => {
   const { engine, all } = replayIncident({
@@ -12,7 +12,7 @@ test('a disaster takes the upstream stores and PD in the downstream cluster’s 
       changefeeds: [{ id: 'cf' }],
       recovery: { az: 'az-1' },
     },
-    workload: [WRITERS],
+    workload: [WRITE_ONLY_WORKLOAD],
     script: ['1s disaster'],
   });
   const running = engine

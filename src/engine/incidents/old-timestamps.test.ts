@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replayIncident, WRITERS } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const EAGER_GC = ['pd.gcLifeTimeUs=1s', 'pd.gcRunIntervalUs=500ms', 'store.gcPollUs=500ms'];
 const BANK = { kind: 'bank', id: 'writer', threads: 1, sumPercent: 0, thinkUs: '50ms', endAtUs: 0 };
@@ -144,7 +144,7 @@ describe('with hybrid clocks a resolved ts holds', () => {
   });
 
   test('for transactions, whose timestamps come from PD', () => {
-    const busy = { ...WRITERS, threads: 4, thinkUs: '2ms', startAtUs: '1s' };
+    const busy = { ...WRITE_ONLY_WORKLOAD, threads: 4, thinkUs: '2ms', startAtUs: '1s' };
     const often = ['causalTs.hlcRefreshUs=50ms', 'cdc.minTsIntervalUs=20ms'];
     const { all } = run([], [busy, { ...BANK, thinkUs: '10ms' }], often);
     expect(all('txn.committed').length).toBeGreaterThan(50);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { refusalText } from '../testing.ts';
 import type { Incident } from './testing.ts';
-import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 /** The workload of these tests. They run on production timers, so the next Region heartbeat is a minute away. */
 
@@ -25,9 +25,9 @@ function afterRestart(script: readonly string[], incident: Partial<Incident> = {
 describe('a single PD that has restarted', () => {
   test.each<[string, Partial<Incident>]>([
     ['no workload', {}],
-    ['cached timestamps', { workload: [WRITERS] }],
-    ['no cache', { workload: [WRITERS], set: ['causalTs.cache=false'] }],
-    ['a hybrid clock', { workload: [WRITERS], set: ['causalTs.generation=hlc'] }],
+    ['cached timestamps', { workload: [WRITE_ONLY_WORKLOAD] }],
+    ['no cache', { workload: [WRITE_ONLY_WORKLOAD], set: ['causalTs.cache=false'] }],
+    ['a hybrid clock', { workload: [WRITE_ONLY_WORKLOAD], set: ['causalTs.generation=hlc'] }],
     ['transactions', { workload: [BANK] }],
   ])('splits, merges, transfers and evicts within 3 s: %s', (_, incident) => {
     const { engine, report, leaders } = afterRestart(
@@ -59,7 +59,10 @@ describe('a single PD that has restarted', () => {
 
 describe('a rolling restart', () => {
   test('pd#3406: kills no leader after PD has restarted', () => {
-    const { all, report } = afterRestart(['6.01s rollingRestart'], { seconds: 35, workload: [WRITERS] });
+    const { all, report } = afterRestart(['6.01s rollingRestart'], {
+      seconds: 35,
+      workload: [WRITE_ONLY_WORKLOAD],
+    });
     expect(all('process.crashed', 6)).toHaveLength(3);
     expect(report.latency.write?.maxMs).toBeLessThan(1_500);
     expect(report.outcome.service.withoutServiceMs).toBeLessThan(1_500);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
 import { refusalText } from '../testing.ts';
-import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const stores = (...zones: number[]) => ({ stores: zones.map((n) => ({ az: `az-${n}` })) });
 const regions = (count: number) => ({
@@ -72,7 +72,7 @@ describe('the leader of PD', () => {
   test('without one, a put fails as soon as its store has no timestamp left', () => {
     const run = replayIncident({
       seconds: 4,
-      workload: [{ ...WRITERS, thinkUs: '5ms' }],
+      workload: [{ ...WRITE_ONLY_WORKLOAD, thinkUs: '5ms' }],
       script: ['1s kill process=pd-1'],
     });
     expect(run.all('client.acked', 1)).not.toEqual([]);
@@ -138,7 +138,7 @@ describe('scheduling', () => {
     const run = replayIncident({
       seconds: 16,
       cluster: stores(1, 2, 3, 3),
-      workload: [{ ...WRITERS, valueBytes: 2_048, endAtUs: '2s' }],
+      workload: [{ ...WRITE_ONLY_WORKLOAD, valueBytes: 2_048, endAtUs: '2s' }],
       set: [REPAIRS, 'pd.operatorTimeoutUs=300ms', 'store.snapshotBytesPerS=1000'],
       script: ['2s kill process=store-3'],
     });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { engineAt } from '../testing.ts';
-import { replayIncident, WRITERS } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
-const QUICK_WRITERS = { ...WRITERS, threads: 4, thinkUs: '20ms' };
+const QUICK_WRITERS = { ...WRITE_ONLY_WORKLOAD, threads: 4, thinkUs: '20ms' };
 const FOUR_STORES = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((zone) => ({ az: zone })) };
 
 describe('leaders', () => {
@@ -21,7 +21,7 @@ describe('leaders', () => {
     const run = replayIncident({
       seconds: 25,
       realClocks: true,
-      workload: [WRITERS],
+      workload: [WRITE_ONLY_WORKLOAD],
       script: [
         '5s fault id=slow fault=stall-lane process=store-1 lane=apply region=1',
         '5.001s splitRegion region=1 key=m',
@@ -37,7 +37,11 @@ describe('leaders', () => {
   });
 
   test('an ordinary election is no outage', () => {
-    const run = replayIncident({ seconds: 8, workload: [WRITERS], script: ['2s kill process=store-1'] });
+    const run = replayIncident({
+      seconds: 8,
+      workload: [WRITE_ONLY_WORKLOAD],
+      script: ['2s kill process=store-1'],
+    });
     expect(run.leaders(2)).toHaveLength(1);
     expect(run.report.warnings).toEqual([]);
   });
@@ -137,7 +141,7 @@ describe('logs and disks', () => {
   test('tikv#14368: a store whose disk lied panics when it is back, and the others serve on', () => {
     const run = replayIncident({
       seconds: 6,
-      workload: [WRITERS],
+      workload: [WRITE_ONLY_WORKLOAD],
       script: [
         '2s fault id=f fault=lying-disk process=store-2',
         '3s kill process=store-2',
@@ -164,7 +168,7 @@ describe('logs and disks', () => {
   test('a disk that lies does no harm without a crash', () => {
     const run = replayIncident({
       seconds: 6,
-      workload: [WRITERS],
+      workload: [WRITE_ONLY_WORKLOAD],
       script: [
         '2s fault id=f fault=lying-disk process=store-2',
         '3s heal id=f',
@@ -179,7 +183,7 @@ describe('logs and disks', () => {
   test('tikv#19626: writes that a leader takes in and never applies count in the report', () => {
     const run = replayIncident({
       seconds: 8,
-      workload: [WRITERS],
+      workload: [WRITE_ONLY_WORKLOAD],
       script: ['2s fault id=f fault=stall-lane process=store-1 lane=apply'],
     });
     expect(run.report.latency.write?.maxMs).toBeLessThan(500);

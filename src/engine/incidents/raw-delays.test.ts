@@ -6,7 +6,7 @@ import { CATALOGUE } from '../../scenario/library/catalogue.ts';
 import { playToEnd } from '../outcome/testing.ts';
 import { storyOf } from '../testing.ts';
 import type { Incident } from './testing.ts';
-import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', endAtUs: 0 };
 const TABLES = { id: 'cf-1', startKey: 't1_r0', sink: 'mysql://root@mysql-1:3306/' };
@@ -33,8 +33,8 @@ describe('on production timers', () => {
   test.each<[string, Partial<Incident>, number]>([
     ['tables pay neither delay', {}, 0],
     ['nor does a changefeed of all keys where there are only tables', { cluster: ALL_KEYS }, 0],
-    ['raw keys pay both', { cluster: ALL_KEYS, workload: [WRITERS] }, 6],
-    ['tables beside raw keys pay for the cache alone', { workload: [BANK, WRITERS] }, 3],
+    ['raw keys pay both', { cluster: ALL_KEYS, workload: [WRITE_ONLY_WORKLOAD] }, 6],
+    ['tables beside raw keys pay for the cache alone', { workload: [BANK, WRITE_ONLY_WORKLOAD] }, 3],
     ['a safe interval that the document sets is obeyed', { set: ['ticdc.safeIntervalUs=5s'] }, 5],
     ['and so is a cache', { set: ['causalTs.allocAheadUs=2s'] }, 2],
   ])('%s', (_, incident, delayS) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
-import { replayIncident, WRITERS, type Incident } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD, type Incident } from './testing.ts';
 
 /** Tests of what TiKV 8.5.5 and client-go were seen to do, on production timers. */
 
@@ -26,7 +26,8 @@ test.each(['fault id=f fault=partition-az az=az-1', 'killAz az=az-1'])(
   'after %s, busy stores elect as soon as after a kill',
   (loss) => {
     const cluster = { splitKeys: ['i', 'q'], pd: { az: 'az-2' }, clientAz: 'az-2' };
-    const after = (what: string) => electedAfter(what, [], { seconds: 30, cluster, workload: [WRITERS] });
+    const after = (what: string) =>
+      electedAfter(what, [], { seconds: 30, cluster, workload: [WRITE_ONLY_WORKLOAD] });
     expect(Math.abs(after(loss) - after('kill process=store-1'))).toBeLessThan(1.1);
   },
 );
@@ -61,7 +62,7 @@ test('a busy Region is not called hibernated while its followers wait', () => {
   const { peers, timers } = replayIncident({
     seconds: 13,
     realClocks: true,
-    workload: [WRITERS],
+    workload: [WRITE_ONLY_WORKLOAD],
     script,
   }).engine.frame();
   expect(peers.map(({ note }) => note)).toEqual(['', '', '']);
@@ -95,7 +96,7 @@ test.each([
     seconds: 8,
     realClocks: true,
     cluster: { splitKeys: ['m'] },
-    workload: [{ ...WRITERS, endAtUs: 2 * US_PER_S }],
+    workload: [{ ...WRITE_ONLY_WORKLOAD, endAtUs: 2 * US_PER_S }],
     set: [`causalTs.generation=${generation}`],
     script: ['3s mergeRegion region=1 target=2'],
   });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
 
 const REMOVE = 'removeChangefeed changefeed=cf-1';
 const CREATE = 'createChangefeed changefeed=cf-1';
@@ -12,7 +12,7 @@ function play(
   off: readonly string[] = [],
 ): PlayedRun {
   const commands = script.map((line) => `at=${line}`);
-  const scenario = variantOf(story, commands, [], off);
+  const scenario = storyVariantOf(story, commands, [], off);
   const run = new PlayedRun({ ...scenario, untilUs: untilS * S, stopWhenDrained: false }, untilS);
   expect(run.engine.refusals).toEqual([]);
   return run;
@@ -23,8 +23,8 @@ const newestCheckpointAt = (run: PlayedRun) => run.all('changefeed.checkpoint').
 
 describe('a removed changefeed owes nothing', () => {
   test('the run drains only after it is gone', () => {
-    const scenario = variantOf('rawkv-case-3-1-split', null);
-    const removal = variantOf('rawkv-case-3-1-split', [`at=1500ms ${REMOVE}`]).commands;
+    const scenario = storyVariantOf('rawkv-case-3-1-split', null);
+    const removal = storyVariantOf('rawkv-case-3-1-split', [`at=1500ms ${REMOVE}`]).commands;
     const commands = [...scenario.commands, ...removal].toSorted((a, b) => a.at - b.at);
     const run = new PlayedRun({ ...scenario, commands }, 10);
     expect(run.violated).toEqual([]);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { deliveryOf } from '../outcome/testing.ts';
-import { replayIncident, WRITERS } from './testing.ts';
+import { deliveryStateById } from '../outcome/testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 /** Tests of incremental scans that take long because their speed is limited. */
 
 const ONE_STORE = { stores: [{ az: 'az-1' }], replicas: 1, captures: [{ az: 'az-1' }] };
-const LONG_VALUES = { ...WRITERS, thinkUs: '20ms', valueBytes: 2_000, endAtUs: '1s' };
+const LONG_VALUES = { ...WRITE_ONLY_WORKLOAD, thinkUs: '20ms', valueBytes: 2_000, endAtUs: '1s' };
 const CREATE = '1s createChangefeed changefeed=new startTs=beginning sink=blackhole://';
 
 test('a scan that waits for a thread is not said to run', () => {
@@ -17,7 +17,7 @@ test('a scan that waits for a thread is not said to run', () => {
     set: ['cdc.scanBytesPerS=5000', 'cdc.scanConcurrency=1'],
     script: [`${CREATE} endKey=u`, '1.5s splitRegion region=2 key=x'],
   });
-  expect(deliveryOf(report.outcome, 'old').cause?.says[0]).toBe('cause.scan-queued');
+  expect(deliveryStateById(report.outcome, 'old').cause?.says[0]).toBe('cause.scan-queued');
 });
 
 test('a scan from timestamp 0 that keeps restarting is named', () => {
@@ -33,7 +33,7 @@ test('a scan from timestamp 0 that keeps restarting is named', () => {
       ),
     ],
   });
-  expect(deliveryOf(report.outcome, 'new').cause?.says).toEqual(['cause.scan', 'store-2', 1]);
+  expect(deliveryStateById(report.outcome, 'new').cause?.says).toEqual(['cause.scan', 'store-2', 1]);
 });
 
 test('the speed limit counts the long values of rows', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { replayIncident, WRITERS } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const EVICTS = 'pd.schedulers=["evict-slow-store","rule-checker","joint-state-checker"]';
 const HANG = '2s fault id=f fault=stall-disk process=store-1';
@@ -9,7 +9,7 @@ function run(script: readonly string[], set: readonly string[] = []) {
     stores: [1, 2, 3, 3].map((n) => ({ az: `az-${n}` })),
     regions: [{ voters: [1, 2, 3], leader: 1 }],
   };
-  return replayIncident({ seconds: 10, cluster, workload: [WRITERS], set, script });
+  return replayIncident({ seconds: 10, cluster, workload: [WRITE_ONLY_WORKLOAD], set, script });
 }
 
 test('a stalled log alone does not stop a light load', () => {
@@ -25,7 +25,7 @@ test('a stalled device does, and the report says what a stock PD would do (tikv#
 test('a slow device delays each batch of applied writes once, however many wait', () => {
   const { all } = replayIncident({
     seconds: 4,
-    workload: [{ ...WRITERS, threads: 26 }],
+    workload: [{ ...WRITE_ONLY_WORKLOAD, threads: 26 }],
     script: ['2s fault id=f fault=slow-disk process=store-1 addUs=50ms io=all'],
   });
   const ms = all('client.acked', 2.1).map(({ latencyUs }) => latencyUs / 1_000);

@@ -4,7 +4,7 @@ import { formatStatement } from '../../model/words/statement.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { tablesInStores } from '../servers/testing.ts';
-import { engineOf, FIRST_LIGHT, storyOf } from '../testing.ts';
+import { engineOf, FULL_CLUSTER_SCENARIO, storyOf } from '../testing.ts';
 import { replayIncident } from './testing.ts';
 
 const MYSQL = 'mysql://root@mysql-1:3306/';
@@ -321,7 +321,11 @@ describe('mistakes', () => {
       'updateChangefeed changefeed=cf-1 filter=bank.accounts',
       'the filter of cf-1 cannot be changed',
     ],
-    [FIRST_LIGHT.id, 'createChangefeed changefeed=x filter=bank.*', 'needs a scenario with cluster.tables'],
+    [
+      FULL_CLUSTER_SCENARIO.id,
+      'createChangefeed changefeed=x filter=bank.*',
+      'needs a scenario with cluster.tables',
+    ],
   ])('in %s, %s is refused', (story, text, reason) => {
     const engine = engineOf(storyOf(story), false);
     engine.advance(1_000_000);

@@ -3,7 +3,7 @@ import type { ObjectResponse } from '../../systems/object-store/msg.ts';
 import { Matcher } from '../../systems/ticdc/matcher.ts';
 import { ServerSink } from '../../systems/ticdc/sinks/server-sink.ts';
 import type { CdcRow } from '../../systems/tikv/msg.ts';
-import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
 import { engineOf } from '../testing.ts';
 
 const CANAL = 'kafka://kafka-1/canal?protocol=canal-json';
@@ -22,7 +22,7 @@ function bank(
   off: readonly string[] = [],
 ) {
   const changefeeds = sinks.map((sink, i) => ({ id: `cf-${i + 1}`, sink }));
-  return variantOf(
+  return storyVariantOf(
     'mq-consumer',
     commands,
     [
@@ -69,7 +69,10 @@ test('raw keys read back with their deletes, expiry and UTF-8', () => {
     ),
     'at=1.6s delete key=zz2',
   ];
-  const run = new PlayedRun(variantOf('mq-consumer', commands, ['workload=[]', 'cluster.changefeeds=[]']), 3);
+  const run = new PlayedRun(
+    storyVariantOf('mq-consumer', commands, ['workload=[]', 'cluster.changefeeds=[]']),
+    3,
+  );
   expect(checkOf(run)).toMatchObject({ evaluations: 7, violations: 0 });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { REDO_STORE } from '../../model/recovery.ts';
-import { errorsOf, nameOfError } from '../../model/target-errors.ts';
+import { injectableErrorsOf, nameOfError } from '../../model/target-errors.ts';
 import { replayIncident } from './testing.ts';
 
 const MYSQL = 'mysql://mysql-1/';
@@ -59,7 +59,7 @@ describe.each([
   ['kafka-1', 'broker', KAFKA],
   ['s3', 'object-store', S3],
 ] as const)('%s', (process, kind, sink) => {
-  const errors = errorsOf({ id: process, kind }).filter((error) => error !== 'min-insync-replicas');
+  const errors = injectableErrorsOf({ id: process, kind }).filter((error) => error !== 'min-insync-replicas');
 
   test.each(errors)('takes nothing while it answers %s, and gets everything afterwards', (error) => {
     const script = [

@@ -2,10 +2,10 @@ import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
-import { parseTimed } from '../../scenario/actions/parse-action.ts';
+import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { setPaths } from '../../scenario/document/set.ts';
+import { setScenarioFields } from '../../scenario/document/set.ts';
 import { engineOf } from '../testing.ts';
 
 /** The scenario of an incident test, written the way a bug report would give it. */
@@ -23,7 +23,14 @@ export interface Incident {
   readonly script: readonly string[];
 }
 
-export const WRITERS = { kind: 'mixed', id: 'load', threads: 2, keys: 52, thinkUs: '100ms', readPercent: 0 };
+export const WRITE_ONLY_WORKLOAD = {
+  kind: 'mixed',
+  id: 'load',
+  threads: 2,
+  keys: 52,
+  thinkUs: '100ms',
+  readPercent: 0,
+};
 export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
 
 /** Runs an incident to its end, and returns the engine, the report and helpers to query the trace. Tests only. */
@@ -39,7 +46,7 @@ export function replayIncident(incident: Incident) {
     script,
   } = incident;
   const commands = script
-    .map((line) => valueOf(parseTimed(`at=${line}`)))
+    .map((line) => valueOf(parseTimedCommand(`at=${line}`)))
     .map(({ at, action }) => ({ at, ...action }));
   const config = realClocks === true ? DEFAULT_CONFIG : FAST_TIMERS_CONFIG;
   const scenario = valueOf(
@@ -56,7 +63,7 @@ export function replayIncident(incident: Incident) {
   );
   const engine = engineOf(
     valueOf(
-      setPaths(
+      setScenarioFields(
         scenario,
         set.map((each) => `config.${each}`),
       ),

@@ -4,7 +4,7 @@ import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { CATALOGUE } from '../../scenario/library/catalogue.ts';
 import { engineOf, storyOf } from '../testing.ts';
-import { replayIncident, WRITERS } from './testing.ts';
+import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 function reportOf(id: string, change: Partial<SystemConfig['causalTs']>, untilUs = storyOf(id).untilUs) {
   const { config } = storyOf(id);
@@ -27,7 +27,7 @@ describe('without a cache', () => {
     replayIncident({
       seconds: 4,
       cluster: { pd: { az: 'az-3' }, distances: [{ between: ['az-1', 'az-3'], roundTripUs: '20ms' }] },
-      workload: [{ ...WRITERS, threads: 1 }],
+      workload: [{ ...WRITE_ONLY_WORKLOAD, threads: 1 }],
       set: [`causalTs.cache=${cache}`],
       script,
     });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { playScript, refusalText } from '../testing.ts';
-import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 type Run = ReturnType<typeof replayIncident>;
 
@@ -108,7 +108,7 @@ describe('unsafe recovery', () => {
     const run = recovered({
       seconds: 10,
       cluster: { regions: [{ voters: [1, 2, 3], leader: 2 }] },
-      workload: [{ ...WRITERS, endAtUs: '3.5s' }],
+      workload: [{ ...WRITE_ONLY_WORKLOAD, endAtUs: '3.5s' }],
       script: [...cutOff('1.55s', 1, 2, 3), '2.5s splitRegion region=1 key=m', ...lose('4s', 2, 3), cause],
     });
     const missed = run.all('client.acked', 1.55, 4);

@@ -2,19 +2,19 @@ import { describe, expect, test } from 'vitest';
 import type { Cause } from '../../model/cause.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import { CauseTrack } from './cause-log.ts';
-import { HEALTHY_STEPS, causeSince, sampledLag } from './testing.ts';
+import { WaitCauseTrack } from './cause-log.ts';
+import { HEALTHY_CHECKPOINT_STEPS, fakeWaitCause, sampledLag } from './testing.ts';
 import type { SampledCause, CheckpointStep } from './testing.ts';
 
 const DOWN = ['cause.down', 'a'] as const;
 const SCAN = ['cause.scan', 'b', 2] as const;
 
-const stretches = (track: CauseTrack, fromMs = 0, toMs = Infinity) =>
+const stretches = (track: WaitCauseTrack, fromMs = 0, toMs = Infinity) =>
   track.between(fromMs * MS, toMs * MS).map(({ says, from, to }) => [says[0], from / MS, to / MS]);
 
 /** Returns the period of a cause that a single sample at 1 s records, if a new cause can have begun at 0.9 s or later. */
 function holdOf(cause: Cause) {
-  const track = new CauseTrack('writes', '');
+  const track = new WaitCauseTrack('writes', '');
   track.note(cause, 900 * MS, 1_000 * MS, 900 * MS);
   return track.between(0, Infinity)[0];
 }
@@ -52,7 +52,7 @@ describe('holds', () => {
   });
 
   test('a hold begins with its root, but neither before the earliest moment nor after its sample', () => {
-    const begins = [500, 950, 1_200].map((ms) => holdOf(causeSince(ms, DOWN))?.from);
+    const begins = [500, 950, 1_200].map((ms) => holdOf(fakeWaitCause(ms, DOWN))?.from);
     expect(begins).toEqual([900 * MS, 950 * MS, 1_000 * MS]);
   });
 
@@ -63,15 +63,15 @@ describe('holds', () => {
     [DOWN, { end: 'election' }, true],
     [['cause.several', [SCAN, ['cause.paused', 'a']]], {}, true],
   ])('a failure is a fault, a stopped process, or what needs a person: %j, %j', (says, more, isFailure) => {
-    expect(holdOf(causeSince(0, says, more))?.isFailure).toBe(isFailure);
+    expect(holdOf(fakeWaitCause(0, says, more))?.isFailure).toBe(isFailure);
   });
 
   test('a stop that needs a person blocks since it began, and a timer until it runs out', () => {
-    expect(holdOf(causeSince(500, DOWN, { end: 'restart' }))).toMatchObject({
+    expect(holdOf(fakeWaitCause(500, DOWN, { end: 'restart' }))).toMatchObject({
       blocksSince: 500 * MS,
       blocksUntil: 0,
     });
-    expect(holdOf(causeSince(500, DOWN, { end: 'lease', endsAtMs: 3_000 }))).toMatchObject({
+    expect(holdOf(fakeWaitCause(500, DOWN, { end: 'lease', endsAtMs: 3_000 }))).toMatchObject({
       blocksSince: Infinity,
       blocksUntil: 3_000 * MS,
     });
@@ -90,7 +90,7 @@ describe('the usual lag', () => {
   });
 
   test('is the bound of a healthy cluster until two peaks after the start are known', () => {
-    expect([2_900, 3_000].map((ms) => usualMs(ms, HEALTHY_STEPS))).toEqual([4_000, 1_500]);
+    expect([2_900, 3_000].map((ms) => usualMs(ms, HEALTHY_CHECKPOINT_STEPS))).toEqual([4_000, 1_500]);
   });
 
   test('follows the nine newest peaks, and knows no later one', () => {
@@ -99,13 +99,18 @@ describe('the usual lag', () => {
   });
 
   test('leaves out peaks above the bound', () => {
-    expect(usualMs(20_000, [...HEALTHY_STEPS.slice(0, 3), [8_000, 500], [13_000, 500], [18_000, 500]])).toBe(
-      1_500,
-    );
+    expect(
+      usualMs(20_000, [...HEALTHY_CHECKPOINT_STEPS.slice(0, 3), [8_000, 500], [13_000, 500], [18_000, 500]]),
+    ).toBe(1_500);
   });
 
   test('leaves out peaks that a failure or a backfill has raised, but not those of other work', () => {
-    const steps: CheckpointStep[] = [...HEALTHY_STEPS.slice(0, 3), [5_000, 500], [7_000, 500], [9_000, 500]];
+    const steps: CheckpointStep[] = [
+      ...HEALTHY_CHECKPOINT_STEPS.slice(0, 3),
+      [5_000, 500],
+      [7_000, 500],
+      [9_000, 500],
+    ];
     const during = (says: CauseStatement) =>
       usualMs(9_000, steps, [4_000, 4_500, SCAN], [4_500, 9_000, says]);
     expect([DOWN, ['cause.view-backfill', 'v'] as const, SCAN].map(during)).toEqual([1_500, 1_500, 2_500]);
@@ -121,7 +126,7 @@ describe('the usual lag', () => {
   });
 
   test('forgets what was learnt after the moment that the run goes back to', () => {
-    const { track } = sampledLag(5_000, HEALTHY_STEPS, [1_200, 1_400, SCAN]);
+    const { track } = sampledLag(5_000, HEALTHY_CHECKPOINT_STEPS, [1_200, 1_400, SCAN]);
     const backTo = (ms: number) => {
       track.truncate(ms * MS);
       return [track.knowsUsual(5_000 * MS), track.isStarting({ at: 900 * MS, us: 0 })];

@@ -1,21 +1,21 @@
 import { must } from '../../base/assert.ts';
 import { lastIndexWhere } from '../../base/bisect.ts';
-import { haveSameRoot, blocksUntilAction, needsAction, rootsOf } from '../../model/cause.ts';
+import { haveSameRoot, blocksUntilAction, waitNeedsUserAction, rootCausesOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { LagPoint } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
-import { lateUsOf, changefeedObstacle } from '../causes/changefeed.ts';
-import { writeWaits } from '../causes/clients.ts';
-import { causeOf, isStop } from '../causes/wait-obstacle.ts';
-import { RunMoment } from '../causes/run-moment.ts';
-import { viewCause } from '../causes/view.ts';
-import type { AgeLog } from '../figures/age-log.ts';
-import type { Meter } from '../figures/meter.ts';
-import { changefeedLags, viewsOf } from '../outcome/delivery.ts';
-import { readerWaits } from '../reads/index.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
+import { changefeedLagLimitUs, changefeedObstacle } from '../causes/changefeed.ts';
+import { writeWaitCauses } from '../causes/clients.ts';
+import { causeOfObstacle, blocksAllProgress } from '../causes/wait-obstacle.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
+import { viewLagCause } from '../causes/view.ts';
+import type { CheckpointAgeLog } from '../figures/age-log.ts';
+import type { RunMeter } from '../figures/meter.ts';
+import { changefeedLags, viewPositionsOf } from '../outcome/delivery.ts';
+import { readClientWaitCauses } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 
 /** The normal lag is the median of the last `most` healthy peaks, and is unknown with fewer than `least`. */
@@ -24,7 +24,7 @@ const USUAL_PEAKS = { least: 2, most: 9 };
 const JITTER_US = 50_000;
 
 /** A period in which every sample found the same cause of a wait. */
-export interface CausePeriod extends Omit<DisruptionCause, 'us'> {
+export interface WaitCausePeriod extends Omit<DisruptionCause, 'us'> {
   readonly to: SimTime;
   /**
    * From when and until when the cause blocks progress, even if another cause hides it. A failure that needs an operator has blocked since
@@ -35,9 +35,9 @@ export interface CausePeriod extends Omit<DisruptionCause, 'us'> {
 }
 
 /** The history of what has kept writes, one read client, one changefeed or one view waiting. */
-export class CauseTrack {
+export class WaitCauseTrack {
   /** The periods in which each cause of waiting applied, sorted by their ends. The periods of a changefeed's or view's lag do not overlap. */
-  private holds: CausePeriod[] = [];
+  private holds: WaitCausePeriod[] = [];
   private calmPeaks: LagPoint[] = [];
   /** The largest lag of a healthy cluster. It is used as the normal lag until that is known. */
   boundUs = 0;
@@ -67,8 +67,8 @@ export class CauseTrack {
     const from = known?.from ?? Math.min(now, Math.max(earliest, Math.round(sinceMs * US_PER_MS)));
     const isFailure =
       fault !== null ||
-      needsAction(cause) ||
-      rootsOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
+      waitNeedsUserAction(cause) ||
+      rootCausesOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
     const blocksSince = blocksUntilAction(cause) ? sinceMs * US_PER_MS : Infinity;
     const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
     const hold = { says, chain, from, isFailure, blocksSince, blocksUntil, ...known, to: now };
@@ -76,7 +76,7 @@ export class CauseTrack {
   }
 
   /** Learns the normal lag from the peaks since the previous sample. `stepUs` is the normal time from one peak to the next. */
-  notePeaks(log: AgeLog, previous: SimTime, now: SimTime, boundUs: number, stepUs: number): void {
+  notePeaks(log: CheckpointAgeLog, previous: SimTime, now: SimTime, boundUs: number, stepUs: number): void {
     this.boundUs = boundUs;
     const { points = [], checkpoint = null } = log.curve(previous, now) ?? {};
     if (checkpoint === null) return;
@@ -107,7 +107,7 @@ export class CauseTrack {
   }
 
   /** Returns the periods of causes that overlap a time range, clipped to that range. */
-  between(from: SimTime, to: SimTime): CausePeriod[] {
+  between(from: SimTime, to: SimTime): WaitCausePeriod[] {
     return this.holds
       .slice(this.endingAfter(from))
       .filter((hold) => hold.from <= to)
@@ -127,35 +127,35 @@ export class CauseTrack {
 }
 
 /** True if a cause makes a lag peak unfit to count as normal: a failure, or the backfill of a view that was created again. */
-function isUnusual({ isFailure, says }: CausePeriod): boolean {
+function isUnusual({ isFailure, says }: WaitCausePeriod): boolean {
   return isFailure || says[0] === 'cause.view-backfill';
 }
 
 /** Records the causes of waits at each of the run's samples, since `causes/` can explain only the present. */
-export class CauseLog {
-  private readonly all = new Map<string, CauseTrack>();
+export class WaitCauseLog {
+  private readonly all = new Map<string, WaitCauseTrack>();
   private sampledAt: SimTime = 0;
 
-  get tracks(): CauseTrack[] {
+  get tracks(): WaitCauseTrack[] {
     return [...this.all.values()];
   }
 
   /** Records the current causes. Samples that a replay repeats are ignored. */
-  sample(run: Run, meter: Meter): void {
+  sample(run: Run, meter: RunMeter): void {
     const [previous, { now }] = [this.sampledAt, run.world];
     if (now <= previous) return;
     this.sampledAt = now;
-    const at = new RunMoment(run);
+    const at = new CauseSearchContext(run);
     // An outage is noticed only after a while, so its first cause is dated back to the outage's start.
-    const noteOutage = (track: CauseTrack, cause: Cause) =>
+    const noteOutage = (track: WaitCauseTrack, cause: Cause) =>
       track.note(cause, previous, now, Math.min(previous, track.endedAt));
-    const noteLag = (track: CauseTrack, cause: Cause | null, excessUs: number) => {
+    const noteLag = (track: WaitCauseTrack, cause: Cause | null, excessUs: number) => {
       if (cause !== null)
         track.note(cause, previous, now, Math.max(track.endedAt, Math.min(previous, now - excessUs)));
     };
 
-    for (const { cause } of writeWaits(at)) noteOutage(this.track('writes', ''), cause);
-    for (const { reader, cause } of hasReaders(run.scenario) ? readerWaits(at) : [])
+    for (const { cause } of writeWaitCauses(at)) noteOutage(this.track('writes', ''), cause);
+    for (const { reader, cause } of hasReadWorkloads(run.scenario) ? readClientWaitCauses(at) : [])
       noteOutage(this.track('reader', reader), cause);
     for (const [id, { ageUs }] of changefeedLags(run)) {
       const [track, log] = [this.track('changefeed', id), meter.changefeeds.get(id)];
@@ -164,15 +164,28 @@ export class CauseLog {
       // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
       // in flight.
       const found = isRaised || at.isDisturbed ? changefeedObstacle(id, at) : null;
-      if (found !== null && (isRaised || isStop(found))) noteLag(track, causeOf(found, 0), excessUs);
+      if (found !== null && (isRaised || blocksAllProgress(found)))
+        noteLag(track, causeOfObstacle(found, 0), excessUs);
       if (log !== undefined)
-        track.notePeaks(log, previous, now, lateUsOf(id, at), run.scenario.config.cdc.minTsIntervalUs);
+        track.notePeaks(
+          log,
+          previous,
+          now,
+          changefeedLagLimitUs(id, at),
+          run.scenario.config.cdc.minTsIntervalUs,
+        );
     }
-    for (const view of viewsOf(run)) {
+    for (const view of viewPositionsOf(run)) {
       const [track, log] = [this.track('view', view.id), meter.views.get(view.id)];
-      noteLag(track, viewCause(view, at), (view.ageUs ?? 0) - track.usualUs(now));
+      noteLag(track, viewLagCause(view, at), (view.ageUs ?? 0) - track.usualUs(now));
       if (log !== undefined)
-        track.notePeaks(log, previous, now, lateUsOf(view.changefeed, at) + 2 * view.stepUs, view.stepUs);
+        track.notePeaks(
+          log,
+          previous,
+          now,
+          changefeedLagLimitUs(view.changefeed, at) + 2 * view.stepUs,
+          view.stepUs,
+        );
     }
   }
 
@@ -182,8 +195,8 @@ export class CauseLog {
     for (const track of this.all.values()) track.truncate(at);
   }
 
-  private track(of: Disruption['of'], id: string): CauseTrack {
-    const track = this.all.get(`${of} ${id}`) ?? new CauseTrack(of, id);
+  private track(of: Disruption['of'], id: string): WaitCauseTrack {
+    const track = this.all.get(`${of} ${id}`) ?? new WaitCauseTrack(of, id);
     this.all.set(`${of} ${id}`, track);
     return track;
   }

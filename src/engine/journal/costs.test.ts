@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Disruption } from '../../model/disruption.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import { outagesOf, spikesOf } from './costs.ts';
-import { HEALTHY_STEPS, sampledLag } from './testing.ts';
+import { outagesOf, lagSpikesOf } from './costs.ts';
+import { HEALTHY_CHECKPOINT_STEPS, sampledLag } from './testing.ts';
 import type { SampledCause, CheckpointStep } from './testing.ts';
 
 const DOWN = ['cause.down', 'a'] as const;
@@ -13,7 +13,7 @@ const TAKEOVER = ['cause.takeover', 'a'] as const;
 /** Builds a sampled lag and a way to get its spikes. Times are in ms. */
 function sampled(until: number, steps: readonly CheckpointStep[], ...holds: SampledCause[]) {
   const { track, log } = sampledLag(until, steps, ...holds);
-  return { track, spikes: (from = 0) => spikesOf(track, log, from * MS, until * MS) };
+  return { track, spikes: (from = 0) => lagSpikesOf(track, log, from * MS, until * MS) };
 }
 
 const outages = (...holds: SampledCause[]) => outagesOf(sampledLag(9_000, [], ...holds).track, 0, 9_000 * MS);
@@ -23,7 +23,7 @@ const named = (costs: readonly Disruption[]) =>
 
 test('ordinary work is no cause of a spike', () => {
   const behind = (says: CauseStatement) =>
-    named(sampled(7_000, HEALTHY_STEPS, [4_500, 7_000, says]).spikes());
+    named(sampled(7_000, HEALTHY_CHECKPOINT_STEPS, [4_500, 7_000, says]).spikes());
   expect(behind(DOWN)).toEqual([['cause.down a']]);
   expect(behind(['cause.catching-up'])).toEqual([]);
   expect(behind(['cause.syncpoint'])).toEqual([]);
@@ -31,20 +31,20 @@ test('ordinary work is no cause of a spike', () => {
 
 test('a backlog is a cause only beyond the lag of a healthy cluster', () => {
   const until = (ms: number) =>
-    named(sampled(ms, HEALTHY_STEPS, [4_500, ms, ['cause.backlog', 'a']]).spikes());
+    named(sampled(ms, HEALTHY_CHECKPOINT_STEPS, [4_500, ms, ['cause.backlog', 'a']]).spikes());
   expect([until(7_000), until(8_000)]).toEqual([[], [['cause.backlog a']]]);
 });
 
 test('a step that explains little of a rise is not its cause', () => {
   const until = (ms: number) =>
-    named(sampled(7_000, HEALTHY_STEPS, [6_000, ms, ['cause.takeover', 'a']]).spikes());
+    named(sampled(7_000, HEALTHY_CHECKPOINT_STEPS, [6_000, ms, ['cause.takeover', 'a']]).spikes());
   expect([until(6_200), until(7_000)]).toEqual([[], [['cause.takeover a']]]);
 });
 
 test('a failure that came and went during an older stop has no share', () => {
   const since = (ms: number) => {
     const paused: SampledCause = [8_000, 11_000, ['cause.paused', 'b'], { end: 'resume', sinceMs: ms }];
-    return named(sampled(11_000, HEALTHY_STEPS, [4_500, 8_000, DOWN], paused).spikes()).at(-1);
+    return named(sampled(11_000, HEALTHY_CHECKPOINT_STEPS, [4_500, 8_000, DOWN], paused).spikes()).at(-1);
   };
   expect(since(4_200)).toEqual(['cause.paused b']);
   expect(since(8_000)).toEqual(['cause.down a', 'cause.paused b']);
@@ -53,7 +53,7 @@ test('a failure that came and went during an older stop has no share', () => {
 test('a failure has no share until the timer of an older one has run out', () => {
   const older: SampledCause = [4_000, 8_000, DOWN, { end: 'election', endsAtMs: 9_500 }];
   const until = (ms: number) =>
-    named(sampled(ms, HEALTHY_STEPS, older, [8_000, ms, ['cause.paused', 'b']]).spikes());
+    named(sampled(ms, HEALTHY_CHECKPOINT_STEPS, older, [8_000, ms, ['cause.paused', 'b']]).spikes());
   expect(until(9_400)).toEqual([['cause.down a']]);
   expect(until(9_600)).toEqual([['cause.down a', 'cause.paused b']]);
 });
@@ -65,7 +65,7 @@ test('a failure is named before the usual lag is known, unless the start alone t
 });
 
 test('a spike is the same, however much of it is shown', () => {
-  const steps: CheckpointStep[] = [...HEALTHY_STEPS, [8_000, 2_000], [8_500, 1_500], [9_000, 500]];
+  const steps: CheckpointStep[] = [...HEALTHY_CHECKPOINT_STEPS, [8_000, 2_000], [8_500, 1_500], [9_000, 500]];
   const { spikes } = sampled(
     9_400,
     steps,
@@ -126,7 +126,7 @@ test.each<[CauseStatement, CauseStatement, number]>([
 });
 
 test('a spike begins with its cause, and has its highest peak beside the usual lag', () => {
-  const steps: CheckpointStep[] = [...HEALTHY_STEPS, [7_000, 2_000], [7_500, 500], [8_500, 500]];
+  const steps: CheckpointStep[] = [...HEALTHY_CHECKPOINT_STEPS, [7_000, 2_000], [7_500, 500], [8_500, 500]];
   expect(sampled(9_000, steps, [4_500, 7_500, DOWN]).spikes()).toMatchObject([
     {
       from: 4_500 * MS,
@@ -137,14 +137,19 @@ test('a spike begins with its cause, and has its highest peak beside the usual l
 });
 
 test('a lag that is as usual in between has two spikes of the same failure', () => {
-  const steps: CheckpointStep[] = [...HEALTHY_STEPS, [6_000, 500], [7_000, 500]];
+  const steps: CheckpointStep[] = [...HEALTHY_CHECKPOINT_STEPS, [6_000, 500], [7_000, 500]];
   const spikes = sampled(9_000, steps, [4_500, 6_000, DOWN], [7_500, 9_000, DOWN]).spikes();
   expect(spikes.map(({ from }) => from / MS)).toEqual([4_500, 7_500]);
 });
 
 test('another failure begins another spike, but a step of the recovery goes on with the first', () => {
   const then = (says: CauseStatement) =>
-    sampled(12_000, [...HEALTHY_STEPS, [7_000, 1_000]], [4_500, 6_000, DOWN], [7_000, 12_000, says]).spikes();
+    sampled(
+      12_000,
+      [...HEALTHY_CHECKPOINT_STEPS, [7_000, 1_000]],
+      [4_500, 6_000, DOWN],
+      [7_000, 12_000, says],
+    ).spikes();
   expect(named(then(PAUSED))).toEqual([['cause.down a'], ['cause.paused b']]);
   expect(named(then(TAKEOVER))).toEqual([['cause.down a', 'cause.takeover a']]);
   expect(then(TAKEOVER)[0]?.causes.map(({ from }) => from / MS)).toEqual([4_500, 7_000]);
@@ -153,7 +158,9 @@ test('another failure begins another spike, but a step of the recovery goes on w
 test('a failure or a slow view makes a spike an eighth above the usual lag, and a step only twice as far above', () => {
   // The lag is 1.5 s at 5 s, so an eighth more is reached at 5.19 s, and a quarter at 5.38 s.
   const counts = (says: CauseStatement) =>
-    [5_100, 5_300, 5_400].map((ms) => sampled(ms, HEALTHY_STEPS, [4_500, ms, says]).spikes().length);
+    [5_100, 5_300, 5_400].map(
+      (ms) => sampled(ms, HEALTHY_CHECKPOINT_STEPS, [4_500, ms, says]).spikes().length,
+    );
   expect(counts(DOWN)).toEqual([0, 1, 1]);
   expect(counts(['cause.view-slow', 'v', 'a'])).toEqual([0, 1, 1]);
   expect(counts(TAKEOVER)).toEqual([0, 0, 1]);

@@ -1,13 +1,13 @@
 import { must } from '../../base/assert.ts';
-import { haveSameRoot, rootsOf } from '../../model/cause.ts';
+import { haveSameRoot, rootCausesOf } from '../../model/cause.ts';
 import type { Disruption, DisruptionCause, SpikePeak } from '../../model/disruption.ts';
 import type { LagPoint } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
-import { durationOf } from '../../model/waterfall.ts';
-import type { AgeLog } from '../figures/age-log.ts';
-import { SAMPLE_US } from '../run/rates.ts';
-import { lagRows, ORDINARY_CAUSES } from '../waterfall/lag.ts';
-import type { CausePeriod, CauseTrack } from './cause-log.ts';
+import { totalDurationOf } from '../../model/waterfall.ts';
+import type { CheckpointAgeLog } from '../figures/age-log.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import { lagBreakdownRows, ORDINARY_CAUSES } from '../waterfall/lag.ts';
+import type { WaitCausePeriod, WaitCauseTrack } from './cause-log.ts';
 
 type Said = Pick<DisruptionCause, 'says'>;
 
@@ -30,11 +30,12 @@ const SHARE = 1 / 4;
 const EARLIER_PEAKS_MAX = 100;
 
 /** Returns the periods in which writes, or a read client, were kept waiting. A period that began before `from` is returned whole. */
-export function outagesOf(track: CauseTrack, from: SimTime, to: SimTime): Disruption[] {
-  const outages: { from: SimTime; to: SimTime; holds: CausePeriod[] }[] = [];
+export function outagesOf(track: WaitCauseTrack, from: SimTime, to: SimTime): Disruption[] {
+  const outages: { from: SimTime; to: SimTime; holds: WaitCausePeriod[] }[] = [];
   for (const hold of track.between(0, to).sort((a, b) => a.from - b.from)) {
     const last = outages.at(-1);
-    if (last === undefined || hold.from > last.to + SAMPLE_US) outages.push({ ...hold, holds: [hold] });
+    if (last === undefined || hold.from > last.to + SAMPLE_INTERVAL_US)
+      outages.push({ ...hold, holds: [hold] });
     else Object.assign(last, { to: Math.max(last.to, hold.to), holds: [...last.holds, hold] });
   }
   return outages.flatMap((outage) => {
@@ -43,7 +44,7 @@ export function outagesOf(track: CauseTrack, from: SimTime, to: SimTime): Disrup
       (hold, i, all) => all.findIndex((each) => haveSameRoot(each, hold)) === i,
     );
     const causes = firsts.map(({ says, chain, from: since, isFailure }) => {
-      const us = durationOf(outage.holds.filter((each) => haveSameRoot(each, { says })));
+      const us = totalDurationOf(outage.holds.filter((each) => haveSameRoot(each, { says })));
       return { says, chain, from: since, us, isFailure };
     });
     return {
@@ -65,7 +66,12 @@ export function outagesOf(track: CauseTrack, from: SimTime, to: SimTime): Disrup
  * Returns the spikes of a lag. A spike ends when the lag is normal again, or when another failure takes over. A spike that began before
  * `from` is returned whole.
  */
-export function spikesOf(track: CauseTrack, log: AgeLog, from: SimTime, to: SimTime): Disruption[] {
+export function lagSpikesOf(
+  track: WaitCauseTrack,
+  log: CheckpointAgeLog,
+  from: SimTime,
+  to: SimTime,
+): Disruption[] {
   const spikes: (Disruption & { readonly peak: SpikePeak })[] = [];
   let isOpen = false;
   for (const point of log.peaksAndPresent(calmBefore(track, log, from), to)) {
@@ -99,7 +105,7 @@ export function spikesOf(track: CauseTrack, log: AgeLog, from: SimTime, to: SimT
 }
 
 /** How far a peak exceeds the normal lag, as a multiple of the spike threshold. Above 1 the peak counts as raised. */
-function heightOf(track: CauseTrack, peak: LagPoint): number {
+function heightOf(track: WaitCauseTrack, peak: LagPoint): number {
   const usualUs = Math.max(track.usualUs(peak.at), track.isStarting(peak) ? START_US : 0);
   return (peak.us - usualUs) / Math.max(SPIKE.us, SPIKE.share * usualUs);
 }
@@ -118,7 +124,7 @@ function isRaisedBy(
 }
 
 /** Steps back from `from` over raised peaks, and returns the time just before the earliest of them. */
-function calmBefore(track: CauseTrack, log: AgeLog, from: SimTime): SimTime {
+function calmBefore(track: WaitCauseTrack, log: CheckpointAgeLog, from: SimTime): SimTime {
   let at = from;
   for (let i = 0; i < EARLIER_PEAKS_MAX; i++) {
     const peak = log.curve(at + 1, at)?.points[0];
@@ -129,25 +135,25 @@ function calmBefore(track: CauseTrack, log: AgeLog, from: SimTime): SimTime {
 }
 
 /** Returns the causes of the lag at a peak, leaving out ordinary work and unknown causes. */
-function causesAt(track: CauseTrack, { at, us: lagUs }: LagPoint): DisruptionCause[] {
+function causesAt(track: WaitCauseTrack, { at, us: lagUs }: LagPoint): DisruptionCause[] {
   const holds = track.between(at - lagUs, at);
   // A small backlog is ordinary: rows also queue behind each barrier in a healthy cluster.
-  const isOrdinary = ({ says: [kind] }: CausePeriod) =>
+  const isOrdinary = ({ says: [kind] }: WaitCausePeriod) =>
     ORDINARY_CAUSES.has(kind) ||
     kind === 'cause.unknown' ||
     (kind === 'cause.backlog' && lagUs <= track.boundUs);
-  return lagRows(track, at, lagUs).flatMap(({ cause, bars }) => {
+  return lagBreakdownRows(track, at, lagUs).flatMap(({ cause, bars }) => {
     const first = cause && holds.find((hold) => haveSameRoot(hold, cause));
     if (first === null || first === undefined || isOrdinary(first)) return [];
     if (isCovered(first, holds)) return [];
     const { says, chain, from, isFailure } = first;
-    const us = durationOf(bars);
-    return { says, chain, from, us, isFailure: isFailure && us >= SAMPLE_US };
+    const us = totalDurationOf(bars);
+    return { says, chain, from, us, isFailure: isFailure && us >= SAMPLE_INTERVAL_US };
   });
 }
 
 /** True if, for as long as this cause lasted, another cause blocked all progress anyway. */
-function isCovered(first: CausePeriod, holds: readonly CausePeriod[]): boolean {
+function isCovered(first: WaitCausePeriod, holds: readonly WaitCausePeriod[]): boolean {
   const end = holds.findLastIndex((hold) => haveSameRoot(hold, first));
   const before = holds[holds.indexOf(first) - 1];
   if (
@@ -182,7 +188,7 @@ function isAmong(cause: Said, other: Said): boolean {
 }
 
 function failuresOf(cause: Said): string[] {
-  return rootsOf(cause).flatMap((says) => {
+  return rootCausesOf(cause).flatMap((says) => {
     if (says[0] === 'cause.down' || says[0] === 'cause.paused')
       return says[1].split(', ').map((process) => `${says[0]} ${process}`);
     return says.slice(0, says[0] === 'cause.zone-cut-off' ? 2 : undefined).join(' ');

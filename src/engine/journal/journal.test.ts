@@ -3,11 +3,17 @@ import type { WriteEnding } from '../../model/request.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
-import { commandAt, coreAt, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from '../causes/testing.ts';
-import { AgeLog } from '../figures/age-log.ts';
-import { Meter } from '../figures/meter.ts';
-import { Journal } from './journal.ts';
-import { recordOf } from './testing.ts';
+import {
+  commandAt,
+  engineCoreAdvancedTo,
+  NO_CHANGEFEED,
+  scriptRunnerFor,
+  tinyScenario,
+} from '../causes/testing.ts';
+import { CheckpointAgeLog } from '../figures/age-log.ts';
+import { RunMeter } from '../figures/meter.ts';
+import { WriteAndLagJournal } from './journal.ts';
+import { fakeTraceRecord } from './testing.ts';
 
 const atStart = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), 0);
 
@@ -17,7 +23,7 @@ type Write = readonly [at: number, us: number, how?: WriteEnding | null];
 /** Builds a journal with these writes, whose request ids count from 0. A write counts as waiting from 50 ms on. */
 function journalOf(writes: readonly Write[] = []) {
   const { run } = atStart();
-  const journal = new Journal(50 * MS, new Meter(run));
+  const journal = new WriteAndLagJournal(50 * MS, new RunMeter(run));
   journal.follow(run);
   let n = 0;
   for (const [request, [at, tookUs, how = 'acked']] of writes.entries()) {
@@ -97,9 +103,11 @@ describe('a window', () => {
     const { run, journal, window } = journalOf();
     const first = run.world.traceLength - 10;
     for (let at = 0; at < 20; at++) {
-      journal.note(recordOf(at, { kind: 'sink.wrote', key: 'k' }, { n: first + at }));
+      journal.note(fakeTraceRecord(at, { kind: 'sink.wrote', key: 'k' }, { n: first + at }));
       if (at % 8 === 0)
-        journal.note(recordOf(at, { kind: 'region.split-proposed', splitKey: `s${at}` }, { n: first + at }));
+        journal.note(
+          fakeTraceRecord(at, { kind: 'region.split-proposed', splitKey: `s${at}` }, { n: first + at }),
+        );
     }
     const upTo = (to: number) => {
       const { copies, splitKeys } = window(0, to);
@@ -115,7 +123,7 @@ describe('a window', () => {
 test('the worst lag is the highest peak of any changefeed or view, or of the one that is asked for', () => {
   const { journal } = journalOf();
   const steppingAt = (...moments: number[]) => {
-    const log = new AgeLog();
+    const log = new CheckpointAgeLog();
     for (const at of moments) log.note(at * S, { ts: at as Ts, ageUs: 0 });
     return log;
   };
@@ -131,7 +139,7 @@ test('the worst lag is the highest peak of any changefeed or view, or of the one
 test('a run’s samples give writes their outage, and a changefeed its spike, from the moment of the failure', () => {
   const AT = 3_030 * MS;
   const commands = ['store-1', 'store-2'].map((process) => commandAt(AT, `kill process=${process}`));
-  const engine = coreAt({ ...withTimers(tinyScenario(), 'watchable'), commands }, 5 * S);
+  const engine = engineCoreAdvancedTo({ ...withTimers(tinyScenario(), 'watchable'), commands }, 5 * S);
   const causes = [{ says: ['cause.down', 'store-1, store-2'], isFailure: true }];
   expect(engine.journal(0, 5 * S).costs.toSorted((a, b) => a.id.length - b.id.length)).toMatchObject([
     { of: 'writes', from: AT, to: 5 * S, peak: null, causes },

@@ -1,4 +1,4 @@
-import { hasFailed, latencyOf } from '../../model/journal.ts';
+import { hasWriteFailed, latencyOf } from '../../model/journal.ts';
 import type { ReplicatedRow, JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -7,15 +7,15 @@ import type { Run } from '../run/run.ts';
 import { WriteLog } from './write-log.ts';
 import type { RunPosition } from './write-log.ts';
 import type { ReadHistory } from '../reads/history.ts';
-import { Meter } from '../figures/meter.ts';
+import { RunMeter } from '../figures/meter.ts';
 import { computeFigures } from '../../model/figure-table.ts';
-import type { LagId, LagWaterfall, WriteId } from '../../model/waterfall.ts';
+import type { LagSampleRef, LagWaterfall, WriteId } from '../../model/waterfall.ts';
 import type { Disruption } from '../../model/disruption.ts';
-import type { AgeLog } from '../figures/age-log.ts';
-import { lagRows } from '../waterfall/lag.ts';
-import { CauseLog } from './cause-log.ts';
-import type { CauseTrack } from './cause-log.ts';
-import { outagesOf, spikesOf } from './costs.ts';
+import type { CheckpointAgeLog } from '../figures/age-log.ts';
+import { lagBreakdownRows } from '../waterfall/lag.ts';
+import { WaitCauseLog } from './cause-log.ts';
+import type { WaitCauseTrack } from './cause-log.ts';
+import { outagesOf, lagSpikesOf } from './costs.ts';
 import { slowestWritesLine } from './slowest.ts';
 
 /** The most writes sent for the chart. More dots than this would merge into a band anyway. */
@@ -33,14 +33,14 @@ type Numbered<T> = T & { readonly n: TraceRecord['n'] };
  * Records what clients and changefeeds experienced, write by write and checkpoint by checkpoint. The trace cannot serve for this: it keeps
  * only its newest records, which a busy run fills in a tenth of a second.
  */
-export class Journal {
-  private readonly causes = new CauseLog();
+export class WriteAndLagJournal {
+  private readonly causes = new WaitCauseLog();
   private copies: Numbered<ReplicatedRow>[] = [];
   private splits: Numbered<{ readonly at: SimTime; readonly key: string }>[] = [];
 
   constructor(
     readonly waitsUs: number,
-    readonly meter: Meter,
+    readonly meter: RunMeter,
     /** The history of reads; null in a run without read clients, and in a copy of the run that continues independently. */
     readonly reads: ReadHistory | null = null,
     readonly writes = new WriteLog(),
@@ -83,14 +83,19 @@ export class Journal {
   }
 
   /** Returns a journal for a copy of the run at an earlier position, with the writes that were under way then. */
-  branch(run: Run): Journal {
-    return new Journal(this.waitsUs, new Meter(run, this.meter), null, this.writes.branch(placeOf(run)));
+  branch(run: Run): WriteAndLagJournal {
+    return new WriteAndLagJournal(
+      this.waitsUs,
+      new RunMeter(run, this.meter),
+      null,
+      this.writes.branch(placeOf(run)),
+    );
   }
 
   /** Returns the write that the metric `slowestWriteMs` refers to. The write log drops old writes, but the meter keeps the slow ones. */
   slowestWrite(from: SimTime, to: SimTime): WriteId | null {
     const counts = (write: WriteRow) =>
-      (write.until !== null && !hasFailed(write)) || latencyOf(write, to) > this.waitsUs;
+      (write.until !== null && !hasWriteFailed(write)) || latencyOf(write, to) > this.waitsUs;
     const long = this.meter.writes
       .waitsBetween(from, to)
       .map((wait) => ({ request: wait.request, at: wait.from, until: wait.to }));
@@ -102,7 +107,7 @@ export class Journal {
   }
 
   /** Returns when the lag was worst for the changefeed or view `only`, or for any if `only` is null. */
-  worstLag(from: SimTime, to: SimTime, only: string | null): LagId | null {
+  worstLag(from: SimTime, to: SimTime, only: string | null): LagSampleRef | null {
     const logs = [...this.meter.measuredLags(from, to), ...this.meter.views];
     const [worst] = logs
       .flatMap(([id, log]) =>
@@ -113,11 +118,17 @@ export class Journal {
   }
 
   /** Returns the breakdown of a lag by cause; null if the changefeed or view did not exist at that time. */
-  lagWaterfall({ id, at }: LagId): LagWaterfall | null {
+  lagWaterfall({ id, at }: LagSampleRef): LagWaterfall | null {
     for (const track of this.causes.tracks) {
       const us = track.id === id ? (this.lagOf(track)?.ageAt(at) ?? null) : null;
       if (us !== null)
-        return { id, at, of: track.of === 'view' ? 'view' : 'changefeed', us, rows: lagRows(track, at, us) };
+        return {
+          id,
+          at,
+          of: track.of === 'view' ? 'view' : 'changefeed',
+          us,
+          rows: lagBreakdownRows(track, at, us),
+        };
     }
     return null;
   }
@@ -125,7 +136,7 @@ export class Journal {
   costs(from: SimTime, to: SimTime): Disruption[] {
     return this.causes.tracks.flatMap((track) => {
       const log = this.lagOf(track);
-      return log === undefined ? outagesOf(track, from, to) : spikesOf(track, log, from, to);
+      return log === undefined ? outagesOf(track, from, to) : lagSpikesOf(track, log, from, to);
     });
   }
 
@@ -145,7 +156,7 @@ export class Journal {
       keptFrom: this.writes.keptFrom,
       figures: { writeP50Ms, failedWrites },
       slowest: slowestWritesLine(
-        writes.filter((write) => !hasFailed(write) || latencyOf(write, to) > this.waitsUs),
+        writes.filter((write) => !hasWriteFailed(write) || latencyOf(write, to) > this.waitsUs),
         SLOWEST.everyUs / strideFor(SLOWEST.points * SLOWEST.everyUs, shownUs),
       ),
       lags: this.meter.curves(from, to),
@@ -156,7 +167,7 @@ export class Journal {
     };
   }
 
-  private lagOf({ of, id }: CauseTrack): AgeLog | undefined {
+  private lagOf({ of, id }: WaitCauseTrack): CheckpointAgeLog | undefined {
     if (of === 'view') return this.meter.views.get(id);
     return of === 'changefeed' ? this.meter.changefeeds.get(id) : undefined;
   }

@@ -2,15 +2,18 @@ import { expect, test } from 'vitest';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
 import { RecentRaftBatches } from './recent-batches.ts';
-import { batchOf, raftMessageOf, storeWith } from './testing.ts';
+import { fakeRaftBatch, raftMessageOf, stubStoreProcess } from './testing.ts';
 
 const WAY = 'store-1>store-2';
 const APPEND = raftMessageOf('MsgApp', { term: 6, index: 11, commit: 10, entries: [{}, {}] });
-const IN_FLIGHT = batchOf(99, WAY, [2, raftMessageOf('MsgApp', { index: 40, snapshot: { index: 50 } })]);
+const IN_FLIGHT = fakeRaftBatch(99, WAY, [
+  2,
+  raftMessageOf('MsgApp', { index: 40, snapshot: { index: 50 } }),
+]);
 /** A stub world whose stores reject no message. */
 const WORLD = {
   flight: (seq: number) => (seq === IN_FLIGHT.seq ? IN_FLIGHT : null),
-  process: (id: string) => storeWith({ id, turnsAway: () => false }),
+  process: (id: string) => stubStoreProcess({ id, turnsAway: () => false }),
 } as World;
 
 function deliveredOf(...batches: Delivery[]): RecentRaftBatches {
@@ -21,14 +24,18 @@ function deliveredOf(...batches: Delivery[]): RecentRaftBatches {
 
 /** Delivers `count` batches, each with one append for the Region that `regionOf` returns for its number. */
 const appends = (count: number, regionOf: (seq: number) => number) =>
-  deliveredOf(...Array.from({ length: count }, (_, seq) => batchOf(seq, WAY, [regionOf(seq), APPEND])));
+  deliveredOf(...Array.from({ length: count }, (_, seq) => fakeRaftBatch(seq, WAY, [regionOf(seq), APPEND])));
 const seqsIn = (delivered: RecentRaftBatches, after = -1, favourite = 0) =>
   delivered.since(after, favourite).map(({ seq }) => seq);
 
 test('it lists the Raft messages that ended after a moment, oldest first', () => {
-  const other = { ...batchOf(3, WAY), message: { kind: 'pd.tso', bytes: 0 } };
-  const delivered = deliveredOf(batchOf(1, WAY, [2, APPEND]), batchOf(2, WAY, [4, APPEND]), other);
-  delivered.note(batchOf(4, WAY, [2, raftMessageOf('MsgApp', { reject: true })]), 'waits', WORLD);
+  const other = { ...fakeRaftBatch(3, WAY), message: { kind: 'pd.tso', bytes: 0 } };
+  const delivered = deliveredOf(
+    fakeRaftBatch(1, WAY, [2, APPEND]),
+    fakeRaftBatch(2, WAY, [4, APPEND]),
+    other,
+  );
+  delivered.note(fakeRaftBatch(4, WAY, [2, raftMessageOf('MsgApp', { reject: true })]), 'waits', WORLD);
   const row = { from: 'store-1', to: 'store-2', label: 'append', doomed: false };
   expect(delivered.since(15, 0)).toEqual([
     { ...row, seq: 2, region: 4, sentAt: 20, dueAt: 25 },
@@ -48,7 +55,7 @@ test('it lists the newest 400, and beyond them only the favourite Region, out of
 
 test('a message is found by its batch, Region and label, also while it is in flight', () => {
   const delivered = deliveredOf(
-    batchOf(
+    fakeRaftBatch(
       1,
       WAY,
       [4, raftMessageOf('MsgApp')],

@@ -8,8 +8,8 @@ import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { Process } from '../../sim/process.ts';
 import { StoreActor } from '../../systems/tikv/index.ts';
-import { AgeLog } from '../figures/age-log.ts';
-import { CauseTrack } from './cause-log.ts';
+import { CheckpointAgeLog } from '../figures/age-log.ts';
+import { WaitCauseTrack } from './cause-log.ts';
 
 /** Test helpers that build records, messages and lags. */
 
@@ -24,7 +24,11 @@ export function stub<T>(fields: Stub<NoInfer<T>>): T {
 export type PartialEvent = { [K in TraceKind]: { readonly kind: K } & Partial<EventOf<K>> }[TraceKind];
 
 /** Builds a trace record. Its number equals its time, unless `more` overrides it. */
-export function recordOf(at: SimTime, event: PartialEvent, more: Partial<TraceRecord> = {}): TraceRecord {
+export function fakeTraceRecord(
+  at: SimTime,
+  event: PartialEvent,
+  more: Partial<TraceRecord> = {},
+): TraceRecord {
   return { n: at, at, by: '', item: 0, cause: 0, event: event as TraceEvent, ...more };
 }
 
@@ -35,7 +39,7 @@ export function raftMessageOf(type: RaftMessage['type'], fields: object = {}): R
 }
 
 /** Builds Raft batch `seq`, which is sent at `seq` × 10 µs along a route such as `store-1>store-2`, and takes 5 µs. */
-export function batchOf(
+export function fakeRaftBatch(
   seq: number,
   way: string,
   ...parts: (readonly [region: number, message: RaftMessage])[]
@@ -46,12 +50,12 @@ export function batchOf(
 }
 
 /** Builds a stub store process whose actor has only these methods. */
-export function storeWith(methods: object): Process {
+export function stubStoreProcess(methods: object): Process {
   const actor: Process['actor'] = Object.assign(Object.create(StoreActor.prototype) as StoreActor, methods);
   return { actor } as Process;
 }
 
-export function causeSince(sinceMs: number, says: CauseStatement, more: Partial<Cause> = {}): Cause {
+export function fakeWaitCause(sinceMs: number, says: CauseStatement, more: Partial<Cause> = {}): Cause {
   return { says, who: [], fault: null, sinceMs, end: 'step', endsAtMs: null, chain: [], ...more };
 }
 
@@ -64,17 +68,17 @@ const [BOUND_US, STEP_US] = [4_000 * US_PER_MS, 1_000 * US_PER_MS];
 const BIRTH: CheckpointStep = [100, 100];
 
 /** Checkpoint steps with which the lag peaks at 1.5 s every second. That is known as the normal lag from 3 s on. */
-export const HEALTHY_STEPS = [1_000, 2_000, 3_000, 4_000].map((at): CheckpointStep => [at, 500]);
+export const HEALTHY_CHECKPOINT_STEPS = [1_000, 2_000, 3_000, 4_000].map((at): CheckpointStep => [at, 500]);
 
 /** Builds a lag that is sampled every 100 ms up to `untilMs`. In a healthy cluster it steps every second, and stays below 4 s. */
 export function sampledLag(untilMs: number, steps: readonly CheckpointStep[], ...holds: SampledCause[]) {
-  const [track, log] = [new CauseTrack('view', 'v'), new AgeLog()];
+  const [track, log] = [new WaitCauseTrack('view', 'v'), new CheckpointAgeLog()];
   for (let at = 100; at <= untilMs; at += 100) {
     const [previous, now] = [(at - 100) * US_PER_MS, at * US_PER_MS];
     const step = [BIRTH, ...steps].find(([when]) => when === at);
     if (step !== undefined) log.note(now, { ts: at as Ts, ageUs: step[1] * US_PER_MS });
     for (const [from, to, says, more] of holds)
-      if (from < at && at <= to) track.note(causeSince(from, says, more), previous, now, previous);
+      if (from < at && at <= to) track.note(fakeWaitCause(from, says, more), previous, now, previous);
     track.notePeaks(log, previous, now, BOUND_US, STEP_US);
   }
   return { track, log };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WriteEnding } from '../../model/request.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
-import { recordOf } from './testing.ts';
+import { fakeTraceRecord } from './testing.ts';
 import { WriteLog } from './write-log.ts';
 
 const TS = composeTs(7, 0);
@@ -17,9 +17,9 @@ const placeAt = (at: number) => ({ records: at, writes: at });
 function threeWrites(): WriteLog {
   const log = new WriteLog();
   for (const event of [began(10, 1), ended(20, 1), began(30, 2)]) log.noteWrite(event);
-  log.note(recordOf(40, { kind: 'client.retried', request: 2 }));
+  log.note(fakeTraceRecord(40, { kind: 'client.retried', request: 2 }));
   log.noteWrite({ is: 'retried', n: 40, at: 40, request: 2 });
-  log.note(recordOf(50, { kind: 'raw.stamped', request: 2, ts: TS }));
+  log.note(fakeTraceRecord(50, { kind: 'raw.stamped', request: 2, ts: TS }));
   for (const event of [ended(70, 2), began(80, 3)]) log.noteWrite(event);
   return log;
 }
@@ -47,8 +47,8 @@ test.each([
 test('a write that is stamped again had its earlier timestamp until then', () => {
   const log = threeWrites();
   const later = composeTs(9, 0);
-  log.note(recordOf(85, { kind: 'raw.stamped', request: 3, ts: TS }));
-  log.note(recordOf(95, { kind: 'raw.stamped', request: 3, ts: later }));
+  log.note(fakeTraceRecord(85, { kind: 'raw.stamped', request: 3, ts: TS }));
+  log.note(fakeTraceRecord(95, { kind: 'raw.stamped', request: 3, ts: later }));
   expect([90, 99].map((to) => log.between(80, to)[0]?.ts)).toEqual([TS, later]);
   log.truncate(placeAt(90));
   expect(log.between(80, 99)).toMatchObject([{ ts: TS }]);
@@ -76,8 +76,8 @@ test('a branch has the writes that were under way, and leaves the log as it is',
 test('events of a replay, and steps of requests that are no writes, are ignored', () => {
   const log = threeWrites();
   log.noteWrite(began(80, 3));
-  log.note(recordOf(81, { kind: 'raw.stamped', request: 9, ts: TS }));
-  log.note(recordOf(82, { kind: 'client.retried', request: 9 }));
+  log.note(fakeTraceRecord(81, { kind: 'raw.stamped', request: 9, ts: TS }));
+  log.note(fakeTraceRecord(82, { kind: 'client.retried', request: 9 }));
   expect(log).toEqual(threeWrites());
 });
 

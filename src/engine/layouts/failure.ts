@@ -2,14 +2,14 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
-import type { FailureRun, Remedy } from '../../model/layouts.ts';
-import { isStuck } from '../../model/outcome.ts';
+import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
+import type { FailureRun, OperatorRemedy } from '../../model/layouts.ts';
+import { isDeliveryStuck } from '../../model/outcome.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
-import { formatAction, formatTimed } from '../../scenario/actions/index.ts';
+import { formatAction, formatTimedCommand } from '../../scenario/actions/index.ts';
 import { failureActionsOf } from '../../scenario/layouts/failures.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
 import { regionCount } from '../../scenario/layouts/layout.ts';
@@ -34,7 +34,7 @@ export function playFailure(
   job: LayoutJob,
   failure: LayoutFailure,
 ): Result<{ run: FailureRun; outcome: Outcome }> {
-  const built = createEngine(scenarioWithLoad(job, failure.from, WATCHED_UNTIL + STEP_US), {
+  const built = createEngine(scenarioWithLoad(job, failure.from, LAYOUT_OBSERVED_UNTIL + STEP_US), {
     history: false,
   });
   if (!built.ok) return built;
@@ -42,41 +42,44 @@ export function playFailure(
   const writes = new AckedWrites(engine.doc);
   engine.onRecord = (record) => writes.note(record);
   engine.expectCommands(true);
-  engine.advance(FAILS_AT);
+  engine.advance(LAYOUT_FAILURE_AT);
   for (const action of failureActionsOf(job.layout, failure, engine.frame())) {
     const done = engine.act(action);
     // Killing an empty zone is refused, but the zone counts as lost all the same.
     if (!done.ok && action.do !== 'killAz')
       return fail(`${formatAction(action)}: ${formatStatement(done.error, english)}`);
   }
-  engine.advance(WATCHED_UNTIL);
+  engine.advance(LAYOUT_OBSERVED_UNTIL);
   const frame = engine.frame();
   const { outcome, latency } = engine.report();
   // Also check PD's majority: cached timestamps can keep a light raw load going for longer than the run is observed.
-  const needsPerson = writes.allServedAfter(WATCHED_UNTIL - STOPPED_US) === null || !hasPdMajority(frame);
+  const needsPerson =
+    writes.allServedAfter(LAYOUT_OBSERVED_UNTIL - STOPPED_US) === null || !hasPdMajority(frame);
   const remedy = needsPerson ? remedyFor(frame) : null;
   const regions = regionCount(job.layout);
   const stoppedRegions =
     remedy === null
       ? regionsWithGap(outcome, regions)
-      : regions - writes.regionsServedAfter(WATCHED_UNTIL - STOPPED_US);
+      : regions - writes.regionsServedAfter(LAYOUT_OBSERVED_UNTIL - STOPPED_US);
   const answered = writes.count;
   const step = playStep(engine, stepFor(remedy, frame), writes);
   const end = step === null ? { outcome, recovery: frame.recovery } : engine.report();
-  const worst = outcome.delivery.find(isStuck) ?? outcome.delivery[0];
+  const worst = outcome.delivery.find(isDeliveryStuck) ?? outcome.delivery[0];
   const run: FailureRun = {
     is: 'failure',
-    commands: engine.doc.commands.map(({ at, ...action }) => formatTimed({ at, action })),
+    commands: engine.doc.commands.map(({ at, ...action }) => formatTimedCommand({ at, action })),
     untilMs: engine.at / US_PER_MS,
     violated: end.outcome.safety.violated,
     remedy,
     withoutServiceMs: remedy === null ? Math.round(outcome.service.withoutServiceMs) : null,
     stoppedRegions,
     regions,
-    writeMsBefore: writes.medianMs(FAILS_AT / 2, FAILS_AT),
-    writeMsAfter: remedy === null ? writes.medianMs(WATCHED_UNTIL - SETTLED_US, WATCHED_UNTIL) : null,
-    slowestMsBefore: writes.slowestMs(FAILS_AT / 2, FAILS_AT),
-    slowestMsAfter: remedy === null ? writes.slowestMs(WATCHED_UNTIL - SETTLED_US, WATCHED_UNTIL) : null,
+    writeMsBefore: writes.medianMs(LAYOUT_FAILURE_AT / 2, LAYOUT_FAILURE_AT),
+    writeMsAfter:
+      remedy === null ? writes.medianMs(LAYOUT_OBSERVED_UNTIL - SETTLED_US, LAYOUT_OBSERVED_UNTIL) : null,
+    slowestMsBefore: writes.slowestMs(LAYOUT_FAILURE_AT / 2, LAYOUT_FAILURE_AT),
+    slowestMsAfter:
+      remedy === null ? writes.slowestMs(LAYOUT_OBSERVED_UNTIL - SETTLED_US, LAYOUT_OBSERVED_UNTIL) : null,
     lostWrites: remedy === 'start-over' ? answered : lostWrites(end.outcome, frame, step),
     lostMs: end.recovery === null ? null : Math.round(end.recovery.rpoMs),
     step,
@@ -88,13 +91,13 @@ export function playFailure(
             peakLagMs: Math.round(Math.max(latency.checkpointLag?.maxMs ?? 0, worst.lagMs ?? 0)),
           },
     ...leadersIn(frame),
-    curve: writes.curve(WATCHED_UNTIL),
+    curve: writes.curve(LAYOUT_OBSERVED_UNTIL),
     gaps: gapsOf(outcome),
   };
   return ok({ run, outcome });
 }
 
-function remedyFor(frame: Frame): Remedy {
+function remedyFor(frame: Frame): OperatorRemedy {
   if (frame.recovery !== null) return 'switch';
   if (
     frame.regions.some(
@@ -130,7 +133,7 @@ function hasPdMajority({ processes }: Frame): boolean {
 }
 
 /** Returns the action that carries out a remedy; null if there is none. The model cannot rebuild PD, nor switch clusters without a redo log. */
-function stepFor(remedy: Remedy | null, { stores }: Frame): Action | null {
+function stepFor(remedy: OperatorRemedy | null, { stores }: Frame): Action | null {
   if (remedy === 'switch') return { do: 'recover', way: 'redo' };
   if (remedy !== 'remove-failed-stores') return null;
   const failed = stores.filter(({ cluster, health }) => cluster === 'upstream' && health === 'down');
@@ -142,15 +145,15 @@ function playStep(engine: Engine, action: Action | null, writes: AckedWrites): F
   engine.act(action);
   const servedAt = () => {
     const { recovery } = engine.frame();
-    if (recovery === null) return writes.allServedAfter(WATCHED_UNTIL);
+    if (recovery === null) return writes.allServedAfter(LAYOUT_OBSERVED_UNTIL);
     return recovery.rtoMs === null ? null : (recovery.disasterAtMs + recovery.rtoMs) * US_PER_MS;
   };
   while (!engine.ended && servedAt() === null) engine.advance(engine.at + US_PER_S);
   const at = servedAt();
-  engine.advance(Math.min(engine.at + AFTER_STEP_US, WATCHED_UNTIL + STEP_US));
+  engine.advance(Math.min(engine.at + AFTER_STEP_US, LAYOUT_OBSERVED_UNTIL + STEP_US));
   return {
     commands: [formatAction(action)],
-    writesAfterMs: at === null ? null : Math.round((at - WATCHED_UNTIL) / US_PER_MS),
+    writesAfterMs: at === null ? null : Math.round((at - LAYOUT_OBSERVED_UNTIL) / US_PER_MS),
   };
 }
 

@@ -2,31 +2,32 @@ import { describe, expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
-import type { FailureRun, LayoutLoad, LayoutRun } from '../../model/layouts.ts';
-import { WATCHED_UNTIL } from '../../model/layouts.ts';
+import type { FailureRun, LayoutWorkload, LayoutRun } from '../../model/layouts.ts';
+import { LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { failuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
-import { layoutOf } from '../../scenario/layouts/layout.ts';
+import { possibleFailuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
+import { reduceToLayout } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
-import { cellScenario } from '../../scenario/layouts/runs.ts';
+import { failureReplayScenario } from '../../scenario/layouts/runs.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { engineOf } from '../testing.ts';
 import { playLayoutJob } from './play.ts';
 
-function played(layout: ScenarioDoc, run: string, load: LayoutLoad = 'raw'): LayoutRun {
+function played(layout: ScenarioDoc, run: string, load: LayoutWorkload = 'raw'): LayoutRun {
   const answer = playLayoutJob({ layout, load, seed: 1, run });
   if (!answer.ok) throw new Error(answer.error);
   expect(answer.value.run.violated).toEqual([]);
   return answer.value.run;
 }
 
-const failed = (layout: ScenarioDoc, id: string, load?: LayoutLoad) => played(layout, id, load) as FailureRun;
+const failed = (layout: ScenarioDoc, id: string, load?: LayoutWorkload) =>
+  played(layout, id, load) as FailureRun;
 
 function layoutWith(cluster: object): ScenarioDoc {
   const parsed = parseScenario({ v: 1, id: 'mine', cluster });
-  const layout = parsed.ok ? layoutOf(parsed.value) : parsed;
+  const layout = parsed.ok ? reduceToLayout(parsed.value) : parsed;
   if (!layout.ok) throw new Error(layout.error);
   return layout.value;
 }
@@ -78,7 +79,7 @@ describe.each(partOf([1, 2, 3, 4]))('a random layout agrees with arithmetic: see
   });
 
   test('losing a majority of voters needs a person, and with one left nothing is lost', () => {
-    for (const failure of failuresOf(layout).filter(({ kind }) => kind === 'city')) {
+    for (const failure of possibleFailuresOf(layout).filter(({ kind }) => kind === 'city')) {
       const left = voters.filter((az) => !zonesLost(failure).includes(az)).length;
       const { remedy, lostWrites, withoutServiceMs, writeMsAfter } = failed(layout, failure.id);
       if (left >= majority) expect([remedy, lostWrites], failure.id).toEqual([null, 0]);
@@ -138,13 +139,13 @@ test.each([
   const layout = presetLayout(preset);
   const run = failed(layout, id, 'txn');
   const failure = must(
-    failuresOf(layout).find((each) => each.id === id),
+    possibleFailuresOf(layout).find((each) => each.id === id),
     id,
   );
-  const link = await encodeLink(cellScenario({ layout, load: 'txn', seed: 1 }, failure, run));
+  const link = await encodeLink(failureReplayScenario({ layout, load: 'txn', seed: 1 }, failure, run));
   const opened = link.ok ? await decodeLink(link.value) : link;
   const engine = engineOf(must(opened.ok ? opened.value.doc : null, 'the document'));
-  engine.advance(WATCHED_UNTIL);
+  engine.advance(LAYOUT_OBSERVED_UNTIL);
   const { withoutServiceMs, stalled } = engine.report().outcome.service;
   expect(stalled ? null : Math.round(withoutServiceMs)).toBe(run.withoutServiceMs);
   engine.advance(engine.doc.untilUs);

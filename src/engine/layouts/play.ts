@@ -1,10 +1,10 @@
 import { fail, ok } from '../../base/result.ts';
 import type { ZoneId } from '../../model/ids.ts';
-import { FAILS_AT } from '../../model/layouts.ts';
+import { LAYOUT_FAILURE_AT } from '../../model/layouts.ts';
 import type { ReadsRun, HealthyRun } from '../../model/layouts.ts';
 import type { Report } from '../../model/report.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
-import { failuresOf } from '../../scenario/layouts/failures.ts';
+import { possibleFailuresOf } from '../../scenario/layouts/failures.ts';
 import { scenarioWithLoad, READS_RUN_ID, readsScenario, healthyRunId } from '../../scenario/layouts/runs.ts';
 import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { createEngine } from '../engine.ts';
@@ -16,7 +16,7 @@ import { AckedWrites } from './writes.ts';
  * cannot be run.
  */
 export function playLayoutJob(job: LayoutJob): LayoutJobResult {
-  const failure = failuresOf(job.layout).find(({ id }) => id === job.run);
+  const failure = possibleFailuresOf(job.layout).find(({ id }) => id === job.run);
   if (failure !== undefined) return playFailure(job, failure);
   if (job.run === READS_RUN_ID) return playReads(job);
   const zone = job.layout.cluster.azs.find(({ id }) => healthyRunId(id) === job.run);
@@ -28,14 +28,14 @@ export function playLayoutJob(job: LayoutJob): LayoutJobResult {
  * accounts.
  */
 function playRest(job: LayoutJob, zone: ZoneId): LayoutJobResult {
-  const built = createEngine(scenarioWithLoad(job, zone, 2 * FAILS_AT), { history: false });
+  const built = createEngine(scenarioWithLoad(job, zone, 2 * LAYOUT_FAILURE_AT), { history: false });
   if (!built.ok) return built;
   const engine = built.value;
-  engine.advance(FAILS_AT);
+  engine.advance(LAYOUT_FAILURE_AT);
   const before = engine.report();
   const writes = new AckedWrites(engine.doc);
   engine.onRecord = (record) => writes.note(record);
-  engine.advance(2 * FAILS_AT);
+  engine.advance(2 * LAYOUT_FAILURE_AT);
   const after = engine.report();
   const cities = citiesOf(job.layout);
   const cityOf = (id: ZoneId) => cities.find(({ zones }) => zones.includes(id))?.id ?? id;
@@ -50,7 +50,7 @@ function playRest(job: LayoutJob, zone: ZoneId): LayoutJobResult {
   const run: HealthyRun = {
     is: 'rest',
     violated: after.outcome.safety.violated,
-    writeMs: writes.medianMs(FAILS_AT, Infinity),
+    writeMs: writes.medianMs(LAYOUT_FAILURE_AT, Infinity),
     crossZoneBytesPerWrite: perWrite((id) => id),
     crossCityBytesPerWrite: perWrite(cityOf),
   };

@@ -6,21 +6,21 @@ import type { ClientDo } from '../../systems/client/index.ts';
 import type { World } from '../../sim/world.ts';
 import type { ActionContext } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
-import { isSettled } from '../outcome/idle.ts';
+import { isIdleApartFromCommands } from '../outcome/idle.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
-import { CLIENT, clientActor, clients } from '../servers/clients.ts';
-import { isStoreGivenUp, pdOf } from '../servers/pd.ts';
-import { sumOfAppliedIndexes, unequalRegions } from '../servers/replicas.ts';
+import { FIRST_CLIENT_ID, clientActor, clients } from '../servers/clients.ts';
+import { isStoreDeclaredFailed, pdOf } from '../servers/pd.ts';
+import { sumOfAppliedIndexes, regionsWithUnequalReplicas } from '../servers/replicas.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
-import { answersProbe, type Probe, probesOf, readProbesOf, requestOf } from './probes.ts';
+import { answersProbe, type Probe, regionProbes, readProbesOf, requestOfProbe } from './probes.ts';
 
 /** The longest backoff to allow for: an SQL sink waits up to a minute before its next attempt, on any timers. */
 const BACKOFF_MAX_US = 65 * US_PER_S;
 
 /** What the `expectRecovery` command, which checks that the cluster recovers, still waits for. Immutable: each change makes a new object. */
-export interface RecoveryDemand {
+export interface PendingRecoveryCheck {
   /** The probe reads and writes, sent to prove that each Region serves, that have no answer yet. */
   readonly probes: readonly Probe[];
   /** The run's progress counter (`steps`), and when it last grew (`steppedAt`). */
@@ -30,14 +30,14 @@ export interface RecoveryDemand {
   readonly patienceUs: number;
 }
 
-export function demandRecovery({ scenario, world, standing, progress }: ActionContext): void {
+export function beginRecoveryCheck({ scenario, world, standing, progress }: ActionContext): void {
   // Send no probes after a disaster, whose recovery has its own, and no writes after a switchover, when the former upstream cluster takes
   // none.
   const regions = standing.lost ? [] : [...pdOf(world).state.regions()];
   const mayWrite = (standing.failover?.switched ?? null) === null;
   const probes = regions.flatMap(({ region }) => [
     ...readProbesOf(region, progress.keysWritten),
-    ...probesOf(region, scenario, mayWrite),
+    ...regionProbes(region, scenario, mayWrite),
   ]);
   // An exponential backoff is at most as long as the failure before it, and so as the run so far.
   const patienceUs = Math.max(stuckAfterUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
@@ -45,7 +45,7 @@ export function demandRecovery({ scenario, world, standing, progress }: ActionCo
   send(probes, world);
 }
 
-export function followDemand(demand: RecoveryDemand, event: TraceEvent): RecoveryDemand {
+export function dropAnsweredProbes(demand: PendingRecoveryCheck, event: TraceEvent): PendingRecoveryCheck {
   return demand.probes.some((probe) => answersProbe(event, probe))
     ? { ...demand, probes: demand.probes.filter((probe) => !answersProbe(event, probe)) }
     : demand;
@@ -55,7 +55,7 @@ export function followDemand(demand: RecoveryDemand, event: TraceEvent): Recover
  * Judges whether the cluster has recovered; call at each sample. Returns null once the verdict, recovered or stuck, is traced. A run that
  * is slow but makes progress has no verdict yet.
  */
-export function judgeDemand(demand: RecoveryDemand, run: Run): RecoveryDemand | null {
+export function judgeRecoveryCheck(demand: PendingRecoveryCheck, run: Run): PendingRecoveryCheck | null {
   const { world, conductor, watch } = run;
   const why = whyNotRecovered(demand, run);
   // Applied entries count as progress, since a replica that is far behind may take long to catch up.
@@ -71,7 +71,7 @@ export function judgeDemand(demand: RecoveryDemand, run: Run): RecoveryDemand | 
     world.trace('', why === null ? { kind: 'run.recovered' } : { kind: 'run.stuck', says: why, region });
     return null;
   }
-  const client = world.process(CLIENT);
+  const client = world.process(FIRST_CLIENT_ID);
   if (client.health === 'up' && clientActor(client).totals().inFlight === 0)
     world.external(() => send(demand.probes, world));
   return isProgressing ? { ...demand, steps, steppedAt: world.now } : demand;
@@ -87,17 +87,17 @@ function isAsleep({ world, scenario, watch }: Run): boolean {
 }
 
 function send(probes: readonly Probe[], world: World): void {
-  if (world.process(CLIENT).health !== 'up') return;
+  if (world.process(FIRST_CLIENT_ID).health !== 'up') return;
   for (const probe of probes) {
-    const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: requestOf(probe), typed: '' };
-    world.inject(CLIENT, order);
+    const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: requestOfProbe(probe), typed: '' };
+    world.inject(FIRST_CLIENT_ID, order);
   }
 }
 
-function whyNotRecovered({ probes: [probe] }: RecoveryDemand, run: Run): ViolationStatement | null {
+function whyNotRecovered({ probes: [probe] }: PendingRecoveryCheck, run: Run): ViolationStatement | null {
   const { world, conductor, watch } = run;
-  if (isSettled(run)) {
-    const [unequal] = conductor.lost ? [] : unequalRegions(world);
+  if (isIdleApartFromCommands(run)) {
+    const [unequal] = conductor.lost ? [] : regionsWithUnequalReplicas(world);
     if (unequal === undefined) return leakIn(run);
     const unhealed = unhealedIn(run);
     return unhealed === undefined ? ['replicas-differ.region', unequal] : ['not-drained.unhealed', unhealed];
@@ -122,7 +122,7 @@ function leakIn({ world, conductor }: Run): ViolationStatement | null {
 function unhealedIn({ world, conductor }: Run): string | undefined {
   if (conductor.lost) return conductor.faults[0]?.id;
   const away = [...world.allProcesses()].find(
-    (process) => process.health !== 'up' && hasDisk(process) && !isStoreGivenUp(process.id, world),
+    (process) => process.health !== 'up' && hasDisk(process) && !isStoreDeclaredFailed(process.id, world),
   );
   return (
     conductor.faults[0]?.id ??

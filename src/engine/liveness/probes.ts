@@ -2,7 +2,7 @@ import type { RegionId } from '../../model/ids.ts';
 import { decodeRawKey, encodeRawKey, isTableKey } from '../../model/key.ts';
 import { recordKey } from '../../model/record-key.ts';
 import { rangeContains, type Region } from '../../model/region.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { runsUpstream, writesRawKeys } from '../../scenario/workloads/traits.ts';
@@ -21,7 +21,7 @@ const LOCK_TTL_MS = 300;
  * Returns a write and a read of one key in the Region. If a write would not fit the scenario, such as a raw key in a changefeed of tables,
  * returns only the read, which also needs a leader with a majority.
  */
-export function probesOf(region: Region, { workload, cluster }: ScenarioDoc, mayWrite: boolean): Probe[] {
+export function regionProbes(region: Region, { workload, cluster }: ScenarioDoc, mayWrite: boolean): Probe[] {
   const probe = (op: Probe['op'], key: string): Probe => ({ region: region.id, key, op });
   const holds = (key: string): boolean => rangeContains(region, encodeRawKey(key));
   const first = region.startKey === '' ? '' : decodeRawKey(region.startKey);
@@ -39,7 +39,7 @@ export function probesOf(region: Region, { workload, cluster }: ScenarioDoc, may
     .flatMap((spec) =>
       spec.kind === 'bank' && runsUpstream(spec)
         ? Array.from({ length: spec.accounts }, (_, i) =>
-            recordKey(ACCOUNTS.id, (spec.firstAccount ?? 0) + i),
+            recordKey(ACCOUNTS_TABLE.id, (spec.firstAccount ?? 0) + i),
           )
         : [],
     )
@@ -55,7 +55,7 @@ export function readProbesOf(region: Region, keys: ReadonlySet<string>): Probe[]
     .map((key) => ({ region: region.id, key, op: isTableKey(encodeRawKey(key)) ? 'read' : 'get' }));
 }
 
-export function requestOf({ op, key }: Probe): OpSpec {
+export function requestOfProbe({ op, key }: Probe): OpSpec {
   if (op === 'put' || op === 'get') {
     const single: SingleSpec = { op, key, value: op === 'put' ? 'probe' : null };
     return single;

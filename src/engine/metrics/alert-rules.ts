@@ -11,12 +11,12 @@ export interface AlertRule {
   readonly forS: number;
   readonly summary: string;
   /** Evaluates `expr` without Prometheus. The rule holds for each returned reading that satisfies `comparison` with `threshold`. */
-  readonly reads: (window: ScrapeWindow) => readonly Reading[];
+  readonly reads: (window: ScrapeWindow) => readonly MetricReading[];
   readonly comparison: AlertGauge['comparison'];
   readonly threshold: number;
 }
 
-export interface Reading {
+export interface MetricReading {
   readonly labels: Sample['labels'];
   readonly value: number;
 }
@@ -121,7 +121,7 @@ export function alertConditionHolds({ comparison, threshold }: AlertRule, value:
 }
 
 /** The ownership rate, summed over all captures; empty if no capture has been scraped twice. */
-function ownership(window: ScrapeWindow): readonly Reading[] {
+function ownership(window: ScrapeWindow): readonly MetricReading[] {
   const rates = window.rates('ticdc_owner_ownership_counter', 240);
   return rates.length === 0 ? [] : [{ labels: {}, value: rates.reduce((total, rate) => total + rate, 0) }];
 }
@@ -131,7 +131,7 @@ function over(
   name: FamilyName,
   window: ScrapeWindow,
   measure: (series: Series) => number,
-): readonly Reading[] {
+): readonly MetricReading[] {
   return window.last(name, 60).map((series) => ({ labels: series.labels, value: measure(series) }));
 }
 

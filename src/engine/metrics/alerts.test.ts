@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { env } from 'node:process';
 import { afterAll, describe, expect, test } from 'vitest';
 import { ALERT_RULES } from './alert-rules.ts';
-import { Alerts, SCRAPE_S } from './alerts.ts';
-import { FAMILIES, labelsText, type FamilyName, type Sample, type Scrape } from './families.ts';
+import { AlertEvaluator, SCRAPE_INTERVAL_S } from './alerts.ts';
+import { METRIC_FAMILIES, labelsText, type FamilyName, type Sample, type Scrape } from './families.ts';
 import { openMetrics } from './openmetrics.ts';
 
 /** True if `promtool` is missing. `.ci/run` installs it, and sets `NEEDS_PROGRAMS` so that nothing is skipped. */
@@ -58,11 +58,11 @@ function walk(seed: number): readonly Scrape[] {
       if (random(25) === 0) kinds[k] = random(allowed.length + 1);
       const wanted = allowed[kinds[k] ?? 0];
       if (wanted === undefined) return [];
-      const value = wanted === 'rises' ? (values[k] ?? 0) + SCRAPE_S : wanted;
+      const value = wanted === 'rises' ? (values[k] ?? 0) + SCRAPE_INTERVAL_S : wanted;
       values[k] = value;
       return [{ name, labels, value }];
     });
-    return { at: i * SCRAPE_S * 1_000_000, samples };
+    return { at: i * SCRAPE_INTERVAL_S * 1_000_000, samples };
   });
 }
 
@@ -94,13 +94,13 @@ describe.skipIf(skipped)('Prometheus (skipped without Debian’s prometheus)', (
 
   test.each([1, 2, 3])('fires the same alerts at the same times, values %i', (seed) => {
     const scrapes = walk(seed);
-    const alerts = new Alerts(1);
+    const alerts = new AlertEvaluator(1);
     const fired = new Set<string>();
     const expected = scrapes.flatMap((scrape, i) => {
       alerts.read(scrape);
       for (const { alert } of alerts.firing) fired.add(alert);
       return ALERT_RULES.map(({ alert }) => ({
-        eval_time: `${i * SCRAPE_S}s`,
+        eval_time: `${i * SCRAPE_INTERVAL_S}s`,
         alertname: alert,
         exp_alerts: alerts.firing
           .filter((row) => row.alert === alert)
@@ -115,7 +115,7 @@ describe.skipIf(skipped)('Prometheus (skipped without Debian’s prometheus)', (
     const rules = ALERT_RULES.map(({ alert, expr, forS }) => ({ alert, expr, for: `${forS}s` }));
     // Write JSON, which is valid YAML.
     writeFileSync(join(folder, 'rules.yml'), JSON.stringify({ groups: [{ name: 'ticdc', rules }] }));
-    const interval = `${SCRAPE_S}s`;
+    const interval = `${SCRAPE_INTERVAL_S}s`;
     const one = { interval, input_series: inputSeries(scrapes), alert_rule_test: expected };
     writeFileSync(
       join(folder, 'test.yml'),
@@ -129,7 +129,8 @@ describe.skipIf(skipped)('Prometheus (skipped without Debian’s prometheus)', (
     const queries = [...dashboard.matchAll(/"expr": "(.*)"/g)].map(([, expr]) => expr ?? '');
     expect(queries.length).toBeGreaterThan(8);
     for (const query of queries)
-      for (const [name] of query.matchAll(/(pd|ticdc|tikv)_\w+/g)) expect(FAMILIES).toHaveProperty(name);
+      for (const [name] of query.matchAll(/(pd|ticdc|tikv)_\w+/g))
+        expect(METRIC_FAMILIES).toHaveProperty(name);
     const rules = queries.map((expr, i) => ({ record: `query:${i}`, expr }));
     writeFileSync(join(folder, 'queries.yml'), JSON.stringify({ groups: [{ name: 'panels', rules }] }));
     promtool('check', 'rules', 'queries.yml');

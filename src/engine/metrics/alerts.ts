@@ -2,13 +2,13 @@ import type { AlertGauge, AlertRow } from '../../model/frame.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
 import { ALERT_RULES, alertConditionHolds } from './alert-rules.ts';
-import type { Collector } from './collector.ts';
+import type { MetricsCollector } from './collector.ts';
 import { labelsText } from './families.ts';
 import type { Scrape } from './families.ts';
 import { ScrapeWindow } from './window.ts';
 
 /** Prometheus's interval for scrapes and rule evaluation in seconds, as TiDB's tools configure it. */
-export const SCRAPE_S = 15;
+export const SCRAPE_INTERVAL_S = 15;
 
 /**
  * Evaluates the real alert rules on what Prometheus would have scraped. The rules assume production timers: if a run's timers are ten times
@@ -16,7 +16,7 @@ export const SCRAPE_S = 15;
  *
  *     scrape ──▶ window ──holds──▶ pending ──for `forS`──▶ firing
  */
-export class Alerts {
+export class AlertEvaluator {
   private window = new ScrapeWindow();
   /** For each rule and series whose condition holds, the time of the scrape since which it has held. */
   private since = new Map<string, number>();
@@ -35,21 +35,21 @@ export class Alerts {
   }
 
   /** Scrapes the metrics and evaluates the rules if a scrape is due. Call at each sample. */
-  sample(world: World, collector: Collector): void {
-    if (world.now * this.factor < this.scrapes * SCRAPE_S * US_PER_S) return;
+  sample(world: World, collector: MetricsCollector): void {
+    if (world.now * this.factor < this.scrapes * SCRAPE_INTERVAL_S * US_PER_S) return;
     this.read(collector.scrape(world));
   }
 
-  /** Takes the next scrape, which the rules see as `SCRAPE_S` after the last one. */
+  /** Takes the next scrape, which the rules see as `SCRAPE_INTERVAL_S` after the last one. */
   read(scrape: Scrape): void {
-    const now = this.scrapes * SCRAPE_S;
+    const now = this.scrapes * SCRAPE_INTERVAL_S;
     this.window.add(now, scrape, this.factor);
     this.evaluate(now, scrape.at);
     this.scrapes++;
   }
 
-  clone(): Alerts {
-    const copy = new Alerts(this.factor);
+  clone(): AlertEvaluator {
+    const copy = new AlertEvaluator(this.factor);
     copy.window = this.window.clone();
     copy.since = new Map(this.since);
     copy.scrapes = this.scrapes;

@@ -1,4 +1,4 @@
-import { wireMs } from '../../model/wire-time.ts';
+import { toUnixMs } from '../../model/wire-time.ts';
 import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { DEFAULT_SINK, parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { SinkKind } from '../../model/sink-uri.ts';
@@ -27,7 +27,7 @@ const SINK_TYPES: Readonly<Record<SinkKind, { readonly type: string; readonly ra
 };
 
 /** Reads the metrics of all servers as Prometheus would. A server that is down or paused returns none. */
-export class Collector {
+export class MetricsCollector {
   /** The rows sent, by capture and changefeed. A capture's counts are reset when it crashes. */
   private rowsSent = new Map<string, number>();
   /** How long each capture has been the owner, in µs. */
@@ -72,8 +72,8 @@ export class Collector {
     return { at: world.now, samples };
   }
 
-  clone(): Collector {
-    const copy = new Collector(this.hasRawKeys);
+  clone(): MetricsCollector {
+    const copy = new MetricsCollector(this.hasRawKeys);
     copy.rowsSent = new Map(this.rowsSent);
     copy.owned = new Map(this.owned);
     copy.sampledAt = this.sampledAt;
@@ -174,7 +174,7 @@ function ofStore(instance: ProcessId, world: World): Sample[] {
 
 /** The physical part of a timestamp as wall-clock time, in ms. */
 function wallMs(ts: Ts): number {
-  return wireMs(physicalMs(ts));
+  return toUnixMs(physicalMs(ts));
 }
 
 function lagS(now: Ts, ts: Ts): number {

@@ -1,5 +1,5 @@
 /** A metric's type and help text, as in the real products. Their metrics that are left out here measure nothing that is simulated. */
-export interface Family {
+export interface MetricFamily {
   readonly type: 'gauge' | 'counter';
   readonly help: string;
   /** Set if the value is a duration in seconds, which is scaled up when the run uses faster timers. */
@@ -47,13 +47,13 @@ const COMMON = {
     help: 'Captured Regions with a resolved ts, and without.',
   },
   tikv_cdc_min_resolved_ts: { type: 'gauge', help: 'The smallest resolved ts of the store, ms.' },
-} as const satisfies Readonly<Record<string, Family>>;
+} as const satisfies Readonly<Record<string, MetricFamily>>;
 
 /**
  * All metrics by name. TiKV-CDC replicates raw keys, and has metric names of its own (migration: cdc/cdc/owner/metrics.go,
  * cdc/cdc/processor/metrics.go, cdc/cdc/sink/metrics.go).
  */
-export const FAMILIES = {
+export const METRIC_FAMILIES = {
   ...COMMON,
   tikv_cdc_owner_ownership_counter: COMMON.ticdc_owner_ownership_counter,
   tikv_cdc_owner_status: COMMON.ticdc_owner_status,
@@ -83,9 +83,9 @@ export const FAMILIES = {
   raftide_read_failures: { type: 'counter', help: 'Reads that were given up.' },
   raftide_read_gap_seconds: { type: 'gauge', help: 'Time that the reader has had no answer.' },
   raftide_read_cross_zone_bytes: { type: 'counter', help: 'Bytes between zones for its reads.' },
-} as const satisfies Readonly<Record<string, Family>>;
+} as const satisfies Readonly<Record<string, MetricFamily>>;
 
-export type FamilyName = keyof typeof FAMILIES;
+export type FamilyName = keyof typeof METRIC_FAMILIES;
 
 /** One value of a metric. `labels` are in the same order as in the real product. */
 export interface Sample {

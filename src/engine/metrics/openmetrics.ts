@@ -1,6 +1,6 @@
-import { wireMs } from '../../model/wire-time.ts';
+import { toUnixMs } from '../../model/wire-time.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { FAMILIES, labelsText } from './families.ts';
+import { METRIC_FAMILIES, labelsText } from './families.ts';
 import type { FamilyName, Scrape } from './families.ts';
 
 /**
@@ -9,12 +9,12 @@ import type { FamilyName, Scrape } from './families.ts';
  */
 export function openMetrics(scrapes: readonly Scrape[], dated: boolean): string {
   const lines: string[] = [];
-  for (const name of Object.keys(FAMILIES) as FamilyName[]) {
+  for (const name of Object.keys(METRIC_FAMILIES) as FamilyName[]) {
     const series = seriesOf(name, scrapes, dated);
     if (series.size === 0) continue;
     // In OpenMetrics a counter's name must end in `_total`. The real names do not, so counters get the type `unknown`.
-    const type = FAMILIES[name].type === 'counter' ? 'unknown' : 'gauge';
-    lines.push(`# TYPE ${name} ${type}`, `# HELP ${name} ${FAMILIES[name].help}`);
+    const type = METRIC_FAMILIES[name].type === 'counter' ? 'unknown' : 'gauge';
+    lines.push(`# TYPE ${name} ${type}`, `# HELP ${name} ${METRIC_FAMILIES[name].help}`);
     for (const values of series.values()) lines.push(...values);
   }
   return `${[...lines, '# EOF'].join('\n')}\n`;
@@ -29,7 +29,7 @@ function seriesOf(name: FamilyName, scrapes: readonly Scrape[], dated: boolean):
       const labels = labelsText(sample.labels);
       const values = series.get(labels) ?? [];
       series.set(labels, values);
-      const when = dated ? ` ${wireMs(Math.floor(at / US_PER_MS)) / 1_000}` : '';
+      const when = dated ? ` ${toUnixMs(Math.floor(at / US_PER_MS)) / 1_000}` : '';
       values.push(`${name}${labels} ${sample.value}${when}`);
     }
   return series;

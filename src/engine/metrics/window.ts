@@ -1,4 +1,4 @@
-import { FAMILIES, labelsText } from './families.ts';
+import { METRIC_FAMILIES, labelsText } from './families.ts';
 import type { FamilyName, Sample, Scrape } from './families.ts';
 
 /** A metric's value, and the time of its scrape in seconds. */
@@ -31,7 +31,7 @@ export class ScrapeWindow {
       const family = new Map(this.series.get(name));
       this.series.set(name, family);
       const key = labelsText(labels);
-      const point = { at, value: 'seconds' in FAMILIES[name] ? value * factor : value };
+      const point = { at, value: 'seconds' in METRIC_FAMILIES[name] ? value * factor : value };
       family.set(key, { labels, points: [...(family.get(key)?.points ?? []), point] });
     }
     for (const [name, family] of this.series)

@@ -3,19 +3,24 @@ import { ok } from '../../base/result.ts';
 
 import type { ExperimentFigures } from '../../model/experiment.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
-import { PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
+import { RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstDivergenceOf } from '../../scenario/document/divergence.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { differencesOf, checkDifferences, repeatedEffects, withFailedWrites } from './effects.ts';
+import {
+  metricDifferencesOf,
+  checkResultDifferences,
+  repeatedEffects,
+  withFailedWritesDifference,
+} from './effects.ts';
 import type { CheckTotals } from './effects.ts';
 import { computeFigures } from '../../model/figure-table.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
-import { attachMeter, Meter } from '../figures/meter.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
+import { attachMeter, RunMeter } from '../figures/meter.ts';
 import { ReadsMeter } from '../reads/index.ts';
 
 /** A scenario with the result of its run. Both a report and a frame have these fields. */
@@ -26,7 +31,7 @@ export interface ComparedRun {
 }
 
 /** Compares two runs, by running both again in pairs from their first difference up to where the longer one stopped. */
-export class Comparison {
+export class PairedRunComparison {
   /** The differences between the runs; null until the comparison is done. */
   effects: readonly Effect[] | null = null;
   /** The metrics of the first pair of runs, from start to end. */
@@ -43,9 +48,9 @@ export class Comparison {
   }
 
   /** Starts a comparison. Fails if a cluster cannot be built. */
-  static of(a: ComparedRun, b: ComparedRun): Result<Comparison> {
+  static of(a: ComparedRun, b: ComparedRun): Result<PairedRunComparison> {
     const until = Math.round(Math.max(a.outcome.atMs, b.outcome.atMs) * US_PER_MS);
-    const harm = checkDifferences(
+    const harm = checkResultDifferences(
       { checks: a.checks, lost: a.outcome.lost },
       { checks: b.checks, lost: b.outcome.lost },
     );
@@ -53,14 +58,15 @@ export class Comparison {
       startRun({ ...scenario, untilUs: until, stopWhenDrained: false, beats: [] }, false);
     const [first, second] = [start(a), start(b)];
     if (!first.ok) return first;
-    return second.ok ? ok(new Comparison([first.value, second.value], until, harm)) : second;
+    return second.ok ? ok(new PairedRunComparison([first.value, second.value], until, harm)) : second;
   }
 
   /** Handles about `itemsMax` items. Returns true once the comparison is done. */
   advance(itemsMax: number): boolean {
     this.itemsMax = itemsMax;
     const step = this.effects === null ? this.work.next() : null;
-    if (step?.done === true) this.effects = [...this.harm, ...withFailedWrites(step.value, this.figures)];
+    if (step?.done === true)
+      this.effects = [...this.harm, ...withFailedWritesDifference(step.value, this.figures)];
     return this.effects !== null;
   }
 
@@ -68,15 +74,15 @@ export class Comparison {
     const [a, b] = this.runs;
     const from = firstDivergenceOf(a.scenario, b.scenario);
     if (from > this.until) return [];
-    const shared = from > 0 ? attachMeter(new Meter(a), a) : null;
+    const shared = from > 0 ? attachMeter(new RunMeter(a), a) : null;
     if (from > 0) {
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
     const waitsUs = Math.max(a.watch.patience.waitsUs, b.watch.patience.waitsUs);
     let left: readonly Effect[] = [];
-    for (let pair = 0; pair < PAIRS_TO_CONFIRM && (pair === 0 || left.length > 0); pair++) {
+    for (let pair = 0; pair < RUN_PAIRS_TO_CONFIRM && (pair === 0 || left.length > 0); pair++) {
       const other = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });
-      const differences = differencesOf(
+      const differences = metricDifferencesOf(
         yield* this.measure(a.clone(), pair, shared),
         yield* this.measure(other, pair, shared),
         waitsUs,
@@ -87,13 +93,13 @@ export class Comparison {
   }
 
   /** Plays one run of a pair and returns its metrics. `shared` has recorded the beginning that both runs have in common. */
-  private *measure(run: Run, pair: number, shared: Meter | null): Generator<void, ExperimentFigures> {
+  private *measure(run: Run, pair: number, shared: RunMeter | null): Generator<void, ExperimentFigures> {
     if (pair > 0) run.world.reroll(pair);
     const from = shared === null ? 0 : run.world.now + 1;
     shared?.truncate(run);
-    const meter = attachMeter(shared ?? new Meter(run), run);
+    const meter = attachMeter(shared ?? new RunMeter(run), run);
     meter.sample(run);
-    const reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
+    const reads = hasReadWorkloads(run.scenario) ? new ReadsMeter(run) : null;
     run.onSampled = () => void reads?.sample();
     while (run.advance(this.until, this.itemsMax) >= this.itemsMax) yield;
     const { now } = run.world;
@@ -103,12 +109,12 @@ export class Comparison {
 }
 
 /** Runs a whole comparison without pausing. `onFigures` gets the metrics of both runs, unless their documents do not differ. */
-export function effectsBetween(
+export function differencesBetweenRuns(
   a: ComparedRun,
   b: ComparedRun,
   onFigures?: (figures: readonly FigureValues[]) => void,
 ): Result<readonly Effect[]> {
-  const comparison = Comparison.of(a, b);
+  const comparison = PairedRunComparison.of(a, b);
   if (!comparison.ok) return comparison;
   while (!comparison.value.advance(Infinity));
   onFigures?.(comparison.value.figures);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { withLighterLoad, storyOf } from '../testing.ts';
-import { storyWithoutCommands, deliveryOf, playToEnd, sentencesOf } from './testing.ts';
+import { storyWithoutCommands, deliveryStateById, playToEnd, outcomeInEnglish } from './testing.ts';
 
 test('ordinary lag under load is no warning', () => {
   const report = playToEnd(storyWithoutCommands('ckpt-whole-way', 12)).report();
@@ -14,11 +14,11 @@ test('a changefeed without captures is behind, and has the lag of the report', (
     '3s kill process=capture-b',
   ]).report();
   expect(report.outcome.result).toBe('degraded');
-  expect(deliveryOf(report.outcome, 'cf-1')).toMatchObject({
+  expect(deliveryStateById(report.outcome, 'cf-1')).toMatchObject({
     lagMs: report.changefeeds[0]?.checkpointLagMs,
     wrong: 0,
   });
-  expect(sentencesOf(report.outcome)).toBe(
+  expect(outcomeInEnglish(report.outcome)).toBe(
     'Every write was answered, but the downstream cluster is 13.2 s behind and lacks changes of 89 keys.',
   );
   expect(report.notJudged).toMatchObject([{ why: 'check', check: 'downstream-equality' }]);
@@ -28,8 +28,12 @@ test('before its first checkpoint a changefeed lags by its age', () => {
   const { outcome } = playToEnd(withLighterLoad(storyWithoutCommands('txn-bank', 8), 10), [
     '0.1s kill process=capture-a',
   ]).report();
-  expect(deliveryOf(outcome, 'cf-1')).toMatchObject({ state: 'behind', starting: true, lacking: null });
-  expect(deliveryOf(outcome, 'cf-1').lagMs).toBeGreaterThan(5_000);
+  expect(deliveryStateById(outcome, 'cf-1')).toMatchObject({
+    state: 'behind',
+    starting: true,
+    lacking: null,
+  });
+  expect(deliveryStateById(outcome, 'cf-1').lagMs).toBeGreaterThan(5_000);
 });
 
 test('one that has failed says since when and why', () => {
@@ -40,7 +44,7 @@ test('one that has failed says since when and why', () => {
     ['stopWhenDrained=false'],
   ).report();
   expect(outcome.delivery.map(({ state }) => state)).toEqual(['following', 'failed']);
-  expect(sentencesOf(outcome)).toContain('Changefeed cf-2 failed at 12 s: ErrStartTsBeforeGC');
+  expect(outcomeInEnglish(outcome)).toContain('Changefeed cf-2 failed at 12 s: ErrStartTsBeforeGC');
   expect(warnings).toEqual([
     expect.stringMatching(/^changefeed cf-2 has been in the state failed since 12\.0\d+ s/),
   ]);
@@ -53,7 +57,7 @@ test('one that restarts for ever says since when and why', () => {
     ['workload[0].endAtUs=3s'],
   ).report();
   expect(outcome.result).toBe('degraded');
-  expect(sentencesOf(outcome)).toMatch(
+  expect(outcomeInEnglish(outcome)).toMatch(
     /has been in error since [\d.]+ s, with \d restarts?: .*does not answer/,
   );
 });
@@ -63,7 +67,9 @@ test('views are behind when their own cluster stops', () => {
     '3s kill process=mv-meta',
   ]).report();
   expect(outcome.result).toBe('degraded');
-  expect(sentencesOf(outcome)).toContain('Four views are 10.6 s old, although their changefeed follows.');
+  expect(outcomeInEnglish(outcome)).toContain(
+    'Four views are 10.6 s old, although their changefeed follows.',
+  );
 });
 
 test('views are not blamed for a protocol that they cannot read', () => {
@@ -74,7 +80,7 @@ test('views are not blamed for a protocol that they cannot read', () => {
   ]).report();
   expect([report.ok, report.outcome.result]).toEqual([true, 'degraded']);
   expect(report.damage[0]?.cause).toContain('updateChangefeed');
-  expect(sentencesOf(report.outcome)).toContain('Six views have stopped: changefeed cf-1 was updated');
+  expect(outcomeInEnglish(report.outcome)).toContain('Six views have stopped: changefeed cf-1 was updated');
 });
 
 test('skipped changes are lost', () => {
@@ -84,7 +90,7 @@ test('skipped changes are lost', () => {
   ];
   const { outcome } = playToEnd(withLighterLoad(storyWithoutCommands('sql-sink', 10), 5), script).report();
   expect(outcome.result).toBe('degraded');
-  expect(deliveryOf(outcome, 'cf-1').lost).toBeGreaterThan(0);
+  expect(deliveryStateById(outcome, 'cf-1').lost).toBeGreaterThan(0);
 });
 
 describe('a former writer leaves wrong rows in a database', () => {
@@ -119,13 +125,13 @@ describe('a former writer leaves wrong rows in a database', () => {
       drained: false,
       outcome: { safety: { noticed: ['target-contents'] } },
     });
-    expect(deliveryOf(report.outcome, 'cf-1').wrong).toBeGreaterThan(0);
+    expect(deliveryStateById(report.outcome, 'cf-1').wrong).toBeGreaterThan(0);
   });
 
   test('under endless load they count as wrong', () => {
     const { outcome } = playToEnd(storyWithoutCommands('sql-sink', 11.5), faults, settings('0')).report();
     expect(outcome.result).toBe('degraded');
-    expect(deliveryOf(outcome, 'cf-1').wrong).toBeGreaterThan(0);
+    expect(deliveryStateById(outcome, 'cf-1').wrong).toBeGreaterThan(0);
   });
 });
 
@@ -145,7 +151,7 @@ test('a target that has missed a change is not said to have all, even once its k
     const story = storyOf('stale-leader', { rules: { off }, workload: [], stopOnViolation: false });
     const { outcome } = playToEnd(story, ['5s put key=a value=lost', '10s put key=a value=new']).report();
     expect(outcome).toMatchObject({ atRest: true, delivery: [{ lacking: 0, wrong: 0 }] });
-    return sentencesOf(outcome);
+    return outcomeInEnglish(outcome);
   };
   expect(toldWith([])).toContain('has every change');
   expect(toldWith(['R-CHECK-LEADER'])).not.toContain('has every change');

@@ -4,22 +4,22 @@ import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
-import { DEFAULT_SINK, parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { isLostUpstream } from '../../model/verdict.ts';
+import { isUpstreamWriteLoss } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
-import { changefeedCause } from '../causes/changefeed.ts';
-import { RunMoment } from '../causes/run-moment.ts';
-import { stoppedViewCause, viewCause } from '../causes/view.ts';
+import { changefeedLagCause } from '../causes/changefeed.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
+import { stoppedViewCause, viewLagCause } from '../causes/view.ts';
 import type { Run } from '../run/run.ts';
-import { lagUs, pdTimeUs } from '../run/monitors.ts';
+import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import { viewPositions } from '../streaming/index.ts';
 import type { ViewPosition } from '../streaming/index.ts';
-import { isInError, usualStepUs } from './positions.ts';
+import { isChangefeedErrorState, usualCheckpointPeriodUs } from './positions.ts';
 import type { ReachedTs } from '../figures/age-log.ts';
 
 /** A checkpoint that is this much later than its normal step has stalled. */
@@ -34,10 +34,10 @@ export interface TargetFindings {
 const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 
 /** Returns the state, lag and missing changes of every changefeed requested so far, and then of every materialized view. */
-export function deliveryOf(
+export function changefeedAndViewStates(
   run: Run,
   { arrivals, caveats }: TargetFindings,
-  at = new RunMoment(run),
+  at = new CauseSearchContext(run),
 ): Delivery[] {
   const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
@@ -45,9 +45,9 @@ export function deliveryOf(
     const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
     const { wrongTables = [], overtaken } = arrival ?? {};
     // A scan can move the checkpoint while the target gets nothing, so the state is judged by the oldest change that the target lacks.
-    const overtakenUs = overtaken === undefined ? 0 : lagUs(pdTimeUs(run.world), overtaken.oldestTs);
+    const overtakenUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenUs);
-    const cause = lag === null ? null : changefeedCause(id, waitUs, at);
+    const cause = lag === null ? null : changefeedLagCause(id, waitUs, at);
     const lacking = arrival?.lacking ?? null;
     return {
       ...{
@@ -66,7 +66,7 @@ export function deliveryOf(
       ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
     };
   });
-  return [...changefeeds, ...viewsOf(run).map((view) => viewDelivery(run, view, at))];
+  return [...changefeeds, ...viewPositionsOf(run).map((view) => viewDelivery(run, view, at))];
 }
 
 /** Returns the checkpoint and lag of every changefeed that has not ended. Needs no checks, so it works on copies of a run too. */
@@ -80,7 +80,9 @@ export function changefeedLags(run: Run): Map<ChangefeedId, ReachedTs> {
 }
 
 export function viewLags(run: Run): Map<string, ReachedTs> {
-  return new Map(viewsOf(run).map((view) => [view.id, { ts: view.visibleTs, ageUs: viewLagUs(run, view) }]));
+  return new Map(
+    viewPositionsOf(run).map((view) => [view.id, { ts: view.visibleTs, ageUs: viewLagUs(run, view) }]),
+  );
 }
 
 /**
@@ -95,9 +97,9 @@ export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
     // The first checkpoint is the start ts (tiflow: cdc/owner/owner.go).
     const startTs = infoOfChangefeed(id, world)?.startTs;
     const ageUs = world.now - (conductor.askedAt.get(id) ?? 0);
-    return typeof startTs === 'number' ? Math.max(ageUs, lagUs(pdTimeUs(world), startTs)) : ageUs;
+    return typeof startTs === 'number' ? Math.max(ageUs, tsLagUs(pdTimeUs(world), startTs)) : ageUs;
   }
-  const us = lagUs(pdTimeUs(world), position.checkpoint);
+  const us = tsLagUs(pdTimeUs(world), position.checkpoint);
   return us < 0 ? world.now - position.movedAt : us;
 }
 
@@ -106,7 +108,7 @@ export function isCheckpointOverdue(run: Run, id: ChangefeedId): boolean {
   if (endOf(run, id) !== null) return false;
   const position = run.watch.positions.changefeeds.get(id);
   if (position === undefined || position.checkpoint === TS_ZERO) return true;
-  return run.world.now - position.movedAt > usualStepUs(position) + OVERDUE_US;
+  return run.world.now - position.movedAt > usualCheckpointPeriodUs(position) + OVERDUE_US;
 }
 
 function endOf({ conductor, watch }: Run, id: ChangefeedId): 'finished' | 'removed' | 'lost' | null {
@@ -125,12 +127,12 @@ function conditionOf(
   if (end !== null) return { state: end, ...UNTROUBLED };
   const { changefeeds, conditions } = run.watch.positions;
   const position = changefeeds.get(id);
-  const isLate = isOverdue(run, waitUs, position === undefined ? 0 : usualStepUs(position));
+  const isLate = isOverdue(run, waitUs, position === undefined ? 0 : usualCheckpointPeriodUs(position));
   const condition = conditions.get(id);
   if (condition !== undefined && condition.state !== 'normal' && condition.state !== 'removed') {
     const { state, reason, error, since, restarts } = condition;
     const trouble = { sinceMs: since / US_PER_MS, restarts };
-    if (isInError(state)) return { state: 'behind', ...trouble, why: error ?? reason };
+    if (isChangefeedErrorState(state)) return { state: 'behind', ...trouble, why: error ?? reason };
     if (state !== 'failed') return { state: 'stopped', ...trouble, why: reason };
     return { state, ...trouble, why: error === null ? reason : ['delivery.gave-up', reason, error] };
   }
@@ -150,7 +152,7 @@ function lacksSomething({ watch }: Run, upTo: Ts): boolean {
 function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
   const sink = parseSinkUri(watch.sinks.get(id) || DEFAULT_SINK);
   if (!sink.ok) return null;
-  return sink.value.kind === 'tikv' ? DOWNSTREAM_TARGET : (serverOf(sink.value)?.id ?? null);
+  return sink.value.kind === 'tikv' ? DOWNSTREAM_TARGET : (sinkServerOf(sink.value)?.id ?? null);
 }
 
 function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly Caveat[]): number {
@@ -163,18 +165,18 @@ function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly 
       says[0] === 'damage.not-carried'
     )
       return says[1] === id;
-    return target !== null && isLostUpstream(says);
+    return target !== null && isUpstreamWriteLoss(says);
   };
   return sizeOf(caveats.filter(concerns));
 }
 
 /** The number of acknowledged writes that are missing from the cluster that now serves the application. */
-export function lostWrites(caveats: readonly Caveat[]): number {
-  return sizeOf(caveats.filter(({ says }) => isLostUpstream(says)));
+export function lostWriteCount(caveats: readonly Caveat[]): number {
+  return sizeOf(caveats.filter(({ says }) => isUpstreamWriteLoss(says)));
 }
 
 /** The number of acknowledged writes and changes that are permanently missing anywhere. */
-export function lostChangesOf(caveats: readonly Caveat[]): number {
+export function lostChangeCount(caveats: readonly Caveat[]): number {
   return sizeOf(caveats.filter(({ kind, unit }) => kind === 'damage' && unit !== 'findings'));
 }
 
@@ -182,7 +184,7 @@ function sizeOf(caveats: readonly Caveat[]): number {
   return caveats.reduce((sum, { size }) => sum + size, 0);
 }
 
-export function viewsOf({ scenario, world, watch }: Run): readonly ViewPosition[] {
+export function viewPositionsOf({ scenario, world, watch }: Run): readonly ViewPosition[] {
   return scenario.cluster.streaming === undefined ? [] : viewPositions(scenario, world, watch.sinks);
 }
 
@@ -190,7 +192,7 @@ function viewLagUs({ world, watch }: Run, { path, ageUs }: ViewPosition): number
   return ageUs ?? world.now - (watch.positions.viewsDefinedAt.get(path) ?? 0);
 }
 
-function viewDelivery(run: Run, view: ViewPosition, at: RunMoment): Delivery {
+function viewDelivery(run: Run, view: ViewPosition, at: CauseSearchContext): Delivery {
   const { id, ageUs, visibleTs, stepUs, changefeed } = view;
   const lag = viewLagUs(run, view);
   const entry: Omit<Delivery, 'cause'> = {
@@ -209,7 +211,7 @@ function viewDelivery(run: Run, view: ViewPosition, at: RunMoment): Delivery {
   if (view.isTruncated) return halted('failed', must(view.heldBy().at(-1), 'why a view is truncated'));
   if (endOf(run, changefeed) === 'removed') return halted('stopped', ['delivery.source-removed', changefeed]);
   if (!view.canReadSource) return halted('stopped', ['delivery.source-unreadable', changefeed]);
-  const cause = viewCause(view, at);
+  const cause = viewLagCause(view, at);
   const isBehind = cause !== null && isOverdue(run, lag, stepUs) && lacksSomething(run, visibleTs);
   return isBehind ? { ...entry, state: 'behind', why: cause.says, cause } : { ...entry, cause };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { effectsBetween } from '../index.ts';
+import { differencesBetweenRuns } from '../index.ts';
 import { engineAt, withLighterLoad, storyOf } from '../testing.ts';
 import { storyWithoutCommands, changedScenario, playToEnd } from './testing.ts';
 
@@ -58,7 +58,7 @@ describe('a click', () => {
 describe('two variants', () => {
   const between = (a: ScenarioDoc, b: ScenarioDoc) => {
     const runOf = (scenario: ScenarioDoc) => ({ ...playToEnd(scenario).report(), scenario });
-    const effects = effectsBetween(runOf(a), runOf(b));
+    const effects = differencesBetweenRuns(runOf(a), runOf(b));
     if (!effects.ok) throw new Error(effects.error);
     return effects.value;
   };

@@ -2,7 +2,7 @@ import type { ExperimentFigures, PairedWrite } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { TRAFFIC_CHANGE_MIN } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { readerDifferences } from './reader-effects.ts';
+import { readClientDifferences } from './reader-effects.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 
 /**
@@ -19,7 +19,7 @@ const SERVICE_SHARE = 0.25;
 const LATENCY_MIN_US = 300;
 const LATENCY_SHARE = 0.1;
 /** The smallest difference in lag that counts: two healthy lags differ by up to one step of the checkpoint, or one barrier. */
-export const LAG_MIN_US = 500_000;
+export const LAG_DIFFERENCE_MIN_US = 500_000;
 /**
  * The fewest writes, matched between two runs, that can show a shift in latency; most of them must move the same way. Jitter alone makes
  * matched writes differ by up to 2 ms.
@@ -28,7 +28,7 @@ const TWINS_MIN = 6;
 const TWINS_SHARE = 0.8;
 
 /** Returns the metrics in which two runs differ by more than their thresholds, the most serious first. */
-export function differencesOf(a: ExperimentFigures, b: ExperimentFigures, waitsUs: number): Effect[] {
+export function metricDifferencesOf(a: ExperimentFigures, b: ExperimentFigures, waitsUs: number): Effect[] {
   const waitsMs = (WAITS_MIN * waitsUs) / US_PER_MS;
   const service = [
     ...differing('withoutService', a.withoutServiceMs, b.withoutServiceMs, waitsMs, SERVICE_SHARE),
@@ -38,7 +38,7 @@ export function differencesOf(a: ExperimentFigures, b: ExperimentFigures, waitsU
     (service.length === 0 || [a, b].some(isAlwaysSlow)) &&
     differ(a.waitingMs, b.waitingMs, waitsMs, SERVICE_SHARE);
   const differsInService = service.length > 0 || differsInSlowWrites;
-  const readers = readerDifferences(a.readers, b.readers);
+  const readers = readClientDifferences(a.readers, b.readers);
   const found = [
     ...service,
     ...readers.lacks,
@@ -71,7 +71,7 @@ function lagDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   return b.lags
     .flatMap(({ id, worstUs }): Effect[] => {
       const otherUs = a.lags.find((each) => each.id === id)?.worstUs ?? worstUs;
-      return differ(otherUs, worstUs, LAG_MIN_US, 0)
+      return differ(otherUs, worstUs, LAG_DIFFERENCE_MIN_US, 0)
         ? [{ figure: 'lag', subject: id, a: otherUs / US_PER_MS, b: worstUs / US_PER_MS }]
         : [];
     })
@@ -91,7 +91,10 @@ function latencyDifferences(
 }
 
 /** If two runs differ at all, adds the first pair's difference in failed writes, so that a run with more failures never looks simply better. */
-export function withFailedWrites(effects: readonly Effect[], [a, b]: readonly FigureValues[]): Effect[] {
+export function withFailedWritesDifference(
+  effects: readonly Effect[],
+  [a, b]: readonly FigureValues[],
+): Effect[] {
   const failures = differing('failedWrites', a?.failedWrites ?? null, b?.failedWrites ?? null, 0, 0);
   return effects.length === 0
     ? []
@@ -157,7 +160,7 @@ export interface CheckTotals {
 }
 
 /** Returns the differences in violations and lost data. These are always reported, and need no second pair of runs. */
-export function checkDifferences(a: CheckTotals, b: CheckTotals): Effect[] {
+export function checkResultDifferences(a: CheckTotals, b: CheckTotals): Effect[] {
   const violationsIn = ({ checks }: CheckTotals, check: string) =>
     checks.find(({ id }) => id === check)?.violations ?? 0;
   const ids = new Set([...a.checks, ...b.checks].map(({ id }) => id));

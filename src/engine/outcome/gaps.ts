@@ -7,7 +7,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
 /** A period in which some keys had no service: a {@link Gap} with encoded keys and times in microseconds. */
-export interface GapInterval extends GapKeys {
+export interface ServiceGapInterval extends ServiceGapKeys {
   readonly zone: ZoneId | null;
   readonly from: SimTime;
   readonly until: SimTime | null;
@@ -15,11 +15,11 @@ export interface GapInterval extends GapKeys {
   readonly lockedKey?: string;
 }
 
-export interface GapKeys extends KeyRange {
+export interface ServiceGapKeys extends KeyRange {
   readonly regions: readonly RegionId[];
 }
 
-export const ALL_KEYS: GapKeys = { startKey: '', endKey: '', regions: [] };
+export const ALL_KEYS: ServiceGapKeys = { startKey: '', endKey: '', regions: [] };
 
 /** The most ended gaps in service that are listed. Older gaps are dropped, but their time still counts. */
 const CLOSED_MAX = 200;
@@ -27,15 +27,15 @@ const SPANS_MAX = 256;
 const SILENCE_MARGIN = 0.1;
 
 /** The gaps in service that have ended, and the length of the union of all gaps. */
-export class Gaps {
+export class ServiceGapLog {
   /** The gaps in service that have ended, sorted by their ends. */
-  private closed: GapInterval[] = [];
+  private closed: ServiceGapInterval[] = [];
   /** The time ranges covered by any gap in service, disjoint and ascending. */
   private spans: (readonly [from: SimTime, until: SimTime])[] = [];
   /** The total length of the time ranges that were dropped from `spans`. */
   private droppedUs = 0;
 
-  close(gap: GapInterval, now: SimTime): void {
+  close(gap: ServiceGapInterval, now: SimTime): void {
     this.cover(gap.from, now);
     mergeInto(this.closed, { ...gap, until: now }, now);
     if (this.closed.length > CLOSED_MAX) this.closed.shift();
@@ -64,14 +64,14 @@ export class Gaps {
   }
 
   /** Returns the ended gaps in service together with the `open` ones, sorted by their starts. */
-  list(open: readonly GapInterval[], now: SimTime): Gap[] {
+  list(open: readonly ServiceGapInterval[], now: SimTime): Gap[] {
     const all = this.closed.slice();
     for (const gap of open) mergeInto(all, gap, now);
     return all.sort((a, b) => a.from - b.from).map(gapOf);
   }
 
-  clone(): Gaps {
-    const copy = new Gaps();
+  clone(): ServiceGapLog {
+    const copy = new ServiceGapLog();
     copy.closed = this.closed.slice();
     copy.spans = this.spans.slice();
     copy.droppedUs = this.droppedUs;
@@ -80,10 +80,10 @@ export class Gaps {
 }
 
 /** Adds `gap`, which must end last, and merges into it the similar gaps that overlap it. */
-function mergeInto(gaps: GapInterval[], gap: GapInterval, now: SimTime): void {
+function mergeInto(gaps: ServiceGapInterval[], gap: ServiceGapInterval, now: SimTime): void {
   let merged = gap;
   for (let i = gaps.length - 1; i >= 0; i--) {
-    const other = gaps[i] as GapInterval;
+    const other = gaps[i] as ServiceGapInterval;
     if ((other.until ?? Infinity) < merged.from) break;
     if (!areAlike(other, merged)) continue;
     gaps.splice(i, 1);
@@ -115,7 +115,7 @@ export function gapCauseOf(
 }
 
 /** True if two gaps may be merged. A gap of all keys is not merged with one Region's, which it would widen to the whole key space. */
-function areAlike(a: GapInterval, b: GapInterval): boolean {
+function areAlike(a: ServiceGapInterval, b: ServiceGapInterval): boolean {
   return (
     a.zone === b.zone &&
     a.lockedKey === b.lockedKey &&
@@ -125,11 +125,11 @@ function areAlike(a: GapInterval, b: GapInterval): boolean {
   );
 }
 
-function isOfWrite({ cause }: GapInterval): boolean {
+function isOfWrite({ cause }: ServiceGapInterval): boolean {
   return cause === 'silence' || cause === 'wait';
 }
 
-function gapOf({ startKey, endKey, regions, zone, from, until, cause, lockedKey }: GapInterval): Gap {
+function gapOf({ startKey, endKey, regions, zone, from, until, cause, lockedKey }: ServiceGapInterval): Gap {
   return {
     startKey: startKey === '' ? '' : describeBoundary(startKey, 'start'),
     endKey: endKey === '' ? '' : describeBoundary(endKey, 'end'),

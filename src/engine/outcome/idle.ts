@@ -1,7 +1,7 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { SimTime } from '../../model/time.ts';
-import { keepsFromDraining } from '../../scenario/document/continuation.ts';
+import { keepsRunFromFinishing } from '../../scenario/document/continuation.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 import { isAnythingUnderWay } from './under-way.ts';
@@ -18,12 +18,12 @@ export interface IdleState {
 
 export const NEVER_IDLE: IdleState = { firstQuietAt: null, lastQuietAt: null, drained: false };
 
-export function isAtRest(run: Run): boolean {
-  return !hasCommandsLeft(run) && isSettled(run);
+export function isIdleWithNoCommandsLeft(run: Run): boolean {
+  return !hasCommandsLeft(run) && isIdleApartFromCommands(run);
 }
 
 /** True if the run is idle apart from the commands that are left. After a disaster, only the recovery has to end. */
-export function isSettled(run: Run): boolean {
+export function isIdleApartFromCommands(run: Run): boolean {
   const { conductor, world } = run;
   return conductor.lost ? !isRecovering(conductor.failover, world) : isQuiet(run);
 }
@@ -41,7 +41,7 @@ export function nextIdleState(before: IdleState, run: Run, expectsCommands: bool
 }
 
 /** Whether the writes have ended and the target of this changefeed has them all, whatever other targets lack. */
-export function isTargetComplete(run: Run, changefeed: ChangefeedId): boolean {
+export function targetHasAllWrites(run: Run, changefeed: ChangefeedId): boolean {
   const { watch, conductor, world } = run;
   const { progress, sinks, patience } = watch;
   if (conductor.lost || !progress.workloadsFinished || !progress.haveWritesEnded) return false;
@@ -70,5 +70,5 @@ function isQuiet({ watch: { progress, patience }, conductor, world }: Run): bool
 
 function hasCommandsLeft({ scenario, conductor }: Run): boolean {
   const next = scenario.commands[conductor.executed];
-  return next !== undefined && next.at <= scenario.untilUs && keepsFromDraining(next);
+  return next !== undefined && next.at <= scenario.untilUs && keepsRunFromFinishing(next);
 }

@@ -1,5 +1,5 @@
 import type { Delivery } from '../../model/outcome.ts';
-import { isStuck, DOWNSTREAM_TARGET } from '../../model/outcome.ts';
+import { isDeliveryStuck, DOWNSTREAM_TARGET } from '../../model/outcome.ts';
 import type { Caveat, WhyNotJudged } from '../../model/verdict.ts';
 import type { CaveatStatement } from '../../model/words/caveats.ts';
 import type { CheckResults } from '../analysis/findings.ts';
@@ -8,7 +8,7 @@ import type { Run } from '../run/run.ts';
 
 const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
 
-export const NOT_AT_REST = ofRun('rest', ['unjudged.rest']);
+export const NOT_IDLE_CAVEAT = ofRun('rest', ['unjudged.rest']);
 
 /**
  * Returns a run's caveats: the data damage that the user's actions caused, and everything that was not judged, whether by a check or
@@ -17,7 +17,9 @@ export const NOT_AT_REST = ofRun('rest', ['unjudged.rest']);
 export function caveatsOf(run: Run, standing: CheckResults, delivery: readonly Delivery[]): Caveat[] {
   const hasEnded = run.state !== 'running';
   // Report stuck changefeeds only once the run has ended: under load a changefeed is always a little behind.
-  const stuck = hasEnded ? delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)) : [];
+  const stuck = hasEnded
+    ? delivery.filter((each) => each.kind === 'changefeed' && isDeliveryStuck(each))
+    : [];
   const ofChecks = standing.caveats.filter(
     ({ unfinishedBy }) => unfinishedBy === undefined || stuck.some(({ id }) => id === unfinishedBy),
   );
@@ -28,7 +30,7 @@ export function caveatsOf(run: Run, standing: CheckResults, delivery: readonly D
     ...(isIdle ? [ofRun('idle', ['unjudged.idle'])] : []),
     ...ofChecks,
     ...stuck.flatMap(uncompared),
-    ...(run.state === 'ended' && owesRest(run) ? [NOT_AT_REST] : []),
+    ...(run.state === 'ended' && owesRest(run) ? [NOT_IDLE_CAVEAT] : []),
   ];
 }
 

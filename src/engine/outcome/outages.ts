@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
 import { regionExistsAmong, regionsOf, upstreamStores } from '../servers/regions.ts';
 import { storeProcess } from '../servers/stores.ts';
-import type { GapInterval } from './gaps.ts';
+import type { ServiceGapInterval } from './gaps.ts';
 
 /** A period in which a Region was stopped for longer than an election explains. */
 export interface Outage {
@@ -41,10 +41,10 @@ const OUTAGES_MAX = 2_000;
 const APART_MAX = 8;
 
 /** Finds upstream Regions that could serve no write, so that a sparse load hides no outage. Its lists are replaced, never mutated. */
-export class Outages {
+export class RegionOutageTracker {
   all: readonly Outage[] = [];
   /** The ongoing gaps in service of the Regions that are stopped now. */
-  gaps: readonly GapInterval[] = [];
+  gaps: readonly ServiceGapInterval[] = [];
   private stops: ReadonlyMap<RegionId, Stop> = new Map();
   private nextLookAt: SimTime = 0;
   /** How far each Region's leader had applied at the last check. */
@@ -58,7 +58,7 @@ export class Outages {
   }
 
   /** Checks the Regions if a check is due, and returns the gaps that have ended. */
-  sample(world: World): readonly GapInterval[] {
+  sample(world: World): readonly ServiceGapInterval[] {
     const { now } = world;
     if (now < this.nextLookAt) return [];
     const before = this.stops;
@@ -73,15 +73,15 @@ export class Outages {
   }
 
   /** Closes all open gaps and returns them. Call when the upstream Regions are no longer used. */
-  abandon(): readonly GapInterval[] {
+  abandon(): readonly ServiceGapInterval[] {
     const { gaps } = this;
     this.gaps = [];
     this.stops = new Map();
     return gaps;
   }
 
-  clone(): Outages {
-    return Object.assign(new Outages(this.electionUs), this);
+  clone(): RegionOutageTracker {
+    return Object.assign(new RegionOutageTracker(this.electionUs), this);
   }
 
   private look(world: World): Map<RegionId, Stop> {
@@ -161,8 +161,8 @@ function runs({ storeId }: Peer, world: World): boolean {
 }
 
 /** Converts stopped Regions to gaps. Adjacent Regions that stopped at the same check for the same cause share a gap. */
-function gapsOf(stops: readonly Stop[]): GapInterval[] {
-  const groups = new Map<string, GapInterval[]>();
+function gapsOf(stops: readonly Stop[]): ServiceGapInterval[] {
+  const groups = new Map<string, ServiceGapInterval[]>();
   for (const { region, since, cause } of stops.toSorted((a, b) =>
     a.region.startKey < b.region.startKey ? -1 : 1,
   )) {
@@ -173,7 +173,7 @@ function gapsOf(stops: readonly Stop[]): GapInterval[] {
     groups.set(`${since} ${cause}`, group);
   }
   return [...groups.values()].flatMap((group) => {
-    const rows: GapInterval[][] = [];
+    const rows: ServiceGapInterval[][] = [];
     for (const gap of group) {
       const row = rows.at(-1);
       if (row !== undefined && (group.length > APART_MAX || row.at(-1)?.endKey === gap.startKey))
@@ -184,7 +184,7 @@ function gapsOf(stops: readonly Stop[]): GapInterval[] {
   });
 }
 
-function joined(gaps: readonly GapInterval[]): GapInterval {
+function joined(gaps: readonly ServiceGapInterval[]): ServiceGapInterval {
   const hull = gaps.reduce((all, gap) => ({ ...all, ...coveringRange(all, gap) }));
   return { ...hull, regions: gaps.flatMap(({ regions }) => regions).sort((a, b) => a - b) };
 }

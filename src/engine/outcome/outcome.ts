@@ -1,20 +1,20 @@
 import { actionStatement } from '../../model/actions/index.ts';
-import type { Gap, NotCarriedOut, Outcome, RunResult } from '../../model/outcome.ts';
-import { isStuck } from '../../model/outcome.ts';
-import { silentAfterUs } from '../../model/read-rows.ts';
+import type { Gap, UnfulfilledCommand, Outcome, RunResult } from '../../model/outcome.ts';
+import { isDeliveryStuck } from '../../model/outcome.ts';
+import { readOutageThresholdUs } from '../../model/read-rows.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { realRegionCountOf } from '../../scenario/document/imported.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { CheckResults } from '../analysis/findings.ts';
-import { writeWaits } from '../causes/clients.ts';
+import { writeWaitCauses } from '../causes/clients.ts';
 import { orderObstacle } from '../causes/command.ts';
-import { causeOf, isStop } from '../causes/wait-obstacle.ts';
-import { RunMoment } from '../causes/run-moment.ts';
+import { causeOfObstacle, blocksAllProgress } from '../causes/wait-obstacle.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
 import { readsOutcome } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
-import { deliveryOf, lostChangesOf, lostWrites } from './delivery.ts';
+import { changefeedAndViewStates, lostChangeCount, lostWriteCount } from './delivery.ts';
 import { caveatsOf } from './not-judged.ts';
 
 /** An operator's request that takes longer than this is late: a healthy cluster carries one out sooner, unless the work itself takes time. */
@@ -25,9 +25,9 @@ const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 export function outcomeOf(
   run: Run,
   standing: CheckResults,
-  at = new RunMoment(run),
+  at = new CauseSearchContext(run),
 ): { outcome: Outcome; caveats: readonly Caveat[] } {
-  const delivery = deliveryOf(run, standing, at);
+  const delivery = changefeedAndViewStates(run, standing, at);
   const caveats = caveatsOf(run, standing, delivery);
   const violated = standing.checks.filter(({ violations }) => violations > 0);
   const service = run.watch.service.report(run.world);
@@ -39,10 +39,10 @@ export function outcomeOf(
       violated: violated.map(({ id }) => id),
       noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
     },
-    service: { ...service, gaps, waits: writeWaits(at), lost: lostWrites(caveats) },
-    ...(hasReaders(run.scenario) && { reads: readsOutcome(run, at) }),
+    service: { ...service, gaps, waits: writeWaitCauses(at), lost: lostWriteCount(caveats) },
+    ...(hasReadWorkloads(run.scenario) && { reads: readsOutcome(run, at) }),
     delivery,
-    lost: lostChangesOf(caveats),
+    lost: lostChangeCount(caveats),
     damage: caveats.filter(({ kind }) => kind === 'damage').map(({ says }) => says),
     notJudged: caveats
       .filter(({ kind }) => kind === 'not-judged')
@@ -59,27 +59,30 @@ export function outcomeOf(
 
 function notCarriedOut(
   { conductor, scenario, world, state, watch }: Run,
-  present: RunMoment,
-): NotCarriedOut[] {
+  present: CauseSearchContext,
+): UnfulfilledCommand[] {
   return conductor.orders
     .unfinished(conductor.situation(scenario, world))
     .flatMap(({ at, order, ...each }) => {
       const ageUs = world.now - at;
       const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
       const found =
-        mayHaveCause && ageUs > silentAfterUs(watch.patience.waitsUs) ? orderObstacle(order, present) : null;
+        mayHaveCause && ageUs > readOutageThresholdUs(watch.patience.waitsUs)
+          ? orderObstacle(order, present)
+          : null;
       // A transfer of leadership copies nothing, so it has no reason to take long.
       const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
-      const isLate = isStop(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
+      const isLate =
+        blocksAllProgress(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
       const hasCause =
         each.state === 'waiting'
           ? isLate && (found !== null || !isTransfer)
-          : isStop(found) && (found?.since ?? Infinity) <= at + LATE_US;
+          : blocksAllProgress(found) && (found?.since ?? Infinity) <= at + LATE_US;
       if (each.state === 'waiting' && state === 'running' && !isLate) return [];
       return {
         ...each,
         atMs: at / US_PER_MS,
-        cause: hasCause ? causeOf(found, at) : null,
+        cause: hasCause ? causeOfObstacle(found, at) : null,
       };
     });
 }
@@ -99,7 +102,7 @@ function resultOf({
 }: Omit<Outcome, 'result'>): RunResult {
   if (safety.violated.length > 0) return 'broken';
   const lacksService = service.stalled || service.failed + service.failedReads + service.blockedThreads > 0;
-  const lacksDelivery = delivery.some((each) => isStuck(each) || each.wrong > 0);
+  const lacksDelivery = delivery.some((each) => isDeliveryStuck(each) || each.wrong > 0);
   const lacksReads = reads !== undefined && reads.failed + reads.stuck + reads.stopped > 0;
   if (lacksService || lacksReads || lacksDelivery || damage.length > 0) return 'degraded';
   return notJudged.length > 0 ? 'unjudged' : 'ok';

@@ -5,7 +5,7 @@ import { formatRoundedMs } from '../../model/words/amounts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, withLighterLoad } from '../testing.ts';
-import { storyWithoutCommands, changedScenario, deliveryOf, playToEnd } from './testing.ts';
+import { storyWithoutCommands, changedScenario, deliveryStateById, playToEnd } from './testing.ts';
 
 /** Tests that the outcome does not take a component's own report, or its silence, as proof of its health. */
 
@@ -41,9 +41,9 @@ describe('a target that is gone', () => {
     const { outcome, changefeeds } = playToEnd(scenario, [cut]).report();
     const rpoMs = playToEnd(scenario, [cut, '69.8s disaster']).report().recovery?.rpoMs ?? 0;
     expect(changefeeds[0]?.checkpointLagMs).toBeLessThan(30_000);
-    expect([outcome.result, deliveryOf(outcome, 'cf-1').state]).toEqual(['degraded', 'behind']);
+    expect([outcome.result, deliveryStateById(outcome, 'cf-1').state]).toEqual(['degraded', 'behind']);
     expect(rpoMs).toBeGreaterThan(50_000);
-    expect(deliveryOf(outcome, 'cf-1').overtaken).toBe(HOT_KEYS.keys);
+    expect(deliveryStateById(outcome, 'cf-1').overtaken).toBe(HOT_KEYS.keys);
   });
 
   test.each([
@@ -68,7 +68,7 @@ describe('a target that is gone', () => {
       const states: string[] = [];
       while (!engine.ended) {
         engine.advance(engine.at + US_PER_S);
-        const { state } = deliveryOf(engine.frame().outcome, 'cf-1');
+        const { state } = deliveryStateById(engine.frame().outcome, 'cf-1');
         if (state !== states.at(-1)) states.push(state);
       }
       expect(states, script.join()).toEqual(['following', 'behind']);
@@ -111,7 +111,7 @@ test.each([
 test('a changefeed that has finished lacks nothing that came later', () => {
   const scenario = withLighterLoad(storyWithoutCommands('mq-consumer', 6), 5);
   const { outcome } = playToEnd(scenario, [], ['cluster.changefeeds[0].targetTs=2.85s']).report();
-  expect(deliveryOf(outcome, 'cf-1')).toMatchObject({ state: 'finished', lacking: 0 });
+  expect(deliveryStateById(outcome, 'cf-1')).toMatchObject({ state: 'finished', lacking: 0 });
 });
 
 test.each([
@@ -131,7 +131,7 @@ test.each([
     [`8s fault id=f fault=${fault}`, `10s ddl op=${ddl}`],
     ['workload[0].endAtUs=5s'],
   ).frame();
-  expect(deliveryOf(frame.outcome, 'cf-1')).toMatchObject({
+  expect(deliveryStateById(frame.outcome, 'cf-1')).toMatchObject({
     state: 'behind',
     why: says,
     cause: { says, end: 'heal' },
@@ -146,16 +146,19 @@ test('the lag of a new changefeed counts from its start ts', () => {
     [create],
     ['cluster.changefeeds=[]', 'config.cdc.scanBytesPerS=100'],
   ).report();
-  expect(deliveryOf(outcome, 'cf-2')).toMatchObject({ state: 'behind', lagMs: expect.closeTo(108_000, -2) });
-  expect(deliveryOf(outcome, 'cf-2').cause?.says[0]).toBe('cause.scan');
+  expect(deliveryStateById(outcome, 'cf-2')).toMatchObject({
+    state: 'behind',
+    lagMs: expect.closeTo(108_000, -2),
+  });
+  expect(deliveryStateById(outcome, 'cf-2').cause?.says[0]).toBe('cause.scan');
 });
 
 test('a changefeed in error does not follow', () => {
   const { outcome } = playToEnd(tables('25s'), [
     '8s ddl op=renameTable table=items,orders,tmp to=tmp,items,orders',
   ]).report();
-  expect([outcome.result, deliveryOf(outcome, 'cf-1').state]).toEqual(['degraded', 'behind']);
-  expect(deliveryOf(outcome, 'cf-1').cause?.says.join()).toContain('feed.renamed-twice');
+  expect([outcome.result, deliveryStateById(outcome, 'cf-1').state]).toEqual(['degraded', 'behind']);
+  expect(deliveryStateById(outcome, 'cf-1').cause?.says.join()).toContain('feed.renamed-twice');
 });
 
 test('barriers that are stuck count with their age', () => {

@@ -1,19 +1,19 @@
 import { actionStatement } from '../../model/actions/index.ts';
-import { describeWait, waitsOf } from '../../model/cause.ts';
+import { describeWait, currentWaitsOf } from '../../model/cause.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { describeCommandProblems, describeOutcome } from '../../model/describe-outcome.ts';
 import {
   buildPointFigures,
-  isLowerBound,
+  isFigureLowerBound,
   PLOTTED_FIGURES,
-  type PlottedId,
+  type PlottedFigureId,
   type PointResult,
   type PointStatus,
 } from '../../model/trade-off.ts';
 import { isDisasterDamage } from '../../model/verdict.ts';
 import type { OutcomeStatement } from '../../model/words/outcome.ts';
-import type { PointNote } from '../../model/words/point.ts';
+import type { TradeOffRemark } from '../../model/words/point.ts';
 import type { Refusal } from '../api.ts';
 
 /**
@@ -23,7 +23,7 @@ import type { Refusal } from '../api.ts';
 const OUT_OF_EFFORT: ReadonlySet<string> = new Set(['unjudged.keys', 'unjudged.old-reads']);
 
 /** Metrics that only reflect the length of the run until a checkpoint has completed a period. */
-const NEED_A_PERIOD: ReadonlySet<PlottedId> = new Set([
+const NEED_A_PERIOD: ReadonlySet<PlottedFigureId> = new Set([
   'medianLagMs',
   'worstLagMs',
   'medianAtRiskMs',
@@ -36,22 +36,22 @@ const NEED_A_PERIOD: ReadonlySet<PlottedId> = new Set([
  * Converts a run to a point of a trade-off chart. The point keeps only the metrics that its status allows, so that a failure cannot look
  * like a good result.
  */
-export function judgePoint(
+export function tradeOffPointOf(
   outcome: Outcome,
   refusals: readonly Refusal[],
   measured: FigureValues,
-  tooShort: PointNote | null,
+  tooShort: TradeOffRemark | null,
 ): Omit<PointResult, 'fingerprint'> {
   const gaveUp = outcome.notJudged.filter(({ says }) => OUT_OF_EFFORT.has(says[0]));
   const notJudged = outcome.notJudged.filter((each) => !gaveUp.includes(each));
   const [status, why] = statusOf({ ...outcome, notJudged }, refusals, measured.rtoMs !== null);
   const isMeasured = status === 'ok' || status === 'degraded';
-  const kept = (isKept: (id: PlottedId) => boolean) =>
+  const kept = (isKept: (id: PlottedFigureId) => boolean) =>
     buildPointFigures((id) => {
       const value = measured[id];
       return isKept(id) && value !== null ? Math.round(value * 1_000) / 1_000 : null;
     });
-  const isExact = (id: PlottedId) => isMeasured && (tooShort === null || !NEED_A_PERIOD.has(id));
+  const isExact = (id: PlottedFigureId) => isMeasured && (tooShort === null || !NEED_A_PERIOD.has(id));
 
   if (gaveUp[0] !== undefined && (isMeasured || status === 'unfinished'))
     return { status: 'unjudged', why: [['outcome.not-judged', gaveUp[0].says]], figures: kept(isExact) };
@@ -61,7 +61,7 @@ export function judgePoint(
       why: [tooShort, ...why],
       figures: kept((id) => isExact(id) || PLOTTED_FIGURES[id].grows),
     };
-  return { status, why, figures: kept((id) => isMeasured || isLowerBound(id, status)) };
+  return { status, why, figures: kept((id) => isMeasured || isFigureLowerBound(id, status)) };
 }
 
 function statusOf(
@@ -97,7 +97,7 @@ function statusOf(
       notJudged.length > 0 ||
       delivery.some(({ state, cause }) => state === 'behind' || cause !== null))
   ) {
-    const [wait] = waitsOf(outcome);
+    const [wait] = currentWaitsOf(outcome);
     return ['unfinished', wait === undefined ? describeOutcome(outcome) : [describeWait(wait)]];
   }
   return result === 'degraded' ? ['degraded', describeOutcome(outcome)] : ['ok', []];

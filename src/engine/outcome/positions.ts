@@ -26,13 +26,13 @@ export interface ChangefeedCondition {
 }
 
 /** The progress and state of each changefeed, and the creation time of each view, derived from the trace. */
-export class Positions {
+export class ChangefeedPositions {
   readonly changefeeds: Map<ChangefeedId, ChangefeedPosition>;
   readonly conditions: Map<ChangefeedId, ChangefeedCondition>;
   /** When each view was defined, keyed by `cluster/view`. */
   readonly viewsDefinedAt: Map<string, SimTime>;
 
-  constructor(from: Positions | null = null) {
+  constructor(from: ChangefeedPositions | null = null) {
     this.changefeeds = new Map(from?.changefeeds);
     this.conditions = new Map(from?.conditions);
     this.viewsDefinedAt = new Map(from?.viewsDefinedAt);
@@ -77,25 +77,25 @@ export class Positions {
   private onState({ changefeed, state, reason }: EventOf<'changefeed.state-changed'>, at: SimTime): void {
     if (state === 'removed') this.changefeeds.delete(changefeed);
     const known = this.conditions.get(changefeed);
-    const before = known !== undefined && isInError(known.state) ? known : null;
+    const before = known !== undefined && isChangefeedErrorState(known.state) ? known : null;
     const isStartOver = reason[0] === 'feed.starts-over';
-    const goesOn = isInError(state) || state === 'failed';
-    const error = isInError(state) && !isStartOver ? reason : (before?.error ?? null);
+    const goesOn = isChangefeedErrorState(state) || state === 'failed';
+    const error = isChangefeedErrorState(state) && !isStartOver ? reason : (before?.error ?? null);
     this.conditions.set(changefeed, {
       state,
       reason,
-      since: isInError(state) ? (before?.since ?? at) : at,
+      since: isChangefeedErrorState(state) ? (before?.since ?? at) : at,
       error: goesOn ? error : null,
       restarts: goesOn ? (before?.restarts ?? 0) + (isStartOver ? 1 : 0) : 0,
     });
   }
 }
 
-export function isInError(state: string): boolean {
+export function isChangefeedErrorState(state: string): boolean {
   return state === 'pending' || state === 'warning';
 }
 
 /** The normal time between a checkpoint's moves: the shorter of the last two, because a stall says nothing about the normal period. */
-export function usualStepUs({ stoodUs }: ChangefeedPosition): number {
+export function usualCheckpointPeriodUs({ stoodUs }: ChangefeedPosition): number {
   return Math.min(...stoodUs);
 }

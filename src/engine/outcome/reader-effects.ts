@@ -1,4 +1,4 @@
-import type { ReaderFigures } from '../../model/experiment.ts';
+import type { ReadClientFigures } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
@@ -26,9 +26,9 @@ const MISSED_FACTOR = 4;
  * Returns the differences for the read clients that both runs have: missing answers (`lacks`), largest difference in the longest wait
  * first, and the latency and bytes of the answers (`costs`).
  */
-export function readerDifferences(
-  a: readonly ReaderFigures[] = [],
-  b: readonly ReaderFigures[] = [],
+export function readClientDifferences(
+  a: readonly ReadClientFigures[] = [],
+  b: readonly ReadClientFigures[] = [],
 ): { readonly lacks: Effect[]; readonly costs: Effect[] } {
   const pairs = b.flatMap((y) => a.filter(({ id }) => id === y.id).map((x) => [x, y] as const));
   const apart = ([x, y]: (typeof pairs)[number]) => Math.abs(y.worstGapUs - x.worstGapUs);
@@ -43,7 +43,7 @@ export function readerDifferences(
   return { lacks, costs };
 }
 
-function lacksOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
+function lacksOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
   const subject = a.id;
   const found: Effect[] = [];
   if (differ(a.worstGapUs, b.worstGapUs, GAP_MIN_US, 0))
@@ -57,7 +57,7 @@ function lacksOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
  * Detects missed reads by their count, since a read client that is down or makes no read has no unanswered read. A client that is merely
  * slower is reported by its latency instead.
  */
-function missedOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
+function missedOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
   const [fewer, more] = a.answered < b.answered ? [a, b] : [b, a];
   const missed = more.answered - fewer.answered;
   const isSlower = (fewer.latencyUs ?? 0) > 2 * (more.latencyUs ?? Infinity);
@@ -68,7 +68,7 @@ function missedOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
   ];
 }
 
-function costsOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
+function costsOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
   const subject = a.id;
   const found: Effect[] = [];
   if (

@@ -1,23 +1,23 @@
 import type { ClusterName } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { World } from '../../sim/world.ts';
-import { regionAt } from '../servers/pd.ts';
+import { pdRegionOfKey } from '../servers/pd.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
-import type { GapInterval } from './gaps.ts';
+import type { ServiceGapInterval } from './gaps.ts';
 
 /** A period in which a Region rejects writes at once, so that no write waits there. `key` is the encoded key of the first rejected write. */
-export interface RefusalPeriod extends GapInterval {
+export interface WriteRefusalPeriod extends ServiceGapInterval {
   readonly key: string;
   readonly cluster: ClusterName;
 }
 
-export function withRefusal(
-  all: readonly RefusalPeriod[],
+export function addWriteRefusalPeriod(
+  all: readonly WriteRefusalPeriod[],
   key: string,
   cluster: ClusterName,
   world: World,
-): readonly RefusalPeriod[] {
-  const region = all.some((each) => rangeContains(each, key)) ? null : regionAt(key, cluster, world);
+): readonly WriteRefusalPeriod[] {
+  const region = all.some((each) => rangeContains(each, key)) ? null : pdRegionOfKey(key, cluster, world);
   if (region === null) return all;
   const { id, startKey, endKey } = region;
   return [
@@ -40,8 +40,8 @@ export function withRefusal(
  * True if a Region that was rejecting writes has a running leader with timestamps again. This is checked directly, so that a sparse load
  * does not prolong the measured outage.
  */
-export function isRefusalOver({ key, cluster }: RefusalPeriod, world: World): boolean {
-  const region = regionAt(key, cluster, world);
+export function isRefusalOver({ key, cluster }: WriteRefusalPeriod, world: World): boolean {
+  const region = pdRegionOfKey(key, cluster, world);
   if (region === null) return true;
   return region.peers.some(({ storeId }) => {
     const process = world.process(storeProcess(storeId));

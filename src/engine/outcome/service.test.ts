@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, withLighterLoad, storyOf } from '../testing.ts';
-import { ALL_KEYS, Gaps } from './gaps.ts';
-import { storyWithoutCommands, changedScenario, playToEnd, sentencesOf } from './testing.ts';
+import { ALL_KEYS, ServiceGapLog } from './gaps.ts';
+import { storyWithoutCommands, changedScenario, playToEnd, outcomeInEnglish } from './testing.ts';
 
 const outcomeOf = (...args: Parameters<typeof playToEnd>) => playToEnd(...args).report().outcome;
 
@@ -11,7 +11,7 @@ test('before anything has run, nothing holds', () => {
   const { outcome } = engineOf(storyOf('first-light')).frame();
   expect(outcome).toMatchObject({ result: 'unjudged', safety: { judged: 0 }, notJudged: [{ why: 'idle' }] });
   expect(outcome.delivery).toMatchObject([{ id: 'cf-1', starting: true, lacking: null }]);
-  expect(sentencesOf(outcome)).toBe('Nothing has run yet.');
+  expect(outcomeInEnglish(outcome)).toBe('Nothing has run yet.');
 });
 
 test('a calm run is ok, and only checks that judged are counted', () => {
@@ -20,7 +20,7 @@ test('a calm run is ok, and only checks that judged are counted', () => {
   expect(report.outcome.safety.judged).toBe(
     report.checks.filter(({ evaluations }) => evaluations > 0).length,
   );
-  expect(sentencesOf(report.outcome)).toBe(
+  expect(outcomeInEnglish(report.outcome)).toBe(
     'All 347 writes were answered, the slowest in 4.3 ms. The downstream cluster is 1.2 s behind.',
   );
 });
@@ -38,7 +38,7 @@ test('writes that get no answer count with their age', () => {
     { regions: [2], zone: 'az-1', untilMs: null },
     { regions: [5], zone: 'az-1', untilMs: null },
   ]);
-  expect(sentencesOf(report.outcome)).toContain(
+  expect(outcomeInEnglish(report.outcome)).toContain(
     'No write to Region 2 has been answered for 9.9 s, and none to Region 5 for 9.4 s. All four threads wait.',
   );
 });
@@ -66,7 +66,7 @@ test('a merged Region has no gap, although a store that is cut off still holds i
 test('a gap that is over is told, and leaves the result ok', () => {
   const outcome = outcomeOf(storyWithoutCommands('first-light', 7), ['3s kill process=store-1']);
   expect(outcome.result).toBe('ok');
-  expect(sentencesOf(outcome)).toMatch(
+  expect(outcomeInEnglish(outcome)).toMatch(
     /^Regions 1 and 4 had no service for up to 1\.\d s\. All \d+ writes were answered in the end/,
   );
 });
@@ -81,7 +81,7 @@ test('a transaction that waits for its start ts waits for all keys, in the journ
     result: 'degraded',
     service: { gaps: [{ startKey: '', endKey: '', untilMs: null }] },
   });
-  expect(sentencesOf(outcome)).toMatch(/^No write has been answered for 3\.0 s/);
+  expect(outcomeInEnglish(outcome)).toMatch(/^No write has been answered for 3\.0 s/);
   const waiting = engine.journal(0, engine.at).writes.filter(({ until }) => until === null);
   expect(waiting.length).toBeGreaterThan(0);
   expect(waiting).toHaveLength(outcome.service.waiting);
@@ -119,7 +119,9 @@ test('Regions without a majority are a gap although nobody writes', () => {
 
 test('a disaster is a gap until the application is served downstream', () => {
   const outcome = outcomeOf(storyOf('dr-undo'));
-  expect(sentencesOf(outcome)).toBe('Service was back after 2.3 s. 22 acknowledged transactions are lost.');
+  expect(outcomeInEnglish(outcome)).toBe(
+    'Service was back after 2.3 s. 22 acknowledged transactions are lost.',
+  );
   expect(outcome.service).toMatchObject({ waiting: 0, stalled: false });
   expect(outcome.delivery).toMatchObject([{ state: 'lost', lost: 22 }]);
 });
@@ -145,7 +147,7 @@ describe('no way of stopping the system reads as ok', () => {
     ['ckpt-whole-way', ['3s removeChangefeed changefeed=cf-1'], 'views have stopped'],
   ])('%s, %j', (story, script, words) => {
     const outcome = outcomeOf(withLighterLoad(storyWithoutCommands(story, 9), 3), script);
-    expect([outcome.result, sentencesOf(outcome)]).toEqual(['degraded', expect.stringContaining(words)]);
+    expect([outcome.result, outcomeInEnglish(outcome)]).toEqual(['degraded', expect.stringContaining(words)]);
   });
 
   test('threads that only read', () => {
@@ -184,7 +186,7 @@ test('the time without service is the length of the union of the gaps', () => {
   });
   fc.assert(
     fc.property(gaps, fc.nat(40), (closed, openFor) => {
-      const real = new Gaps();
+      const real = new ServiceGapLog();
       const covered = new Set<number>();
       const cover = (from: number, until: number) =>
         Array.from({ length: until - from }, (_, i) => covered.add(from + i));

@@ -3,7 +3,7 @@ import type { ProcessId, ZoneId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Service } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { RequestEvent, WriteEnding, WriteOp } from '../../model/request.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -11,16 +11,16 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import { nextReaderStops } from '../reads/stops.ts';
-import type { ReaderStop } from '../reads/stops.ts';
+import { updateReadClientDowntimes } from '../reads/stops.ts';
+import type { ReadClientDowntime } from '../reads/stops.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
-import { regionAt } from '../servers/pd.ts';
-import type { GapInterval, GapKeys } from './gaps.ts';
-import { ALL_KEYS, gapCauseOf, Gaps } from './gaps.ts';
+import { pdRegionOfKey } from '../servers/pd.ts';
+import type { ServiceGapInterval, ServiceGapKeys } from './gaps.ts';
+import { ALL_KEYS, gapCauseOf, ServiceGapLog } from './gaps.ts';
 import type { TimeThresholds } from './thresholds.ts';
-import { Outages } from './outages.ts';
-import { isRefusalOver, withRefusal } from './refusals.ts';
-import type { RefusalPeriod } from './refusals.ts';
+import { RegionOutageTracker } from './outages.ts';
+import { isRefusalOver, addWriteRefusalPeriod } from './refusals.ts';
+import type { WriteRefusalPeriod } from './refusals.ts';
 
 /** The start, first retry or end of a client's write. `n` numbers these events in order, like trace records. */
 export type WriteEvent = { readonly n: number; readonly at: SimTime; readonly request: number } & (
@@ -36,7 +36,7 @@ interface OpenWrite {
   readonly at: SimTime;
   readonly key: string;
   /** The keys and zone that the write was waiting for at the last sample; null until it is slow. */
-  readonly awaited: (GapKeys & { readonly zone: ZoneId }) | null;
+  readonly awaited: (ServiceGapKeys & { readonly zone: ZoneId }) | null;
   /** When another write to the awaited keys was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
   /** The write's age when it last made progress; 0 except for the statements of named transactions. */
@@ -61,12 +61,12 @@ const LOCK_SEEN_US = US_PER_S;
 
 /** Counts every write that clients send, and the periods in which they had no service. */
 export class ServiceMeter {
-  readonly outages: Outages;
+  readonly outages: RegionOutageTracker;
   /** How many {@link WriteEvent}s there have been. */
   events = 0;
-  readerStops: readonly ReaderStop[] = [];
+  readerStops: readonly ReadClientDowntime[] = [];
   /** The Regions that refuse writes now. The list is replaced, never mutated. */
-  refusals: readonly RefusalPeriod[] = [];
+  refusals: readonly WriteRefusalPeriod[] = [];
   private answered = 0;
   private slow = 0;
   private failed = 0;
@@ -74,11 +74,11 @@ export class ServiceMeter {
   /** The unanswered writes by request id, oldest first. */
   private open = new Map<number, OpenWrite>();
   private ended = new QuantileSketch();
-  private gaps = new Gaps();
+  private gaps = new ServiceGapLog();
   /** The periods in which any write waited, including merely slow ones. Only their union is used. */
-  private waits = new Gaps();
+  private waits = new ServiceGapLog();
   /** The ongoing gaps in service that cover all keys, keyed by the stopped client, or by '' for a disaster or switchover. */
-  private standstills = new Map<ProcessId, GapInterval>();
+  private standstills = new Map<ProcessId, ServiceGapInterval>();
   /**
    * The upstream cluster's state. `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no
    * longer count.
@@ -89,7 +89,7 @@ export class ServiceMeter {
   constructor(
     private readonly patience: TimeThresholds,
     private readonly isServedByDatabase: boolean,
-    outages = new Outages(patience.electionUs),
+    outages = new RegionOutageTracker(patience.electionUs),
   ) {
     this.outages = outages;
   }
@@ -125,7 +125,7 @@ export class ServiceMeter {
   }
 
   observe(event: TraceEvent, world: World, tell: WriteListener): void {
-    this.readerStops = nextReaderStops(this.readerStops, event, world);
+    this.readerStops = updateReadClientDowntimes(this.readerStops, event, world);
     switch (event.kind) {
       case 'client.retried':
         this.setGrace(event.request, 0, world.now);
@@ -187,7 +187,7 @@ export class ServiceMeter {
   }
 
   /** The ongoing gap in service that a disaster or switchover causes; null if there is none. */
-  get moving(): GapInterval | null {
+  get moving(): ServiceGapInterval | null {
     return this.standstills.get('') ?? null;
   }
 
@@ -304,7 +304,7 @@ export class ServiceMeter {
 
   /** True if this client's writes count as the application's. */
   counts({ id, cluster }: Process): boolean {
-    return !isReader(id) && (this.upstream !== 'left' || cluster !== 'upstream');
+    return !isReadClient(id) && (this.upstream !== 'left' || cluster !== 'upstream');
   }
 
   private blockedIn(process: Process, now: SimTime): number {
@@ -351,10 +351,10 @@ export class ServiceMeter {
   private onRefused({ client, key }: { client: ProcessId; key: string }, world: World): void {
     const process = world.process(client);
     if (this.counts(process))
-      this.refusals = withRefusal(this.refusals, encodeRawKey(key), process.cluster, world);
+      this.refusals = addWriteRefusalPeriod(this.refusals, encodeRawKey(key), process.cluster, world);
   }
 
-  private endRefusals(isEnded: (refusal: RefusalPeriod) => boolean, now: SimTime): void {
+  private endRefusals(isEnded: (refusal: WriteRefusalPeriod) => boolean, now: SimTime): void {
     const ended = this.refusals.filter(isEnded);
     if (ended.length > 0) this.refusals = this.refusals.filter((refusal) => !ended.includes(refusal));
     for (const gap of ended) this.gaps.close(gap, now);
@@ -430,7 +430,7 @@ export class ServiceMeter {
   }
 }
 
-function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): GapInterval {
+function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): ServiceGapInterval {
   const process = world.process(client);
   const { startKey, endKey, regions } = awaited ?? keysAt(encodeRawKey(key), process, world);
   // A waiting write runs into its lock again after each backoff or wake-up, so it may last have been seen there up to that long ago.
@@ -449,8 +449,8 @@ function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world
 }
 
 /** Returns the range of an encoded key's Region; all keys if `key` is null, as for a write that waits for a timestamp. */
-function keysAt(key: string | null, { cluster }: Process, world: World): GapKeys {
-  const region = key === null ? null : regionAt(key, cluster, world);
+function keysAt(key: string | null, { cluster }: Process, world: World): ServiceGapKeys {
+  const region = key === null ? null : pdRegionOfKey(key, cluster, world);
   return region === null
     ? ALL_KEYS
     : { startKey: region.startKey, endKey: region.endKey, regions: [region.id] };

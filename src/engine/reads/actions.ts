@@ -1,13 +1,13 @@
 import { typedActionText } from '../../model/actions/raw.ts';
 import type { ActionOf } from '../../model/command.ts';
-import { readerProcess } from '../../model/reads.ts';
+import { readClientProcess } from '../../model/reads.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import { readersOf } from '../../scenario/workloads/traits.ts';
+import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { ReadOnce, SetReads } from '../../systems/client/msg.ts';
-import type { Handlers, ActionSituation, ActionContext } from '../actions/handler.ts';
+import type { ActionHandlers, ActionSituation, ActionContext } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
-import { whyDown } from '../actions/refusals.ts';
+import { whyProcessIsNotUp } from '../actions/refusals.ts';
 
 export const READ_HANDLERS = {
   setReads: {
@@ -21,11 +21,13 @@ export const READ_HANDLERS = {
       whyNoReader(reader, at) ?? (isRecordKey(key) ? null : ['no.record-key', key]),
     perform: readOnce,
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 function whyNoReader(reader: string, { scenario, world }: ActionSituation): RefusalStatement | null {
-  const ids = readersOf(scenario).map(({ id }) => id);
-  return ids.includes(reader) ? whyDown(readerProcess(reader), world) : ['no.reader', reader, ids.join(', ')];
+  const ids = readWorkloadsOf(scenario).map(({ id }) => id);
+  return ids.includes(reader)
+    ? whyProcessIsNotUp(readClientProcess(reader), world)
+    : ['no.reader', reader, ids.join(', ')];
 }
 
 function setReads(
@@ -38,12 +40,12 @@ function setReads(
     ...(bounded && { bounded: bounded === 'yes' }),
   };
   const order: SetReads = { kind: 'client.set-reads', bytes: ORDER_BYTES, change };
-  world.inject(readerProcess(reader), order);
+  world.inject(readClientProcess(reader), order);
 }
 
 function readOnce(action: ActionOf['read'], { world, give }: ActionContext): void {
   const { reader, key, store = 0 } = action;
-  const process = readerProcess(reader);
+  const process = readClientProcess(reader);
   const order: ReadOnce = {
     kind: 'client.read',
     bytes: ORDER_BYTES,

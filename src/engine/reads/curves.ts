@@ -1,7 +1,7 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
-import type { Series } from '../analysis/series.ts';
-import { readersIn } from './tallies.ts';
+import type { MetricSeries } from '../analysis/series.ts';
+import { readClientTallies } from './tallies.ts';
 
 /** Each read client's totals at the previous sample, in the order of the document. */
 export type ReaderTotals = readonly { readonly answered: number; readonly latencySumUs: number }[];
@@ -10,14 +10,14 @@ export type ReaderTotals = readonly { readonly answered: number; readonly latenc
  * Adds each read client's mean latency since the previous sample to its curve. For a client that has had no answer for longer than
  * `waitsUs`, that time is added too.
  */
-export function sampleReaders(
+export function sampleReadLatencies(
   scenario: ScenarioDoc,
   world: World,
   waitsUs: number,
-  series: Series,
+  series: MetricSeries,
   previous: ReaderTotals,
 ): ReaderTotals {
-  return readersIn({ scenario, world }).map(({ id, tally }, i) => {
+  return readClientTallies({ scenario, world }).map(({ id, tally }, i) => {
     const { answered, latencySumUs } = tally;
     const before = previous[i] ?? { answered: 0, latencySumUs: 0 };
     const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;

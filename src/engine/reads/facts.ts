@@ -1,34 +1,36 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { InspectionFact } from '../../model/inspection.ts';
-import { readerProcess } from '../../model/reads.ts';
+import { readClientProcess } from '../../model/reads.ts';
 import { formatDuration, US_PER_MS } from '../../model/time.ts';
 import { formatTs, TS_ZERO } from '../../model/ts.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
-import { readerCause } from '../causes/clients.ts';
-import { RunMoment } from '../causes/run-moment.ts';
-import { fact, label, verbatim } from '../frames/inspection.ts';
+import { readClientWaitCause } from '../causes/clients.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
+import { inspectorFact, inspectorLabel, verbatim } from '../frames/inspection.ts';
 import type { Run } from '../run/run.ts';
-import { lagUs, pdTimeUs } from '../run/monitors.ts';
+import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { readerActor } from './readers.ts';
 import { readerReports } from './report.ts';
 import { safeTsRows } from './rows.ts';
 
 /** For the inspector: the safe ts of a Region's replicas, or of the one on `store`, and what holds it back. */
 export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): InspectionFact[] {
-  if (!hasReaders(run.scenario)) return [];
+  if (!hasReadWorkloads(run.scenario)) return [];
   const nowUs = pdTimeUs(run.world);
   return safeTsRows(run)
     .filter((row) => row.region === region && (store === null || row.store === store))
     .flatMap(({ store: at, ts, cause }) => [
-      fact(
+      inspectorFact(
         'safeTs',
         verbatim(`store ${at}`),
-        ts === TS_ZERO ? label('none') : `${formatTs(ts)} (${formatDuration(Math.max(0, lagUs(nowUs, ts)))})`,
+        ts === TS_ZERO
+          ? inspectorLabel('none')
+          : `${formatTs(ts)} (${formatDuration(Math.max(0, tsLagUs(nowUs, ts)))})`,
         'safe ts',
       ),
       ...(cause === null ? [] : [...cause.chain, cause.says]).map((step, i) =>
-        fact('heldBy', verbatim(`store ${at} · ${i + 1}`), step),
+        inspectorFact('heldBy', verbatim(`store ${at} · ${i + 1}`), step),
       ),
     ]);
 }
@@ -36,17 +38,19 @@ export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): 
 export function readerFacts(process: Process, run: Run): InspectionFact[] {
   const { reads } = readerActor(process);
   const { replicaRead, stalenessUs, bounded } = reads.policy;
-  const report = readerReports(run).find(({ id }) => readerProcess(id) === process.id);
+  const report = readerReports(run).find(({ id }) => readClientProcess(id) === process.id);
   if (report === undefined) return [];
   const { latency, longestGapMs, served, fallbacks } = report;
-  const trouble = readerCause(process, new RunMoment(run))?.says ?? null;
+  const trouble = readClientWaitCause(process, new CauseSearchContext(run))?.says ?? null;
   const time = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
   return [
-    fact('reader', verbatim('replicaRead'), replicaRead),
-    fact('reader', bounded ? 'stalenessBound' : 'staleness', formatDuration(stalenessUs)),
-    fact('reader', 'medianLatency', latency === null ? label('none') : time(latency.p50Ms)),
-    fact('reader', 'longestWithoutAnswer', time(longestGapMs)),
-    ...(trouble === null ? [] : [fact('reader', 'heldBy', trouble)]),
-    ...Object.entries({ ...served, fallbacks }).map(([way, keys]) => fact('keysServed', verbatim(way), keys)),
+    inspectorFact('reader', verbatim('replicaRead'), replicaRead),
+    inspectorFact('reader', bounded ? 'stalenessBound' : 'staleness', formatDuration(stalenessUs)),
+    inspectorFact('reader', 'medianLatency', latency === null ? inspectorLabel('none') : time(latency.p50Ms)),
+    inspectorFact('reader', 'longestWithoutAnswer', time(longestGapMs)),
+    ...(trouble === null ? [] : [inspectorFact('reader', 'heldBy', trouble)]),
+    ...Object.entries({ ...served, fallbacks }).map(([way, keys]) =>
+      inspectorFact('keysServed', verbatim(way), keys),
+    ),
   ];
 }

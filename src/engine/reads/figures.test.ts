@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { figuresOf } from '../../model/figures.ts';
-import { effectsBetween } from '../outcome/comparison.ts';
+import { compareReportNumbers } from '../../model/figures.ts';
+import { differencesBetweenRuns } from '../outcome/comparison.ts';
 import { playReaders } from './testing.ts';
 
 type Played = ReturnType<typeof playReaders>;
@@ -72,7 +72,7 @@ describe('a comparison', () => {
   /** Returns each difference between two runs, and whether run `b` has the larger value. */
   const between = (a: Played, b: Played) => {
     const compared = ({ engine, report }: Played) => ({ ...report, scenario: engine.doc });
-    const effects = effectsBetween(compared(a), compared(b));
+    const effects = differencesBetweenRuns(compared(a), compared(b));
     if (!effects.ok) throw new Error(effects.error);
     return effects.value.map((each) => [each.figure, each.subject, each.b > each.a]);
   };
@@ -103,7 +103,7 @@ describe('a comparison', () => {
   });
 
   test('has the figures of each reader, and no latency for one without an answer', () => {
-    const figures = figuresOf(play([]).report, play([CUT.replace('1s', '0s')]).report);
+    const figures = compareReportNumbers(play([]).report, play([CUT.replace('1s', '0s')]).report);
     const of = (name: string) => figures.find((each) => each.name === `reads.far.${name}`);
     expect(of('latency.p50Ms')).toMatchObject({ a: expect.closeTo(60, -1), b: null, ratio: null });
     expect(of('answered')?.b).toBe(0);

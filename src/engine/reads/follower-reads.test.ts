@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { farZone, playReaders } from './testing.ts';
+import { clusterWithFarZone, playReaders } from './testing.ts';
 
 const CLOSEST = { replicaRead: 'closest-replicas' };
 
@@ -71,7 +71,7 @@ describe('the choice of a replica', () => {
         ...Object.fromEntries(ways.map((way) => [way, { replicaRead: way, keys: 3 }])),
         host: { ...CLOSEST, labels: { host: 'h2' } },
       },
-      { cluster: { ...farZone(30_000), stores } },
+      { cluster: { ...clusterWithFarZone(30_000), stores } },
     );
     expect([...ways, 'host'].map((id) => storesOf(run, id))).toEqual([
       [1],

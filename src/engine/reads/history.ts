@@ -1,21 +1,21 @@
 import type { LagPoint } from '../../model/journal.ts';
-import { readerOverlapsRange, silentAfterUs } from '../../model/read-rows.ts';
-import type { ReaderHistory, ReaderRow, ReadRow } from '../../model/read-rows.ts';
+import { readerOverlapsRange, readOutageThresholdUs } from '../../model/read-rows.ts';
+import type { ReadClientHistory, ReadClientRow, ReadRow } from '../../model/read-rows.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { waitThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { readersOf } from '../../scenario/workloads/traits.ts';
+import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import type { Run } from '../run/run.ts';
-import { lagUs, pdTimeUs } from '../run/monitors.ts';
+import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 import { crossAzBytesOf } from './tallies.ts';
-import { readerRow, replicasOf } from './rows.ts';
+import { readerRow, replicaSafeTsOf } from './rows.ts';
 
 /** How many samples are kept per read client: from this many to twice as many, which is five to ten minutes. */
 const SAMPLES_KEPT = 3_000;
@@ -40,13 +40,13 @@ export class ReadHistory {
   private readonly readers: Map<string, Sample[]>;
 
   constructor(private readonly scenario: ScenarioDoc) {
-    this.readers = new Map(readersOf(scenario).map(({ id }) => [id, []]));
+    this.readers = new Map(readWorkloadsOf(scenario).map(({ id }) => [id, []]));
   }
 
   /** Takes a sample of each read client. Samples that a replay repeats are ignored. */
   sample(run: Run): void {
     const { world } = run;
-    for (const spec of readersOf(this.scenario)) {
+    for (const spec of readWorkloadsOf(this.scenario)) {
       const samples = this.readers.get(spec.id) ?? [];
       const before = samples.at(-1)?.at ?? -1;
       if (world.now <= before) return;
@@ -58,7 +58,7 @@ export class ReadHistory {
         reads: row.ended.filter(({ until }) => (until ?? 0) > before),
         silentSince: row.silentSince,
         safeTs,
-        safeAgeUs: safeTs === TS_ZERO ? NaN : Math.max(0, lagUs(pdTimeUs(world), safeTs)),
+        safeAgeUs: safeTs === TS_ZERO ? NaN : Math.max(0, tsLagUs(pdTimeUs(world), safeTs)),
         answered: readerActor(process).tally.answered,
         crossAzBytes: crossAzBytesOf(process, world),
       });
@@ -71,7 +71,7 @@ export class ReadHistory {
     for (const samples of this.readers.values()) while ((samples.at(-1)?.at ?? -1) > at) samples.pop();
   }
 
-  between(from: SimTime, to: SimTime): ReaderHistory[] {
+  between(from: SimTime, to: SimTime): ReadClientHistory[] {
     return [...this.readers].map(([id, all]) => {
       const known = all.slice(0, all.findLastIndex(({ at }) => at <= to) + 1);
       const samples = known.slice(
@@ -83,14 +83,14 @@ export class ReadHistory {
       return {
         id,
         reads: thinned(samples.flatMap(({ reads }) => reads)),
-        silences: silencesIn(samples, silentAfterUs(waitThresholdUs(this.scenario))),
+        silences: silencesIn(samples, readOutageThresholdUs(waitThresholdUs(this.scenario))),
         safeAges: sawtoothOf(samples),
         rates: this.ratesOf(known),
       };
     });
   }
 
-  private ratesOf(samples: readonly Sample[]): ReaderHistory['rates'] {
+  private ratesOf(samples: readonly Sample[]): ReadClientHistory['rates'] {
     const last = samples.at(-1);
     if (last === undefined) return null;
     // The rates of a read client that has just begun are not averaged with the time before it began.
@@ -110,10 +110,10 @@ export class ReadHistory {
  * The lowest safe ts among the replicas in a read client's zone that hold its keys; TS_ZERO if one of them has none, or there is no such
  * replica.
  */
-function safeTsOfZone(reader: ReaderRow, world: World): Ts {
+function safeTsOfZone(reader: ReadClientRow, world: World): Ts {
   const lowest = storeIds(world)
     .filter((store) => world.process(storeProcess(store)).zone === reader.az)
-    .flatMap((store) => replicasOf(store, world))
+    .flatMap((store) => replicaSafeTsOf(store, world))
     .filter(({ region }) => readerOverlapsRange(reader, region))
     .reduce((ts, replica) => minTs(ts, replica.ts), TS_MAX);
   return lowest === TS_MAX ? TS_ZERO : lowest;
@@ -126,7 +126,7 @@ function thinned(reads: readonly ReadRow[]): readonly ReadRow[] {
   return reads.filter(({ at }) => (Math.imul(at, 0x9e3779b1) >>> 12) % stride === 0);
 }
 
-function silencesIn(samples: readonly Sample[], leastUs: number): ReaderHistory['silences'] {
+function silencesIn(samples: readonly Sample[], leastUs: number): ReadClientHistory['silences'] {
   return samples.flatMap(({ at, silentSince }, i) => {
     const from = samples[i - 1]?.silentSince ?? null;
     return from !== null && from !== silentSince && at - from > leastUs ? [{ from, to: at }] : [];

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
-import type { ReaderFigures } from '../../model/experiment.ts';
+import type { ReadClientFigures } from '../../model/experiment.ts';
 import type { Run } from '../run/run.ts';
-import { crossAzBytesOf, readersIn } from './tallies.ts';
+import { crossAzBytesOf, readClientTallies } from './tallies.ts';
 
 /** The fewest reads for which a mean is reported. A mean of fewer says more about jitter than about the run. */
 const READS_MIN = 6;
@@ -17,7 +17,7 @@ export class ReadsMeter {
   }
 
   /** Returns each read client's metrics so far. Its worst time without an answer is the worst seen at any call of this method. */
-  sample(): ReaderFigures[] {
+  sample(): ReadClientFigures[] {
     return countsOf(this.run).map(({ id, isUp, gapUs, ages, ...now }, i) => {
       const before = must(this.before[i], `reader ${id}`);
       const worstGapUs = Math.max(gapUs, this.worstGaps.get(id) ?? 0);
@@ -40,7 +40,7 @@ export class ReadsMeter {
 function countsOf(run: Run) {
   const { world, watch } = run;
   const isLong = (us: number) => us > watch.patience.waitsUs;
-  return readersIn(run).map(({ id, process, tally, ages }) => {
+  return readClientTallies(run).map(({ id, process, tally, ages }) => {
     const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;
     return {
       ...{ id, answered: tally.answered, failed: tally.failed, tookUs: tally.latencySumUs },

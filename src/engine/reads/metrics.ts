@@ -1,12 +1,12 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { Sample } from '../metrics/families.ts';
 import type { Run } from '../run/run.ts';
-import { crossAzBytesOf, readersIn } from './tallies.ts';
+import { crossAzBytesOf, readClientTallies } from './tallies.ts';
 
 /** The metrics that Prometheus would scrape from the running read clients. */
-export function readerSamples(run: Run): Sample[] {
+export function readClientMetrics(run: Run): Sample[] {
   const { world } = run;
-  return readersIn(run).flatMap(({ process, tally }): Sample[] => {
+  return readClientTallies(run).flatMap(({ process, tally }): Sample[] => {
     if (process.health !== 'up') return [];
     const labels = { instance: process.id, zone: process.zone };
     const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;

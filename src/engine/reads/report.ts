@@ -3,21 +3,21 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { ReadGap, ReadsOutcome } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { ReaderReport } from '../../model/reads.ts';
-import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
+import { formatDuration, formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { countWithNoun } from '../../model/words/amounts.ts';
-import type { Failure } from '../../model/words/clients.ts';
-import { usdOf } from '../analysis/bill.ts';
-import { readerCause } from '../causes/clients.ts';
-import type { RunMoment } from '../causes/run-moment.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
+import { crossZoneCostUsd } from '../analysis/bill.ts';
+import { readClientWaitCause } from '../causes/clients.ts';
+import type { CauseSearchContext } from '../causes/run-moment.ts';
 import type { Run } from '../run/run.ts';
-import { crossAzBytesOf, readersIn } from './tallies.ts';
+import { crossAzBytesOf, readClientTallies } from './tallies.ts';
 
 /** A read client without an answer for this many election timeouts gets a warning in the report. */
 const SILENT_ELECTIONS = 2;
 
-export function readsOutcome(run: Run, at: RunMoment): ReadsOutcome {
+export function readsOutcome(run: Run, at: CauseSearchContext): ReadsOutcome {
   const { world, watch } = run;
-  const readers = readersIn(run);
+  const readers = readClientTallies(run);
   const sum = { answered: 0, failed: 0, waiting: 0, stuck: 0, stopped: 0 };
   for (const { process, tally, ages } of readers) {
     if (
@@ -41,12 +41,17 @@ export function readsOutcome(run: Run, at: RunMoment): ReadsOutcome {
         return [{ reader, fromMs: longest.sinceUs / US_PER_MS, lengthMs: longest.lengthUs / US_PER_MS }];
       })
       .sort((a, b) => b.lengthMs - a.lengthMs);
-  return { ...sum, waits: readerWaits(at), longestGap: gapsOf(false)[0] ?? null, openGaps: gapsOf(true) };
+  return {
+    ...sum,
+    waits: readClientWaitCauses(at),
+    longestGap: gapsOf(false)[0] ?? null,
+    openGaps: gapsOf(true),
+  };
 }
 
-export function readerWaits(at: RunMoment) {
-  return readersIn(at.run).flatMap(({ id: reader, process }) => {
-    const cause = readerCause(process, at);
+export function readClientWaitCauses(at: CauseSearchContext) {
+  return readClientTallies(at.run).flatMap(({ id: reader, process }) => {
+    const cause = readClientWaitCause(process, at);
     return cause === null ? [] : [{ reader, cause }];
   });
 }
@@ -67,12 +72,12 @@ function stopsOf(reader: ProcessId, { watch, world }: Run) {
  */
 export function withReadersLatency(others: QuantileSketch, run: Run): QuantileSketch {
   const all = others.clone();
-  for (const { tally } of readersIn(run)) all.merge(tally.latency);
+  for (const { tally } of readClientTallies(run)) all.merge(tally.latency);
   return all;
 }
 
 export function readerReports(run: Run): ReaderReport[] {
-  return readersIn(run).map(({ id, process, tally }) => {
+  return readClientTallies(run).map(({ id, process, tally }) => {
     const { issued, answered, failed, waiting, served, fallbacks } = tally;
     const crossAzBytes = crossAzBytesOf(process, run.world);
     return {
@@ -85,7 +90,12 @@ export function readerReports(run: Run): ReaderReport[] {
         ) / US_PER_MS,
       latency: quantilesOf(tally.latency),
       staleness: quantilesOf(tally.staleness),
-      ...{ served: { ...served }, fallbacks, crossAzBytes, costUsd: usdOf(crossAzBytes, run.scenario) },
+      ...{
+        served: { ...served },
+        fallbacks,
+        crossAzBytes,
+        costUsd: crossZoneCostUsd(crossAzBytes, run.scenario),
+      },
     };
   });
 }
@@ -94,17 +104,17 @@ export function readerReports(run: Run): ReaderReport[] {
  * Returns the report's warnings about read clients. `told` formats a failure in English; it is passed in because the UI loads this module
  * without the English text.
  */
-export function readerWarnings(run: Run, told: (cause: Failure) => string): string[] {
-  return readersIn(run).flatMap(({ id, process, tally }) => {
+export function readerWarnings(run: Run, told: (cause: ClientFailure) => string): string[] {
+  return readClientTallies(run).flatMap(({ id, process, tally }) => {
     const { issued, failed, lastFailure, served, fallbacks } = tally;
     const { sinceUs, lengthUs, cause } = tally.longestSilence(run.world.now);
     const why = cause === null ? 'no store answered' : told(cause);
     const stop = stopsOf(process.id, run).find(({ isOpen }) => isOpen);
     const warnings = [
-      stop !== undefined && `has been ${process.health} since ${formatMoment(stop.sinceUs)}`,
+      stop !== undefined && `has been ${process.health} since ${formatTimeToMs(stop.sinceUs)}`,
       issued === 0 && 'has made no read',
       lengthUs > SILENT_ELECTIONS * run.watch.patience.electionUs &&
-        `had no answer for ${formatDuration(lengthUs)} from ${formatMoment(sinceUs)} on: ${why}`,
+        `had no answer for ${formatDuration(lengthUs)} from ${formatTimeToMs(sinceUs)} on: ${why}`,
       fallbacks > served.stale &&
         `got ${fallbacks} of ${countWithNoun(fallbacks + served.stale, 'key')} of its stale reads another way: the replica that it asked first was away, had a lock, or had a safe ts older than the read`,
       lastFailure !== null &&

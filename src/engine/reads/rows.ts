@@ -1,37 +1,40 @@
 import type { StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import type { ReaderRow, ReadsRow, SafeTsRow } from '../../model/read-rows.ts';
-import { readerProcess } from '../../model/reads.ts';
+import type { ReadClientRow, ReadClientsState, SafeTsRow } from '../../model/read-rows.ts';
+import { readClientProcess } from '../../model/reads.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { HoldReason } from '../../model/words/held.ts';
 import { must } from '../../base/assert.ts';
 import { waitThresholdUs } from '../../scenario/document/distances.ts';
 import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
-import { accountsOf, firstBank, readersOf } from '../../scenario/workloads/traits.ts';
+import { accountRangeOfReader, firstBank, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { accountKey } from '../../systems/client/workloads/bank.ts';
-import { causeOf } from '../causes/wait-obstacle.ts';
-import { RunMoment } from '../causes/run-moment.ts';
+import { causeOfObstacle } from '../causes/wait-obstacle.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
 import { safeTsObstacle } from '../causes/resolved-ts.ts';
 import type { Run } from '../run/run.ts';
-import { lagUs, pdTimeUs } from '../run/monitors.ts';
+import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
 /** The read clients and the replicas' safe timestamps, for a snapshot of the run. */
-export function readsRow(run: Run, at = new RunMoment(run)): ReadsRow {
+export function readsRow(run: Run, at = new CauseSearchContext(run)): ReadClientsState {
   return {
-    readers: readersOf(run.scenario).map((spec) => readerRow(spec, run)),
+    readers: readWorkloadsOf(run.scenario).map((spec) => readerRow(spec, run)),
     replicas: safeTsRows(run, at),
     roundUs: run.scenario.config.reads.advanceTsIntervalUs,
   };
 }
 
-export function readerRow(spec: ReadsWorkload, { scenario, world }: Run): ReaderRow {
-  const process = world.process(readerProcess(spec.id));
+export function readerRow(spec: ReadsWorkload, { scenario, world }: Run): ReadClientRow {
+  const process = world.process(readClientProcess(spec.id));
   const { reads, recent, tally, oracle } = readerActor(process);
   const { replicaRead, stalenessUs, bounded } = reads.policy;
-  const { firstAccount, accounts } = accountsOf(spec, must(firstBank(scenario), 'a bank for the readers'));
+  const { firstAccount, accounts } = accountRangeOfReader(
+    spec,
+    must(firstBank(scenario), 'a bank for the readers'),
+  );
   const startsAt = Math.max(spec.startAtUs, reads.isTooEarly(world.now) ? stalenessUs : 0);
   const isDown = process.health === 'down';
   const hasEnded = spec.endAtUs > 0 && world.now >= spec.endAtUs;
@@ -49,7 +52,7 @@ export function readerRow(spec: ReadsWorkload, { scenario, world }: Run): Reader
 }
 
 /** Returns a store's replicas, each with what the store knows of its safe ts; empty if the store is down. */
-export function replicasOf(store: StoreId, world: World) {
+export function replicaSafeTsOf(store: StoreId, world: World) {
   if (world.process(storeProcess(store)).health === 'down') return [];
   return storeOf(world, store).replicaReads?.status(world.now) ?? [];
 }
@@ -58,10 +61,10 @@ export function replicasOf(store: StoreId, world: World) {
  * Returns each replica's safe ts and what holds it back. A follower that has its leader's newest safe ts is held back by whatever holds the
  * leader.
  */
-export function safeTsRows(run: Run, at = new RunMoment(run)): SafeTsRow[] {
+export function safeTsRows(run: Run, at = new CauseSearchContext(run)): SafeTsRow[] {
   const { scenario, world } = run;
   const replicas = storeIds(world).flatMap((store) =>
-    replicasOf(store, world).map((each) => ({ ...each, store })),
+    replicaSafeTsOf(store, world).map((each) => ({ ...each, store })),
   );
   // If two replicas claim to lead, keep the one with the newer safe ts: a former leader may not know yet that it was replaced.
   const leaders = new Map(
@@ -75,7 +78,7 @@ export function safeTsRows(run: Run, at = new RunMoment(run)): SafeTsRow[] {
   return replicas.map(({ region, store, ts, isLeader, heldBy: own }) => {
     // A follower gets each safe ts a round after its leader.
     const keepsUp =
-      ts !== TS_ZERO && lagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + waitThresholdUs(scenario);
+      ts !== TS_ZERO && tsLagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + waitThresholdUs(scenario);
     const leader = leaders.get(region.id);
     const inherited = (): HoldReason | null => {
       if (leader === undefined) return ['held.no-leader'];
@@ -87,7 +90,7 @@ export function safeTsRows(run: Run, at = new RunMoment(run)): SafeTsRow[] {
     const cause =
       newest === undefined
         ? null
-        : causeOf(safeTsObstacle(storeProcess(store), newest, at), world.now - at.ageUs(ts));
+        : causeOfObstacle(safeTsObstacle(storeProcess(store), newest, at), world.now - at.ageUs(ts));
     return { region: region.id, store, ts, heldBy, cause };
   });
 }

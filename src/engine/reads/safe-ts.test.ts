@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
-import { farZone, playReaders } from './testing.ts';
+import { clusterWithFarZone, playReaders } from './testing.ts';
 
 type Played = ReturnType<typeof playReaders>;
 
@@ -23,7 +23,7 @@ function expectSound({ report }: Played): void {
 describe('the safe ts', () => {
   test('reaches followers and learners one round after the leader', () => {
     const stores = [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3', learners: true }];
-    const run = playReaders(SLOW, { cluster: { ...farZone(30_000), stores } });
+    const run = playReaders(SLOW, { cluster: { ...clusterWithFarZone(30_000), stores } });
     expect(agesAt(1, run).length).toBeGreaterThanOrEqual(4);
     expect(Math.max(...agesAt(1, run))).toBeLessThan(100);
     for (const store of [3, 4]) {

@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { engineOf } from '../testing.ts';
-import { farZone, playReaders } from './testing.ts';
+import { clusterWithFarZone, playReaders } from './testing.ts';
 
 const CLOSEST = { replicaRead: 'closest-replicas' };
 const stale = (stalenessUs: string) => ({ ...CLOSEST, stalenessUs });
@@ -77,7 +77,7 @@ describe('a stale read', () => {
   });
 
   test('with a bound is as new as the slowest store allows, and no older than the bound', () => {
-    const cluster = { distances: farZone(30_000).distances, splitKeys: ['t1_r3', 't1_r6'] };
+    const cluster = { distances: clusterWithFarZone(30_000).distances, splitKeys: ['t1_r3', 't1_r6'] };
     const { reader } = playReaders(
       { far: { ...stale('1h'), bounded: true, startAtUs: '2s' } },
       { seconds: 4, cluster },

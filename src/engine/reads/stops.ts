@@ -1,29 +1,29 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { World } from '../../sim/world.ts';
 import { clientActor } from '../servers/clients.ts';
 
 /** A period in which a read client with work left was down or paused. It sends nothing then, so its own counters cannot show the outage. */
-export interface ReaderStop {
+export interface ReadClientDowntime {
   readonly process: ProcessId;
   readonly from: SimTime;
   /** When the read client came back; null while it is still stopped. */
   readonly until: SimTime | null;
 }
 
-export function nextReaderStops(
-  stops: readonly ReaderStop[],
+export function updateReadClientDowntimes(
+  stops: readonly ReadClientDowntime[],
   event: TraceEvent,
   world: World,
-): readonly ReaderStop[] {
+): readonly ReadClientDowntime[] {
   switch (event.kind) {
     case 'process.crashed':
     case 'process.paused': {
       const { process } = event;
       const isNew =
-        isReader(process) && !stops.some((each) => each.process === process && each.until === null);
+        isReadClient(process) && !stops.some((each) => each.process === process && each.until === null);
       return isNew && clientActor(world.process(process)).hasWorkLeft
         ? [...stops, { process, from: world.now, until: null }]
         : stops;

@@ -1,6 +1,6 @@
-import { readerProcess } from '../../model/reads.ts';
+import { readClientProcess } from '../../model/reads.ts';
 import type { ProcessId, StoreId } from '../../model/ids.ts';
-import { readersOf } from '../../scenario/workloads/traits.ts';
+import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { Run } from '../run/run.ts';
@@ -11,9 +11,9 @@ import { readerActor } from './readers.ts';
  * Returns each read client with its counters and the ages of its open reads. A client that is down has lost those reads, although its actor
  * learns that only at the restart.
  */
-export function readersIn({ scenario, world }: Pick<Run, 'scenario' | 'world'>) {
-  return readersOf(scenario).map(({ id }) => {
-    const process = world.process(readerProcess(id));
+export function readClientTallies({ scenario, world }: Pick<Run, 'scenario' | 'world'>) {
+  return readWorkloadsOf(scenario).map(({ id }) => {
+    const process = world.process(readClientProcess(id));
     const actor = readerActor(process);
     const isDown = process.health === 'down';
     const tally = isDown ? actor.tally.afterCrash() : actor.tally;

@@ -5,7 +5,7 @@ import type { Incident } from '../incidents/testing.ts';
 export const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '100ms', sumPercent: 0 };
 
 /** Cluster settings with PD and all leaders in zone 1, and zone 3 a round trip of `roundTripUs` from the other two. Tests only. */
-export function farZone(roundTripUs: number) {
+export function clusterWithFarZone(roundTripUs: number) {
   const distances = ['az-1', 'az-2'].map((zone) => ({ between: [zone, 'az-3'], roundTripUs }));
   return { leaderAz: 'az-1', distances };
 }
@@ -25,7 +25,13 @@ export function playReaders(
       ...spec,
     })),
   ];
-  const run = replayIncident({ seconds: 3, script: [], cluster: farZone(30_000), workload, ...incident });
+  const run = replayIncident({
+    seconds: 3,
+    script: [],
+    cluster: clusterWithFarZone(30_000),
+    workload,
+    ...incident,
+  });
   const reader = (id: string) =>
     must(
       run.report.reads?.find((each) => each.id === id),

@@ -1,9 +1,9 @@
-import { NumberChunks } from '../../checks/index.ts';
+import { CopyOnWriteNumbers } from '../../checks/index.ts';
 import type { SharedCheckState } from '../../checks/index.ts';
 import type { MissingTxn } from '../../model/drill.ts';
 import { clusterOf } from '../../model/ids.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { isJobKey, isSyncpointKey } from '../../model/record-key.ts';
+import { isDdlJobKey, isSyncpointKey } from '../../model/record-key.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -39,7 +39,7 @@ export class AckedWrites {
   /** The upstream versions of records, kept because an undo or a flashback does not say which version it restores. */
   private versions: Written[] = [];
   /** For each key, the upstream timestamp of the version that the downstream cluster shows. */
-  private shown = new NumberChunks();
+  private shown = new CopyOnWriteNumbers();
   private locks = new Map<string, Locked>();
   private batches = new Map<number, number>();
   private tidyAt = TIDY_FROM;
@@ -60,7 +60,7 @@ export class AckedWrites {
       case 'txn.committed':
         if (clusterOf(event.client) === 'recovery') return;
         for (const key of event.keys)
-          if (!isJobKey(key))
+          if (!isDdlJobKey(key))
             this.told.push({ unit: event.request, key, ts: event.commitTs, deletes: false });
         break;
       case 'client.invoked':
@@ -144,7 +144,7 @@ export class AckedWrites {
     event: EventOf<'txn.prewrite-proposed' | 'txn.commit-proposed' | 'txn.rollback-proposed'>,
   ): void {
     const { key, startTs } = event;
-    if (isSyncpointKey(key) || isJobKey(key)) return;
+    if (isSyncpointKey(key) || isDdlJobKey(key)) return;
     if (event.kind === 'txn.prewrite-proposed') {
       this.locks.set(key, { key, ts: startTs, value: event.value, before: null });
       return;

@@ -8,7 +8,7 @@ import { storageFolderOf, REDO_STORE } from '../../model/recovery.ts';
 import type { RecoveryMethod } from '../../model/recovery.ts';
 import { DEFAULT_SINK, parseSinkUri, sameDownstream, writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import { hasReaders, writesRows } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { captureActor, captures } from '../servers/captures.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
@@ -20,14 +20,14 @@ import {
   changefeedWithRedo,
   flashbackJob,
   DOWNSTREAM_CLIENT,
-  toolsOf,
+  recoveryToolsOf,
 } from './tools.ts';
 import { isLostInDisaster } from '../servers/zones.ts';
 import { infoOfChangefeed, sinkOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import { beginSwitchover, idleFailover } from './failover.ts';
-import type { Handlers, ActionSituation } from '../actions/handler.ts';
-import { whyDown } from '../actions/refusals.ts';
-import { expectedChangefeed, hasChangefeedOrders } from '../actions/capture-orders.ts';
+import type { ActionHandlers, ActionSituation } from '../actions/handler.ts';
+import { whyProcessIsNotUp } from '../actions/refusals.ts';
+import { changefeedAfterOpenOrders, hasChangefeedOrders } from '../actions/capture-orders.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {
@@ -54,7 +54,7 @@ export const DISASTER_HANDLERS = {
   },
   redoMeta: {
     whyNot: ({ storage }, { world }) =>
-      metasIn(storage, world).length === 0 ? ['no.redo-meta', storage] : whyDown(REDO_STORE, world),
+      metasIn(storage, world).length === 0 ? ['no.redo-meta', storage] : whyProcessIsNotUp(REDO_STORE, world),
     perform: ({ storage }, { world }) => {
       const { checkpointTs: checkpoint, resolvedTs: resolved } = metasIn(storage, world).reduce(mergeMeta);
       world.trace('', { kind: 'redo.meta-read', checkpoint, resolved });
@@ -76,7 +76,7 @@ export const DISASTER_HANDLERS = {
     whyNot: (action, at) => whyNoRawRange(action) ?? whyNotRestore(at),
     perform: (action, { scenario, world }) => startBr(action, scenario, world),
   },
-} satisfies Partial<Handlers>;
+} satisfies Partial<ActionHandlers>;
 
 /** Actions that are refused after a switchover, because they write to the former upstream cluster or assume that it is the primary. */
 const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
@@ -113,7 +113,7 @@ export function whyNotSinceSwitchover(
  * its command.
  */
 export function whyNoToolRestart(process: ProcessId, at: ActionSituation): RefusalStatement | null {
-  const tools = toolsOf(at.world);
+  const tools = recoveryToolsOf(at.world);
   const name = tools.find(({ id }) => id === process)?.tool.name;
   if (name === undefined) return null;
   if (tools.at(-1)?.id !== process) return ['no.tool-again', process];
@@ -169,13 +169,16 @@ function whyNoDrill(at: ActionSituation): RefusalStatement | null {
   const running = [...standing.changefeeds].find(
     (each) =>
       (each === id || sameDownstream(sink, sinkOfChangefeed(each, world))) &&
-      !(expectedChangefeed(each, at).state === 'stopped' && stateOfChangefeed(each, world) === 'stopped'),
+      !(
+        changefeedAfterOpenOrders(each, at).state === 'stopped' &&
+        stateOfChangefeed(each, world) === 'stopped'
+      ),
   );
   return running === undefined ? null : ['no.redo-unpaused', running];
 }
 
 /** Refuses actions that conflict with a running redo drill, which must end before its changefeed writes again or its log is deleted. */
-export function whyNotDuringDrill(
+export function whyNotDuringRedoDrill(
   action: Action,
   { scenario, world }: ActionSituation,
 ): RefusalStatement | null {
@@ -185,7 +188,7 @@ export function whyNotDuringDrill(
     action.do !== 'removeChangefeed'
   )
     return null;
-  const tool = toolsOf(world).find(({ tool: { name }, working }) => working && name === 'redo');
+  const tool = recoveryToolsOf(world).find(({ tool: { name }, working }) => working && name === 'redo');
   if (tool === undefined) return null;
   const sink = action.do === 'createChangefeed' ? action.sink : sinkOfChangefeed(action.changefeed, world);
   return sameDownstream(sink ?? DEFAULT_SINK, changefeedWithRedo(scenario)?.sink ?? DEFAULT_SINK)
@@ -206,11 +209,15 @@ function whoMayWrite(at: ActionSituation): ProcessId | null {
       ? actor.mayWrite
       : actor
           .status()
-          .capture.spans.some(({ changefeed }) => expectedChangefeed(changefeed, at).state === 'stopped');
+          .capture.spans.some(
+            ({ changefeed }) => changefeedAfterOpenOrders(changefeed, at).state === 'stopped',
+          );
   });
   const probing = standing.failover !== null && standing.failover.step !== 'idle';
   return (
-    capture?.id ?? toolsOf(world).find(({ working }) => working)?.id ?? (probing ? DOWNSTREAM_CLIENT : null)
+    capture?.id ??
+    recoveryToolsOf(world).find(({ working }) => working)?.id ??
+    (probing ? DOWNSTREAM_CLIENT : null)
   );
 }
 
@@ -219,7 +226,7 @@ function whyNotSwitchOver({ scenario, world, standing }: ActionSituation): Refus
   if (standing.lost) return ['no.upstream-left'];
   if (scenario.cluster.tables !== undefined) return ['no.switchover-tables'];
   if (!scenario.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
-  if (hasReaders(scenario)) return ['no.switchover-readers'];
+  if (hasReadWorkloads(scenario)) return ['no.switchover-readers'];
   if (clientProcesses(world).some((each) => each.health !== 'down' && clientActor(each).hasNamedTxn))
     return ['no.switchover-txn'];
   if (scenario.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
@@ -241,7 +248,7 @@ function whyNotRestore({ scenario, world, standing }: ActionSituation): RefusalS
 }
 
 function whyNoSecondTool(world: World): RefusalStatement | null {
-  const other = toolsOf(world).find(({ working }) => working);
+  const other = recoveryToolsOf(world).find(({ working }) => working);
   return other === undefined ? null : ['no.second-tool', other.id];
 }
 

@@ -2,16 +2,16 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import { reverseChangefeedId } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Progress } from '../run/progress.ts';
+import type { RunProgress } from '../run/progress.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { withoutReaders } from '../../scenario/workloads/traits.ts';
+import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientDo, ClientStop } from '../../systems/client/msg.ts';
 import { probeOf } from '../../systems/client/workloads/bank.ts';
 import type { SetChangefeed } from '../../systems/ticdc/msg.ts';
 import { cdcOwner } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
-import { traceRecoveryPhase, type Failover, OPERATOR } from './failover.ts';
+import { traceRecoveryPhase, type Failover, OPERATOR_PROCESS_ID } from './failover.ts';
 import { DOWNSTREAM_CLIENT, startReversedChangefeed, startDownstreamClient } from './tools.ts';
 import { infoOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import type { ActionContext } from '../actions/handler.ts';
@@ -25,7 +25,7 @@ const NO_BANK = { accounts: 1, lockTtlMs: 3_000 };
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
 /** Updates the failover state from a trace record. Returns the same object if the record changes nothing. */
-export function followFailover(failover: Failover, { at, event }: TraceRecord): Failover {
+export function updateFailoverOnRecord(failover: Failover, { at, event }: TraceRecord): Failover {
   switch (event.kind) {
     case 'backup.ended':
       return { ...failover, backupTs: event.backupTs };
@@ -45,7 +45,7 @@ export function followFailover(failover: Failover, { at, event }: TraceRecord): 
 }
 
 /** Takes the failover's next step if its condition is met, and schedules the next check. */
-export function advanceFailover(failover: Failover, on: ActionContext, progress: Progress): Failover {
+export function advanceFailover(failover: Failover, on: ActionContext, progress: RunProgress): Failover {
   const change = stepOf(failover, on, progress);
   return { ...failover, nextAt: on.world.now + (change === null ? LOOK_EVERY_US : 0), ...change };
 }
@@ -53,7 +53,7 @@ export function advanceFailover(failover: Failover, on: ActionContext, progress:
 function stepOf(
   { step, switched, stopTs }: Failover,
   on: ActionContext,
-  progress: Progress,
+  progress: RunProgress,
 ): Partial<Failover> | null {
   const { scenario, world } = on;
   const changefeed = switched ?? '';
@@ -62,7 +62,12 @@ function stepOf(
       return stopWrites(changefeed, on, progress);
     case 'drain':
       if (progress.checkpointOf(changefeed) < stopTs) return null;
-      world.trace('', { kind: 'recovery.ended', process: OPERATOR, way: 'switchover', claimedTs: stopTs });
+      world.trace('', {
+        kind: 'recovery.ended',
+        process: OPERATOR_PROCESS_ID,
+        way: 'switchover',
+        claimedTs: stopTs,
+      });
       traceRecoveryPhase('reverse', world);
       return { step: 'remove' };
     case 'remove':
@@ -74,7 +79,7 @@ function stepOf(
       traceRecoveryPhase('first-commit', world);
       // After a disaster the workloads stay off, so that the recovered state can be inspected and another recovery method tried.
       if (!world.hasProcess(DOWNSTREAM_CLIENT))
-        startDownstreamClient(switched === null ? [] : withoutReaders(scenario), scenario, world);
+        startDownstreamClient(switched === null ? [] : nonReadWorkloadsOf(scenario), scenario, world);
       return { step: 'probe' };
     case 'probe':
       probe(scenario, world);
@@ -89,7 +94,7 @@ function stepOf(
 function stopWrites(
   changefeed: ChangefeedId,
   { scenario, world }: ActionContext,
-  progress: Progress,
+  progress: RunProgress,
 ): Partial<Failover> | null {
   const stop: ClientStop = { kind: 'client.stop', bytes: ORDER_BYTES };
   for (const { id, kind, health } of world.allProcesses())
@@ -98,7 +103,7 @@ function stopWrites(
   if (stopTs === null) return null;
   world.trace('', {
     kind: 'recovery.began',
-    process: OPERATOR,
+    process: OPERATOR_PROCESS_ID,
     way: 'switchover',
     changefeed,
     claimedTs: stopTs,
@@ -114,7 +119,7 @@ function stopWrites(
 function reverse(
   changefeed: ChangefeedId,
   { scenario, world, standing }: ActionContext,
-  progress: Progress,
+  progress: RunProgress,
 ): Partial<Failover> | null {
   const owner = cdcOwner(world);
   if (owner === undefined) return null;

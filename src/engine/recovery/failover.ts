@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
-import { toolsOf } from './tools.ts';
+import { recoveryToolsOf } from './tools.ts';
 import type { ActionContext } from '../actions/handler.ts';
 
 /**
@@ -33,7 +33,7 @@ export interface Failover {
   readonly backupTs: Ts | null;
 }
 
-export const OPERATOR = 'operator';
+export const OPERATOR_PROCESS_ID = 'operator';
 
 export function idleFailover(): Failover {
   return {
@@ -49,7 +49,9 @@ export function idleFailover(): Failover {
 
 /** True while a recovery tool is working, or the application is still moving to the downstream cluster. */
 export function isRecovering(failover: Failover | null, world: World): boolean {
-  return (failover !== null && failover.step !== 'idle') || toolsOf(world).some(({ working }) => working);
+  return (
+    (failover !== null && failover.step !== 'idle') || recoveryToolsOf(world).some(({ working }) => working)
+  );
 }
 
 export function beginSwitchover(
@@ -62,5 +64,5 @@ export function beginSwitchover(
 }
 
 export function traceRecoveryPhase(phase: RecoveryPhase, world: World): void {
-  world.trace('', { kind: 'recovery.phase', process: OPERATOR, phase, keys: 0 });
+  world.trace('', { kind: 'recovery.phase', process: OPERATOR_PROCESS_ID, phase, keys: 0 });
 }

@@ -1,8 +1,13 @@
 /** The entry point of disaster recovery for the rest of the engine. */
 export { AckedWrites } from './acked-writes.ts';
-export { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover, whyNoToolRestart } from './actions.ts';
+export {
+  DISASTER_HANDLERS,
+  whyNotDuringRedoDrill,
+  whyNotSinceSwitchover,
+  whyNoToolRestart,
+} from './actions.ts';
 export { isRecovering, type Failover } from './failover.ts';
-export { advanceFailover, followFailover } from './failover-steps.ts';
+export { advanceFailover, updateFailoverOnRecord } from './failover-steps.ts';
 export { dataLossOf, DisasterLosses } from './losses.ts';
 export {
   changefeedIntoDatabase,
@@ -10,7 +15,7 @@ export {
   changefeedWithRedo,
   startReversedChangefeed,
   startDownstreamClient,
-  toolsOf,
-  undoRowOf,
+  recoveryToolsOf,
+  undoProgressOf,
   undoSqlOf,
 } from './tools.ts';

@@ -14,7 +14,7 @@ import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ToolError } from '../../model/words/tools.ts';
 import type { AckedWrites } from './acked-writes.ts';
 import type { LagStats } from '../../model/figure-table.ts';
-import { AgeLog, ageOf } from '../figures/age-log.ts';
+import { CheckpointAgeLog, lagStatsOf } from '../figures/age-log.ts';
 
 interface Phase {
   readonly name: string;
@@ -36,7 +36,7 @@ export class DisasterLosses {
    * The history of the recovery point, which is the newer of the last syncpoint and the redo log's end. Before there is one, everything
    * since the start is at risk.
    */
-  private reachable = new AgeLog();
+  private reachable = new CheckpointAgeLog();
   private way: RecoveryReport['way'] = null;
   private claimedTs: Ts | null = null;
   /** The phases of the recovery so far. The first begins with the disaster. */
@@ -87,7 +87,7 @@ export class DisasterLosses {
   atRisk(from: SimTime, to: SimTime): LagStats {
     const { reachable } = this;
     const disasterAt = this.phases[0]?.at ?? Infinity;
-    const age = ageOf([reachable], from, Math.min(to, disasterAt));
+    const age = lagStatsOf([reachable], from, Math.min(to, disasterAt));
     if (to < disasterAt) return age;
     // A recovery point that was in flight may be written after the disaster.
     const us = reachable.startedAt <= to ? reachable.ageAt(to) : null;

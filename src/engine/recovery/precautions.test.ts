@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
 import { runTrial } from '../sweep/trial.ts';
-import { PlayedRun, S, variantOf } from './testing.ts';
+import { PlayedRun, S, storyVariantOf } from './testing.ts';
 
 const CHANGEFEED = 'cluster.changefeeds[0]';
 const cut = (at: string, from: string, to: string): string =>
@@ -55,12 +55,14 @@ test.each([
     ['config.ticdc.memoryQuotaBytes=1024'],
   ],
 ])('without %s: %s', (rule, symptom, untilS, commands, set) => {
-  expect(symptomsOf(new PlayedRun(variantOf('dr-redo', commands, set), untilS))).toEqual([]);
-  expect(symptomsOf(new PlayedRun(variantOf('dr-redo', commands, set, [rule]), untilS))).toContain(symptom);
+  expect(symptomsOf(new PlayedRun(storyVariantOf('dr-redo', commands, set), untilS))).toEqual([]);
+  expect(symptomsOf(new PlayedRun(storyVariantOf('dr-redo', commands, set, [rule]), untilS))).toContain(
+    symptom,
+  );
 });
 
 test('an outage of the store holds rows and syncpoints back, and loses none (tiflow#8089, tiflow#11375)', () => {
-  const run = new PlayedRun(variantOf('dr-store-outage', null), 14);
+  const run = new PlayedRun(storyVariantOf('dr-store-outage', null), 14);
   expect(run.all('sink.wrote').filter(({ at }) => at > 5 * S && at < 7 * S)).toEqual([]);
   const points = run.all('syncpoint.written').slice(0, 4);
   expect(points.map(({ primaryTs }) => physicalMs(primaryTs))).toEqual([2_000, 4_000, 6_000, 8_000]);
@@ -74,7 +76,7 @@ test('with the older alignment points drift, also over a change of owner, and ol
     `${CHANGEFEED}.syncpointIntervalUs=1s`,
     `${CHANGEFEED}.syncpointRetentionUs=1s`,
   ];
-  const run = new PlayedRun(variantOf('dr-undo', ['at=3.3s resignOwner', 'at=8s disaster'], set), 8.1);
+  const run = new PlayedRun(storyVariantOf('dr-undo', ['at=3.3s resignOwner', 'at=8s disaster'], set), 8.1);
   const points = run.all('syncpoint.written');
   expect(points.filter(({ primaryTs }) => physicalMs(primaryTs) % 1_000 !== 0).length).toBeGreaterThan(1);
   expect(run.type(`recover way=flashback tso=${points[0]?.secondaryTs}`, 0.1)).toContain(
@@ -85,7 +87,7 @@ test('with the older alignment points drift, also over a change of owner, and ol
 });
 
 test('syncpoints and the redo log are for the second cluster, with the limits of the real ones', () => {
-  const refusal = (id: string, set: string) => () => variantOf(id, [], [`${CHANGEFEED}.${set}`]);
+  const refusal = (id: string, set: string) => () => storyVariantOf(id, [], [`${CHANGEFEED}.${set}`]);
   expect(refusal('dr-redo', 'redo.flushUs=49999')).toThrow('expected µs from 50000');
   expect(refusal('dr-redo', 'sink=blackhole://')).toThrow('whose tables the redo log is for');
   expect(refusal('dr-undo', 'sink=blackhole://')).toThrow('ErrSinkURIInvalid');
@@ -95,6 +97,6 @@ test('syncpoints and the redo log are for the second cluster, with the limits of
 test('two seeds of trouble over syncpoints, the redo log and its store drain @full', () => {
   for (const seed of [1, 2])
     expect(
-      runTrial({ ...variantOf('dr-store-outage', []), seed, untilUs: 24 * S }, { nemesis: true }),
+      runTrial({ ...storyVariantOf('dr-store-outage', []), seed, untilUs: 24 * S }, { nemesis: true }),
     ).toMatchObject({ ok: true, value: { failure: null } });
 });

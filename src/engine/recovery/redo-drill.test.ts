@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { PlayedRun, variantOf } from './testing.ts';
+import { PlayedRun, storyVariantOf } from './testing.ts';
 
 const APPLY = 'cdc redo apply --storage=s3://redo/cf-1 --sink-uri=';
 const PAUSE = 'pauseChangefeed changefeed=cf-1';
@@ -12,7 +12,7 @@ describe('into the second cluster', () => {
   /** In this run one of the two captures is cut off, so the redo log has rows that the downstream cluster lacks. */
   const behind = (story: string) =>
     new PlayedRun(
-      variantOf(
+      storyVariantOf(
         story,
         ['at=3.2s fault id=cut fault=cut-link from=capture-b to=r-store-101'],
         ['untilUs=30s'],
@@ -54,7 +54,7 @@ describe('into an SQL database', () => {
   const SINK = 'mysql://root@mysql-1:3306/';
   const behind = () =>
     new PlayedRun(
-      variantOf(
+      storyVariantOf(
         'sql-sink',
         ['at=2.5s fault id=slow fault=slow-disk process=mysql-1 addUs=600ms'],
         [

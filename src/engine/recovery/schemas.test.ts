@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { runToCompletion, Drill } from '../drill/drill.ts';
+import { runToCompletion, DisasterDrill } from '../drill/drill.ts';
 import { storyOf, refusalText } from '../testing.ts';
-import { PlayedRun, S, variantOf } from './testing.ts';
+import { PlayedRun, S, storyVariantOf } from './testing.ts';
 
 const STORY = 'ddl-no-way-back';
 const TRUNCATE = 'at=2.1s ddl op=truncateTable table=journal';
 const CHANGEFEED = 'cluster.changefeeds[0]';
 
 test('after a TRUNCATE undo refuses and writes nothing; redo repeats it, and flashback takes it back', () => {
-  const run = new PlayedRun(variantOf(STORY, [TRUNCATE, 'at=6.7s disaster']), 8);
+  const run = new PlayedRun(storyVariantOf(STORY, [TRUNCATE, 'at=6.7s disaster']), 8);
   const written = run.writesDownstream;
   expect(run.type('recover way=undo', 2)).toMatch(
     /^TRUNCATE TABLE on bank\.journal .* no row changes to invert$/,
@@ -35,7 +35,7 @@ test('after a TRUNCATE undo refuses and writes nothing; redo repeats it, and fla
 });
 
 test('redo executes the schema changes that the second cluster lacks, also where no bank runs', () => {
-  const scenario = variantOf(STORY, [
+  const scenario = storyVariantOf(STORY, [
     'at=2s ddl op=addColumn table=journal column=fee default=7',
     'at=2.3s ddl op=renameTable table=journal to=ledger',
     'at=3.8s disaster',
@@ -53,7 +53,7 @@ test('redo executes the schema changes that the second cluster lacks, also where
 
 test('flashback refuses a syncpoint that was written while a job ran', () => {
   const set = [`${CHANGEFEED}.syncpointAlign=resolved`, `${CHANGEFEED}.syncpointIntervalUs=3s`];
-  const run = new PlayedRun(variantOf(STORY, [TRUNCATE], set), 0);
+  const run = new PlayedRun(storyVariantOf(STORY, [TRUNCATE], set), 0);
   run.until('ddl.finished');
   run.engine.advance(run.engine.at + S / 2);
   expect(run.all('syncpoint.written').at(-1)?.primaryTs).toBe(run.all('ddl.pulled')[0]?.ts);
@@ -65,13 +65,13 @@ test('flashback refuses a syncpoint that was written while a job ran', () => {
 });
 
 test('a drill across a schema change is refused, and so is a switchover', () => {
-  const run = new PlayedRun(variantOf(STORY, [TRUNCATE, 'at=3.8s pauseChangefeed changefeed=cf-1']), 5);
+  const run = new PlayedRun(storyVariantOf(STORY, [TRUNCATE, 'at=3.8s pauseChangefeed changefeed=cf-1']), 5);
   expect(run.type('recover way=redo', 0.5)).toContain('the log has a schema change');
   expect(run.type('switchover')).toBe(refusalText(['no.switchover-tables']));
 });
 
 test('the prospects close undo from the TRUNCATE until the next syncpoint, and leave the other ways open', () => {
-  const drill = Drill.of(storyOf(STORY, { untilUs: 8 * S }), []);
+  const drill = DisasterDrill.of(storyOf(STORY, { untilUs: 8 * S }), []);
   if (!drill.ok) throw new Error(drill.error);
   const prospects = runToCompletion(drill.value.survey());
   const closedAt = (seconds: number) => {

@@ -20,8 +20,8 @@ import type { ToolOptions } from '../../systems/recovery/tool.ts';
 import { Undo } from '../../systems/recovery/undo.ts';
 import { makeSpan } from '../../systems/ticdc/span.ts';
 import type { ActionContext } from '../actions/handler.ts';
-import { changefeedWithSyncpoints, changefeedWithRedo, flashbackJob, zoneOf } from './tools.ts';
-import { Builder } from '../servers/builder.ts';
+import { changefeedWithSyncpoints, changefeedWithRedo, flashbackJob, zoneOfCluster } from './tools.ts';
+import { WorldBuilder } from '../servers/builder.ts';
 import { pdMemberIdsOf } from '../servers/members.ts';
 import { addObjectStore } from '../servers/targets.ts';
 
@@ -70,7 +70,7 @@ export function startBr(action: ActionOf['backup' | 'restore'], scenario: Scenar
     bytesPerS: ratelimit * MIB,
     checksum: checksum === 'yes',
   };
-  addObjectStore(REDO_STORE, new Builder(scenario, world));
+  addObjectStore(REDO_STORE, new WorldBuilder(scenario, world));
   if (action.do === 'restore') {
     startTool('recovery', scenario, world, (options) => new Restore({ ...options, ...br }));
     return;
@@ -96,11 +96,11 @@ function startTool(
   const process = `tool-${n}`;
   const { config, rules } = scenario;
   const { safeIntervalFor } = rawDelaysOf(scenario);
-  new Builder(scenario, world).add(
+  new WorldBuilder(scenario, world).add(
     process,
     'recovery-tool',
     cluster,
-    zoneOf(cluster, scenario),
+    zoneOfCluster(cluster, scenario),
     make({ process, pd: pdMemberIdsOf(cluster, scenario), config, rules, safeIntervalFor }),
   );
 }

@@ -8,20 +8,20 @@ import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { withChanges } from '../../scenario/document/variant.ts';
+import { applyVariantChanges } from '../../scenario/document/variant.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
 export const S = 1_000_000;
 
 /** Returns a story with these commands in place of its own, and with settings as for `--set`. Tests only. */
-export function variantOf(
+export function storyVariantOf(
   id: string,
   commands: readonly string[] | null,
   set: readonly string[] = [],
   off: readonly string[] = [],
 ): ScenarioDoc {
-  const scenario = withChanges(storyOf(id, commands === null ? {} : { commands: [] }), {
+  const scenario = applyVariantChanges(storyOf(id, commands === null ? {} : { commands: [] }), {
     set,
     off,
     on: [],

@@ -15,7 +15,7 @@ import { Undo } from '../../systems/recovery/undo.ts';
 import { CaptureActor } from '../../systems/ticdc/capture.ts';
 import type { ConfiguredChangefeed } from '../../systems/ticdc/options.ts';
 import { StatusTap } from '../../systems/ticdc/status-tap.ts';
-import { Builder } from '../servers/builder.ts';
+import { WorldBuilder } from '../servers/builder.ts';
 import { pdMemberIdsOf, RECOVERY_PD, UPSTREAM_PD } from '../servers/members.ts';
 
 /** The processes of disaster recovery. None of them exists until an action starts it. */
@@ -43,7 +43,7 @@ export function changefeedIntoDatabase(scenario: ScenarioDoc) {
 }
 
 /** Returns the recovery and backup tools, in the order in which they were started. */
-export function toolsOf(
+export function recoveryToolsOf(
   world: World,
 ): { readonly id: ProcessId; readonly tool: Tool; readonly working: boolean }[] {
   return [...world.allProcesses()].flatMap(({ id, actor, health }) =>
@@ -53,7 +53,7 @@ export function toolsOf(
 
 /** The state of a flashback that has begun and not ended; null if there is none. */
 export function flashbackJob(world: World): RewindState | null {
-  const tools = toolsOf(world).map(({ tool }) => tool);
+  const tools = recoveryToolsOf(world).map(({ tool }) => tool);
   return tools.findLast((tool) => tool instanceof Flashback)?.job ?? null;
 }
 
@@ -73,11 +73,11 @@ export function startDownstreamClient(
     0,
     FIRST_REQUEST,
   );
-  new Builder(scenario, world).add(
+  new WorldBuilder(scenario, world).add(
     DOWNSTREAM_CLIENT,
     'client',
     'recovery',
-    zoneOf('recovery', scenario),
+    zoneOfCluster('recovery', scenario),
     actor,
   );
 }
@@ -90,8 +90,8 @@ export function startReversedChangefeed(
 ): void {
   const { rules } = scenario;
   const config = captureConfig(scenario);
-  const zone = zoneOf('recovery', scenario);
-  const builder = new Builder(scenario, world);
+  const zone = zoneOfCluster('recovery', scenario);
+  const builder = new WorldBuilder(scenario, world);
   const capture = new CaptureActor({
     ...{ process: SECOND_CAPTURE, zone, config, rules, etcd: SECOND_ETCD },
     ...{
@@ -106,14 +106,14 @@ export function startReversedChangefeed(
   builder.add(SECOND_CAPTURE, 'capture', 'recovery', zone, capture);
 }
 
-export function zoneOf(cluster: ClusterName, scenario: ScenarioDoc): ZoneId {
+export function zoneOfCluster(cluster: ClusterName, scenario: ScenarioDoc): ZoneId {
   return cluster === 'upstream'
     ? scenario.cluster.pd.az
     : (scenario.cluster.recovery?.az ?? scenario.cluster.clientAz);
 }
 
 /** The progress of the newest recovery tool if it is an undo tool; otherwise null. */
-export function undoRowOf(world: World): UndoRow | null {
-  const newest = toolsOf(world).at(-1);
+export function undoProgressOf(world: World): UndoRow | null {
+  const newest = recoveryToolsOf(world).at(-1);
   return newest?.tool instanceof Undo ? newest.tool.progress(newest.working) : null;
 }

@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { must } from '../../base/assert.ts';
 import type { Ts } from '../../model/ts.ts';
-import { runToCompletion, Drill } from '../drill/drill.ts';
+import { runToCompletion, DisasterDrill } from '../drill/drill.ts';
 import { storyOf } from '../testing.ts';
-import { PlayedRun, S, variantOf } from './testing.ts';
+import { PlayedRun, S, storyVariantOf } from './testing.ts';
 
 const CUT = 'at=4.6s fault id=cut fault=cut-link from=capture-b to=r-store-101';
 /** Plays a run to just after the disaster, with syncpoints, a redo log and a downstream cluster of three Regions. */
 const struck = (set: readonly string[] = []) =>
   new PlayedRun(
-    variantOf(
+    storyVariantOf(
       'dr-redo',
       [CUT, 'at=5.2s disaster'],
       ['untilUs=60s', 'cluster.recovery.splitKeys=["t1_r2","t1_r8"]', ...set],
@@ -19,7 +19,7 @@ const struck = (set: readonly string[] = []) =>
   );
 
 test.each(partOf([1, 2, 3, 4, 5]))('each way reaches what the watermarks had promised, seed %i', (seed) => {
-  const drill = Drill.of(storyOf('dr-redo', { seed, untilUs: (4.5 + seed / 4) * S, commands: [] }));
+  const drill = DisasterDrill.of(storyOf('dr-redo', { seed, untilUs: (4.5 + seed / 4) * S, commands: [] }));
   if (!drill.ok) throw new Error(drill.error);
   const { at, losses } = must(runToCompletion(drill.value.survey()).at(-1), 'prospect');
   for (const [way, mode] of [
@@ -40,7 +40,7 @@ test.each(partOf([1, 2, 3, 4, 5]))('each way reaches what the watermarks had pro
 });
 
 test('the commands of a rehearsal replay it', () => {
-  const drill = Drill.of(storyOf('dr-undo'));
+  const drill = DisasterDrill.of(storyOf('dr-undo'));
   if (!drill.ok) throw new Error(drill.error);
   const { commands, report } = runToCompletion(drill.value.rehearse(4.2 * S, 'undo'));
   expect(new PlayedRun(storyOf('dr-undo', { commands }), 14).bill).toEqual(report);
@@ -113,7 +113,7 @@ test('without a recovery the report finds the transfers that a second count find
 
 test('a flashback goes to an older syncpoint, outlives a restart of its store, and cannot be cancelled', () => {
   const run = new PlayedRun(
-    variantOf('dr-flashback', ['at=6s disaster'], ['workload[0].noteBytes=300', 'untilUs=30s']),
+    storyVariantOf('dr-flashback', ['at=6s disaster'], ['workload[0].noteBytes=300', 'untilUs=30s']),
     6.1,
   );
   const { primaryTs, secondaryTs } = must(run.all('syncpoint.written').at(-2), 'older point');
@@ -156,7 +156,7 @@ describe('what cannot be done touches no data', () => {
     ['dr-undo', 1.5, 'no syncpoint was written'],
     ['dr-gc-too-short', 4, 'snapshot is older than GC safe point'],
   ])('%s, lost after %f s', (id, atS, answer) => {
-    const run = new PlayedRun(variantOf(id, []), atS);
+    const run = new PlayedRun(storyVariantOf(id, []), atS);
     expect(run.type('recover way=undo')).toContain('has not been lost');
     run.type('disaster', 2);
     const before = run.writesDownstream;
@@ -165,7 +165,10 @@ describe('what cannot be done touches no data', () => {
   });
 
   test('a capture beside the second cluster may write until its lease ends', () => {
-    const run = new PlayedRun(variantOf('dr-undo', ['at=4s disaster'], ['cluster.captures[0].az=dr']), 4.1);
+    const run = new PlayedRun(
+      storyVariantOf('dr-undo', ['at=4s disaster'], ['cluster.captures[0].az=dr']),
+      4.1,
+    );
     expect(run.type('recover way=undo')).toContain('capture-a may');
     run.until('capture.session-lost');
     expect(run.type('recover way=undo', 5)).toBe('');
@@ -176,7 +179,7 @@ describe('what cannot be done touches no data', () => {
 test('a switchover outlives its captures, and then the first cluster follows the second', () => {
   const trouble = ['at=2s switchover', 'at=2.3s kill process=capture-b', 'at=3s restart process=capture-b'];
   const run = new PlayedRun(
-    variantOf('dr-switchover', trouble, ['workload[0].endAtUs=9s', 'untilUs=20s']),
+    storyVariantOf('dr-switchover', trouble, ['workload[0].endAtUs=9s', 'untilUs=20s']),
     3,
   );
   run.until('recovery.served');

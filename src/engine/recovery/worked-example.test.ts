@@ -4,9 +4,9 @@ import type { RecoveryMethod } from '../../model/recovery.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ClientDo } from '../../systems/client/msg.ts';
 import type { Program, TxnSpec } from '../../systems/client/operations/txn-program.ts';
-import { Analysis } from '../analysis/analysis.ts';
+import { RunAnalysis } from '../analysis/analysis.ts';
 import { startRun } from '../run/start.ts';
-import { S, variantOf } from './testing.ts';
+import { S, storyVariantOf } from './testing.ts';
 
 /** The keys of the example. Two spans represent its tables A and B. */
 const [A1, A2, B1, B2] = ['t1_r1', 't1_r2', 't1_r6', 't1_r7'] as const;
@@ -37,7 +37,7 @@ const SETTINGS = [
 
 test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B and a disaster at 14 s', () => {
   const slowB = 'at=12s fault id=slow fault=slow-link from=capture-a to=r-store-101 ways=one addUs=3s';
-  const scenario = variantOf('dr-redo', [slowB, 'at=14s disaster'], SETTINGS);
+  const scenario = storyVariantOf('dr-redo', [slowB, 'at=14s disaster'], SETTINGS);
   const started = startRun(scenario, false);
   if (!started.ok) throw new Error(started.error);
   const run = started.value;
@@ -66,7 +66,7 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
     if (way !== null)
       copy.scenario = { ...scenario, commands: [...scenario.commands, { at: 15 * S, do: 'recover', way }] };
     copy.advance(16 * S, Infinity);
-    const analysis = new Analysis(scenario, false);
+    const analysis = new RunAnalysis(scenario, false);
     expect(records.flatMap((record) => analysis.observe(record))).toEqual([]);
     const rows = records.flatMap(({ event }) =>
       event.kind === 'txn.commit-proposed' && event.cluster === 'recovery'

@@ -1,15 +1,15 @@
-import { samePlain } from '../../base/same.ts';
-import type { MarkRow } from '../../model/series.ts';
+import { isDeepEqual } from '../../base/same.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import { matchesPattern } from '../../scenario/document/captions.ts';
-import type { Beat } from '../../scenario/document/document.ts';
+import type { CaptionSpec } from '../../scenario/document/document.ts';
 import type { Caption } from '../api.ts';
 
 /** The event that a caption waits for. */
 interface Cue {
   readonly id: string;
-  readonly on: Extract<Beat['on'], { kind: unknown }>;
+  readonly on: Extract<CaptionSpec['on'], { kind: unknown }>;
 }
 
 interface Seen {
@@ -19,15 +19,18 @@ interface Seen {
 
 const NONE: readonly Seen[] = [];
 
-const cuesOf = (beats: readonly Beat[]): Cue[] =>
+const cuesOf = (beats: readonly CaptionSpec[]): Cue[] =>
   beats.flatMap(({ id, on }) => ('kind' in on ? { id, on } : []));
 
 /** Returns the caption with this id if it waits for an event; empty if it has been removed, or moved to a fixed time. */
-const cuedBy = (id: unknown, written: readonly Beat[]) =>
+const cuedBy = (id: unknown, written: readonly CaptionSpec[]) =>
   written.filter((beat) => beat.id === id && 'kind' in beat.on);
 
 /** Fills in the text of the captions' timeline marks, which in a run hold only the caption's id. */
-export function withCaptionText(marks: readonly MarkRow[], written: readonly Beat[]): MarkRow[] {
+export function withCaptionText(
+  marks: readonly TimeAxisMark[],
+  written: readonly CaptionSpec[],
+): TimeAxisMark[] {
   return marks.flatMap((mark) =>
     mark.kind === 'caption'
       ? cuedBy(mark.says, written).map(({ id, caption }) => ({ ...mark, says: caption, beat: id }))
@@ -50,13 +53,13 @@ export class CaptionTracker {
     this.matches = new Int32Array(cues.length);
   }
 
-  static of(written: readonly Beat[]): CaptionTracker {
+  static of(written: readonly CaptionSpec[]): CaptionTracker {
     return new CaptionTracker(cuesOf(written));
   }
 
   /** True if this tracker has counted every event that the captions `written` wait for. */
-  follows(written: readonly Beat[]): boolean {
-    return cuesOf(written).every((cue) => this.cues.some((own) => samePlain(own, cue)));
+  follows(written: readonly CaptionSpec[]): boolean {
+    return cuesOf(written).every((cue) => this.cues.some((own) => isDeepEqual(own, cue)));
   }
 
   /** Returns the captions that this record triggers. */
@@ -75,19 +78,19 @@ export class CaptionTracker {
   }
 
   /** When each caption appears; null for one whose event has not happened. */
-  moments(written: readonly Beat[]): (SimTime | null)[] {
+  moments(written: readonly CaptionSpec[]): (SimTime | null)[] {
     return written.map(({ id, on }) =>
       'at' in on ? on.at : (this.seen.find((each) => each.id === id)?.at ?? null),
     );
   }
 
   /** The captions whose event has happened, in the order of those events. */
-  happened(written: readonly Beat[]): { readonly at: SimTime; readonly beat: Beat }[] {
+  happened(written: readonly CaptionSpec[]): { readonly at: SimTime; readonly beat: CaptionSpec }[] {
     return this.seen.flatMap(({ id, at }) => cuedBy(id, written).map((beat) => ({ at, beat })));
   }
 
   /** The newest caption at or before `now`; of several at one moment, the later in the document. */
-  caption(written: readonly Beat[], now: SimTime): Caption {
+  caption(written: readonly CaptionSpec[], now: SimTime): Caption {
     const timed = written.flatMap((beat) => ('at' in beat.on ? { at: beat.on.at, beat } : []));
     const newest = [...timed, ...this.happened(written)]
       .sort((a, b) => a.at - b.at)

@@ -1,11 +1,11 @@
 import type { Rng } from '../../base/rng.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { ChurnSpec } from '../../scenario/document/document.ts';
+import type { RegionChurnSpec } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { RegionRoute } from '../../systems/pd/msg.ts';
 import { storeProcess } from '../servers/stores.ts';
-import { askPd } from '../actions/orders.ts';
+import { sendPdAdminRequest } from '../actions/orders.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 
 /** Random background splits stop at this many Regions: they are meant to move boundaries, not to create thousands of Regions. */
@@ -24,8 +24,8 @@ const SETTLED_AFTER_US = 1_000_000;
  * Repeats a split, merge or leader transfer at a fixed interval while the workloads run. Its targets are drawn from a random stream of its
  * own. It skips a Region that PD is working on, and does nothing while PD is down.
  */
-export class Churn {
-  readonly spec: ChurnSpec;
+export class RegionChurn {
+  readonly spec: RegionChurnSpec;
   nextAt: SimTime;
   private readonly rng: Rng;
   private done = 0;
@@ -33,7 +33,7 @@ export class Churn {
   private versions: ReadonlyMap<RegionId, { readonly version: number; readonly since: SimTime }> | null =
     null;
 
-  constructor(spec: ChurnSpec, rng: Rng) {
+  constructor(spec: RegionChurnSpec, rng: Rng) {
     this.spec = spec;
     this.rng = rng;
     this.nextAt = spec.count > 0 ? spec.startAtUs : Infinity;
@@ -52,8 +52,8 @@ export class Churn {
     if (this.done >= this.spec.count) this.nextAt = Infinity;
   }
 
-  clone(): Churn {
-    const copy = new Churn(this.spec, this.rng.clone());
+  clone(): RegionChurn {
+    const copy = new RegionChurn(this.spec, this.rng.clone());
     copy.nextAt = this.nextAt;
     copy.done = this.done;
     copy.versions = this.versions;
@@ -98,7 +98,7 @@ export class Churn {
     const step = { type: 'split', splitKeys: [] } as const;
     const chosen = this.pick(regions.filter(({ region }) => pd.state.refusal(region.id, step) === null));
     if (chosen === null) return false;
-    askPd(chosen.region.id, step, world);
+    sendPdAdminRequest(chosen.region.id, step, world);
     return true;
   }
 
@@ -117,7 +117,7 @@ export class Churn {
     const pair = this.pick(pairs);
     if (pair === null) return false;
     const [source, target] = backwards ? [pair.target, pair.source] : [pair.source, pair.target];
-    askPd(source.region.id, { type: 'merge', target: target.region }, world);
+    sendPdAdminRequest(source.region.id, { type: 'merge', target: target.region }, world);
     return true;
   }
 
@@ -133,7 +133,7 @@ export class Churn {
     }
     const move = this.pick(moves);
     if (move === null) return false;
-    askPd(move.region, { type: 'transfer-leader', toStore: move.store }, world);
+    sendPdAdminRequest(move.region, { type: 'transfer-leader', toStore: move.store }, world);
     return true;
   }
 

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { createEngine } from '../index.ts';
-import { engineAt, FIRST_LIGHT, storyOf } from '../testing.ts';
+import { engineAt, FULL_CLUSTER_SCENARIO, storyOf } from '../testing.ts';
 
 const S = 1_000_000;
 
 function limited(history: boolean) {
-  const built = createEngine(FIRST_LIGHT, { history, memoryBytes: 700_000 });
+  const built = createEngine(FULL_CLUSTER_SCENARIO, { history, memoryBytes: 700_000 });
   return must(built.ok ? built.value : null, 'an engine');
 }
 
@@ -36,7 +36,7 @@ test('values of a megabyte cost the simulated network a megabyte, and the run ne
     valueBytes: 1_000_000,
     endAtUs: S,
   } as const;
-  const engine = engineAt({ ...FIRST_LIGHT, workload: [load] }, 6 * S);
+  const engine = engineAt({ ...FULL_CLUSTER_SCENARIO, workload: [load] }, 6 * S);
   const { workload, traffic, downstream } = engine.report();
   expect(traffic.byKind['raft.batch']).toBeGreaterThan(workload.acked * 2_000_000);
   expect(downstream?.equal).toBe(true);

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../model/trace.ts';
-import { paddedValue, sizeOf } from '../../model/value.ts';
+import { paddedValue, simulatedSizeOf } from '../../model/value.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstBank } from '../../scenario/workloads/traits.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -71,7 +71,7 @@ export class MemoryEstimate {
           this.kept += VALUE_COPIES * heldOf(event.value);
         if (event.cluster !== 'upstream' || event.kind === 'txn.commit-proposed') return;
         this.writes++;
-        this.writtenBytes += sizeOf(event.value);
+        this.writtenBytes += simulatedSizeOf(event.value);
         return;
       case 'txn.rollback-proposed':
         this.kept += BYTES.write;
@@ -117,7 +117,7 @@ export class MemoryEstimate {
 /** The bytes of memory that a value takes. A placeholder for a longer value takes two bytes per character. */
 function heldOf(value: string | null): number {
   if (value === null) return 0;
-  return sizeOf(value) === value.length ? value.length : 2 * value.length;
+  return simulatedSizeOf(value) === value.length ? value.length : 2 * value.length;
 }
 
 function partsOf(message: Message): number {

@@ -9,7 +9,7 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
 import { thresholdsOf } from '../outcome/thresholds.ts';
 import type { TimeThresholds } from '../outcome/thresholds.ts';
-import { Positions } from '../outcome/positions.ts';
+import { ChangefeedPositions } from '../outcome/positions.ts';
 import { NEVER_IDLE } from '../outcome/idle.ts';
 import type { IdleState } from '../outcome/idle.ts';
 import { ServiceMeter } from '../outcome/service.ts';
@@ -17,15 +17,15 @@ import { changefeedIntoDatabase } from '../recovery/index.ts';
 import { CaptionTracker } from './caption-tracker.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { MemoryEstimate } from './memory.ts';
-import { Progress } from './progress.ts';
+import { RunProgress } from './progress.ts';
 import { PublishedResolvedTs } from './published.ts';
-import { Rates } from './rates.ts';
-import { followRehearsal, type Rehearsal, REHEARSAL_START } from './rehearsal.ts';
+import { TrafficRates } from './rates.ts';
+import { updateRehearsalOnRecord, type PlanRehearsalState, REHEARSAL_START } from './rehearsal.ts';
 
 const BLOCKED_KEPT = 16;
 
 /** The resolved-ts lag and the checkpoint lag in µs; −1 while there is nothing to measure. */
-export interface Lags {
+export interface ChangefeedLagSample {
   readonly resolvedUs: number;
   readonly checkpointUs: number;
 }
@@ -35,18 +35,18 @@ export interface Lags {
  * keyframe stores it and every replay updates it. The checks and measurements of the whole run are in `Analysis`.
  */
 export class RunMonitors {
-  readonly progress: Progress;
+  readonly progress: RunProgress;
   readonly patience: TimeThresholds;
   readonly service: ServiceMeter;
-  readonly positions: Positions;
+  readonly positions: ChangefeedPositions;
   /** The highest resolved ts published for each Region. Empty unless the run is for the page. */
   readonly published: PublishedResolvedTs;
   rest: IdleState;
   readonly beats: CaptionTracker;
-  readonly rates: Rates;
+  readonly rates: TrafficRates;
   readonly memory: MemoryEstimate;
   /** The progress of the maintenance plan that is tried out on an imported cluster; null if the document has no such plan. */
-  rehearsal: Rehearsal | null;
+  rehearsal: PlanRehearsalState | null;
   private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
   /** The current sink URI of each changefeed, from the document and later changes; '' for a changefeed that names no sink. */
@@ -54,7 +54,7 @@ export class RunMonitors {
   /** The locks that clients ran into last, oldest first. The list is replaced, never mutated. */
   blocked: readonly { readonly key: string; readonly lockTs: Ts }[] = [];
   /** The lags at the last sample. */
-  private sampled: Lags = { resolvedUs: -1, checkpointUs: -1 };
+  private sampled: ChangefeedLagSample = { resolvedUs: -1, checkpointUs: -1 };
 
   constructor(
     scenario: ScenarioDoc,
@@ -64,12 +64,12 @@ export class RunMonitors {
   ) {
     this.scenario = scenario;
     this.forPage = forPage;
-    this.positions = new Positions(from?.positions);
+    this.positions = new ChangefeedPositions(from?.positions);
     this.published = new PublishedResolvedTs(from?.published);
     if (from === null) {
-      this.progress = new Progress(scenario);
+      this.progress = new RunProgress(scenario);
       this.beats = CaptionTracker.of(scenario.beats);
-      this.rates = new Rates();
+      this.rates = new TrafficRates();
       this.memory = new MemoryEstimate(scenario, memoryBytes);
       this.rehearsal = scenario.rehearsal === undefined ? null : REHEARSAL_START;
       this.patience = thresholdsOf(scenario);
@@ -101,7 +101,8 @@ export class RunMonitors {
     const { kind } = event;
     this.beats.observe(record);
     this.memory.observe(event);
-    if (this.rehearsal !== null) this.rehearsal = followRehearsal(this.rehearsal, record, this.scenario);
+    if (this.rehearsal !== null)
+      this.rehearsal = updateRehearsalOnRecord(this.rehearsal, record, this.scenario);
     this.positions.observe(record);
     if (this.forPage) this.published.observe(event);
     if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
@@ -117,11 +118,11 @@ export class RunMonitors {
   }
 
   /** The lags of the changefeed that is furthest behind, as last sampled. */
-  get lags(): Lags {
+  get lags(): ChangefeedLagSample {
     return this.sampled;
   }
 
-  /** Samples rates, service and lags. Called every `SAMPLE_US` of simulated time. */
+  /** Samples rates, service and lags. Called every `SAMPLE_INTERVAL_US` of simulated time. */
   sample(world: World): void {
     if (this.forPage) this.rates.sample(world);
     this.service.sample(world);
@@ -129,8 +130,8 @@ export class RunMonitors {
     let resolvedUs = -1;
     let checkpointUs = -1;
     for (const { resolved, checkpoint } of this.positions.changefeeds.values()) {
-      resolvedUs = Math.max(resolvedUs, lagUs(pdNowUs, resolved));
-      checkpointUs = Math.max(checkpointUs, lagUs(pdNowUs, checkpoint));
+      resolvedUs = Math.max(resolvedUs, tsLagUs(pdNowUs, resolved));
+      checkpointUs = Math.max(checkpointUs, tsLagUs(pdNowUs, checkpoint));
     }
     this.sampled = { resolvedUs, checkpointUs };
   }
@@ -148,7 +149,7 @@ const TSO_AHEAD_US = 50 * US_PER_MS;
  * How far `ts` is behind PD's clock. Returns −1 if that is unknown: `ts` has no physical time yet, or PD's clock is behind the timestamps
  * that it has issued.
  */
-export function lagUs(pdNowUs: number, ts: Ts): number {
+export function tsLagUs(pdNowUs: number, ts: Ts): number {
   const ms = physicalMs(ts);
   const lag = Math.floor(pdNowUs - ms * US_PER_MS);
   return ms === 0 || lag < -TSO_AHEAD_US ? -1 : Math.max(0, lag);

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { Progress } from './progress.ts';
+import { RunProgress } from './progress.ts';
 
 const CASE = libraryDoc('rawkv-case-1') as ScenarioDoc;
 
@@ -44,7 +44,7 @@ function leads(region: number, store: number): TraceEvent {
 }
 
 test('the writes are delivered when the workload has ended and every changefeed has passed that moment', () => {
-  const progress = new Progress(CASE);
+  const progress = new RunProgress(CASE);
   progress.observe(checkpoint('cf-1', 90));
   expect(progress.haveWritesEnded).toBe(false);
   progress.observe(finished(100));
@@ -56,7 +56,7 @@ test('the writes are delivered when the workload has ended and every changefeed 
 });
 
 test('a later write, and a changefeed of a command, must be waited for too', () => {
-  const progress = new Progress(CASE);
+  const progress = new RunProgress(CASE);
   progress.expectChangefeed('cf-2');
   const events = [finished(100), invoked(1), checkpoint('cf-1', 200), acked(1, 150), checkpoint('cf-2', 149)];
   for (const event of events) progress.observe(event);
@@ -80,14 +80,14 @@ test('a workload without an end never finishes; nor does a run without any', () 
     ],
   };
   for (const scenario of [endless, { ...CASE, workload: [] }]) {
-    const progress = new Progress(scenario);
+    const progress = new RunProgress(scenario);
     progress.observe(finished(1));
     expect(progress.workloadsFinished).toBe(false);
   }
 });
 
 test('operations are counted once for all peers, and apart when a write was in flight', () => {
-  const progress = new Progress(CASE);
+  const progress = new RunProgress(CASE);
   const split = (store: number, version: number): TraceEvent => ({
     kind: 'region.updated',
     region: 1,

@@ -5,9 +5,9 @@ import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
-import { isEndless, readersOf } from '../../scenario/workloads/traits.ts';
+import { isEndless, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { isBurst, keyOf } from '../../systems/client/index.ts';
-import { CLIENT, dealWorkloads } from '../servers/clients.ts';
+import { FIRST_CLIENT_ID, workloadsPerClient } from '../servers/clients.ts';
 
 /** The most written keys remembered: enough to read a small run back in full, and little overhead in a large one. */
 const KEYS_WRITTEN_MAX = 128;
@@ -23,7 +23,7 @@ export interface RegionOperationCounts {
  * Tracks a run's progress from the trace: which workloads have finished, which changefeeds have caught up, and how many splits, merges and
  * transfers there were.
  */
-export class Progress {
+export class RunProgress {
   /** The ids of the workloads, if all of them end by themselves; null if one never ends, so that the run never drains. */
   private finite: readonly string[] | null;
   /** The ids of the read-only workloads. Each has a process of its own, and so does not restart with the first client. */
@@ -53,12 +53,12 @@ export class Progress {
   constructor(scenario: ScenarioDoc) {
     const endless = scenario.workload.some(isEndless);
     this.finite = endless ? null : scenario.workload.map((spec) => spec.id);
-    this.readers = readersOf(scenario).map(({ id }) => id);
+    this.readers = readWorkloadsOf(scenario).map(({ id }) => id);
     this.changefeeds = changefeedIds(scenario.cluster.changefeeds);
     // A streaming cluster is waited for like one more changefeed.
     for (const { id } of scenario.cluster.streaming ?? []) this.expectChangefeed(`stream/${id}`);
     const waited = scenario.cluster.changefeeds.some((changefeed) => changefeed.after === 'first-puts');
-    this.firstRound = waited ? new Set(dealWorkloads(scenario).flatMap(keysOfFirstRound)) : null;
+    this.firstRound = waited ? new Set(workloadsPerClient(scenario).flatMap(keysOfFirstRound)) : null;
   }
 
   /** Keeps the run from draining until a changefeed is really removed, since the checks hold it to its guarantees until then. */
@@ -121,7 +121,7 @@ export class Progress {
           this.onProposed(event);
         return false;
       case 'process.crashed':
-        if (event.process === CLIENT) {
+        if (event.process === FIRST_CLIENT_ID) {
           this.writesOutstanding = 0;
           this.burstsOutstanding = 0;
           this.finished = new Map([...this.finished].filter(([id]) => this.readers.includes(id)));
@@ -221,8 +221,8 @@ export class Progress {
     return this.operationsDone;
   }
 
-  clone(scenario: ScenarioDoc): Progress {
-    const copy = new Progress({ ...scenario, cluster: { ...scenario.cluster, changefeeds: [] } });
+  clone(scenario: ScenarioDoc): RunProgress {
+    const copy = new RunProgress({ ...scenario, cluster: { ...scenario.cluster, changefeeds: [] } });
     copy.finite = this.finite;
     copy.finished = new Map(this.finished);
     copy.changefeeds = this.changefeeds;

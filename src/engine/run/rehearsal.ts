@@ -10,12 +10,12 @@ import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 
 /** The progress of a maintenance plan that is tried out on a cluster imported from a real one. Immutable: each step makes a new object. */
-export interface Rehearsal extends RehearsalProgress {
+export interface PlanRehearsalState extends RehearsalProgress {
   /** When PD was last moving a replica, or a store was restarting. */
   readonly busyAt: SimTime;
 }
 
-export const REHEARSAL_START: Rehearsal = {
+export const REHEARSAL_START: PlanRehearsalState = {
   ...{ state: 'moving', moved: 0, dropped: 0, bytes: 0, crossZoneBytes: 0, restarted: 0 },
   ...{ lastAt: 0, busyAt: US_PER_S },
 };
@@ -36,11 +36,11 @@ const EFFECTS: Partial<Record<OperatorStatement[0], 'moved' | 'dropped'>> = {
 /** PD counts as idle after this long, plus the wait that its store limit can cause. */
 const IDLE_US = 1.5 * US_PER_S;
 
-export function followRehearsal(
-  before: Rehearsal,
+export function updateRehearsalOnRecord(
+  before: PlanRehearsalState,
   { at, event }: TraceRecord,
   { cluster }: ScenarioDoc,
-): Rehearsal {
+): PlanRehearsalState {
   if (event.kind === 'raft.snapshot-sent') {
     const crosses = cluster.stores[event.store - 1]?.az !== cluster.stores[event.to - 1]?.az;
     return {
@@ -66,11 +66,11 @@ export function followRehearsal(
  * rolling restart.
  */
 export function judgeRehearsal(
-  before: Rehearsal,
+  before: PlanRehearsalState,
   world: World,
   scenario: ScenarioDoc,
   isRolling: boolean,
-): Rehearsal {
+): PlanRehearsalState {
   const { now } = world;
   const pd = pdOf(world).state;
   const hasPd = whyNoPd(world) === null;
@@ -103,7 +103,7 @@ function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {
 }
 
 /** Returns the progress of a maintenance plan without `busyAt`, which changes with every sample. */
-export function rehearsalProgressOf(rehearsal: Rehearsal | null): RehearsalProgress | null {
+export function rehearsalProgressOf(rehearsal: PlanRehearsalState | null): RehearsalProgress | null {
   if (rehearsal === null) return null;
   const { busyAt: _, ...progress } = rehearsal;
   return progress;

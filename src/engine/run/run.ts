@@ -6,12 +6,12 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
-import { judgeDemand } from '../liveness/index.ts';
-import { isAtRest, isTargetComplete, nextIdleState } from '../outcome/idle.ts';
+import { judgeRecoveryCheck } from '../liveness/index.ts';
+import { isIdleWithNoCommandsLeft, targetHasAllWrites, nextIdleState } from '../outcome/idle.ts';
 import type { WriteListener } from '../outcome/service.ts';
 import { ScheduleRunner } from './schedule-runner.ts';
 import type { CheckResults } from '../analysis/findings.ts';
-import { SAMPLE_US } from './rates.ts';
+import { SAMPLE_INTERVAL_US } from './rates.ts';
 import { judgeRehearsal } from './rehearsal.ts';
 import type { RunMonitors } from './monitors.ts';
 
@@ -31,7 +31,7 @@ export interface RunChecker {
 }
 
 /** A run's restorable state. The caller supplies the document. */
-export interface RunParts {
+export interface RestorableRunState {
   readonly world: World;
   readonly watch: RunMonitors;
   readonly conductor: ScheduleRunner;
@@ -64,7 +64,7 @@ export class Run {
   /** True if the caller will add commands, so that the run must not drain yet. Not part of the state. */
   expectsCommands = false;
   private halted = false;
-  private nextSampleAt: SimTime = SAMPLE_US;
+  private nextSampleAt: SimTime = SAMPLE_INTERVAL_US;
 
   constructor(
     scenario: ScenarioDoc,
@@ -86,7 +86,7 @@ export class Run {
 
   /** The time of the newest sample; 0 before the first. */
   get sampledAt(): SimTime {
-    return this.nextSampleAt - SAMPLE_US;
+    return this.nextSampleAt - SAMPLE_INTERVAL_US;
   }
 
   /** The time of the next queue item, scheduled action, or the run's end. */
@@ -139,13 +139,13 @@ export class Run {
     this.onStep?.();
   }
 
-  get parts(): RunParts {
+  get parts(): RestorableRunState {
     const { world, watch, conductor, state, nextSampleAt } = this;
     return { world, watch, conductor, state, nextSampleAt };
   }
 
   /** Continues from `parts`, which must be this run's own objects, changed in place. */
-  become({ world, watch, conductor, state, nextSampleAt }: RunParts): void {
+  become({ world, watch, conductor, state, nextSampleAt }: RestorableRunState): void {
     assert(
       world === this.world && watch === this.watch && conductor === this.conductor,
       'parts of another run',
@@ -155,11 +155,14 @@ export class Run {
   }
 
   get atRest(): boolean {
-    return isAtRest(this);
+    return isIdleWithNoCommandsLeft(this);
   }
 
   /** Creates a run from copies of these parts. */
-  static of(scenario: ScenarioDoc, { world, watch, conductor, state, nextSampleAt }: RunParts): Run {
+  static of(
+    scenario: ScenarioDoc,
+    { world, watch, conductor, state, nextSampleAt }: RestorableRunState,
+  ): Run {
     const run = new Run(scenario, world.clone(), watch.clone(), conductor.clone(scenario));
     run.state = state;
     run.nextSampleAt = nextSampleAt;
@@ -186,8 +189,8 @@ export class Run {
     // was dropped.
     if (this.drainsNow()) this.drain();
     if (conductor.demand !== null && this.state === 'running')
-      conductor.demand = judgeDemand(conductor.demand, this);
-    this.nextSampleAt += SAMPLE_US;
+      conductor.demand = judgeRecoveryCheck(conductor.demand, this);
+    this.nextSampleAt += SAMPLE_INTERVAL_US;
     this.witness?.sample(this);
     this.onSampled?.();
     this.onStep?.();
@@ -227,7 +230,7 @@ export class Run {
    */
   private completedBy({ event }: TraceRecord): ChangefeedId | null {
     if (event.kind !== 'changefeed.checkpoint' || this.watch.rest.drained) return null;
-    return isTargetComplete(this, event.changefeed) ? event.changefeed : null;
+    return targetHasAllWrites(this, event.changefeed) ? event.changefeed : null;
   }
 
   private mindMemory(): void {

@@ -14,20 +14,20 @@ import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenari
 import type { World } from '../../sim/world.ts';
 import { specOfChangefeed } from '../../systems/ticdc/index.ts';
 import { continueLoads } from '../actions/run.ts';
-import { followDemand } from '../liveness/index.ts';
-import { advanceFailover, followFailover } from '../recovery/index.ts';
+import { dropAnsweredProbes } from '../liveness/index.ts';
+import { advanceFailover, updateFailoverOnRecord } from '../recovery/index.ts';
 import type { Failover } from '../recovery/index.ts';
-import { withRolesFilled } from '../actions/roles.ts';
+import { resolveProcessRoles } from '../actions/roles.ts';
 import type { Refusal } from '../api.ts';
 import { isInitialChangefeed } from '../servers/captures.ts';
-import { Churn } from './churn.ts';
+import { RegionChurn } from './churn.ts';
 import type { ActiveFault, ActionSituation, ActionContext, CommandState } from '../actions/handler.ts';
-import { whyDiscouraged, whyImpossible, perform, actionStatementIn } from '../actions/index.ts';
+import { whyRefusedFromUser, whyImpossible, performAction, describeActionInWorld } from '../actions/index.ts';
 import { OrderTracker } from '../actions/order-tracker.ts';
 import type { OrderOrigin } from '../actions/order-tracker.ts';
 import type { RollingRestart } from '../actions/rolling-restart.ts';
 import { stepRollingRestart } from '../actions/rolling-restart.ts';
-import type { Progress } from './progress.ts';
+import type { RunProgress } from './progress.ts';
 
 /** A changefeed of the document that is yet to be created during the run. */
 interface Awaited {
@@ -63,7 +63,7 @@ export class ScheduleRunner implements CommandState {
   /** When to tell new or restarted clients that `continueRun` has made their load endless; Infinity if none needs telling. */
   private loadsDueAt = Infinity;
   private awaited: readonly Awaited[];
-  private churns: Churn[];
+  private churns: RegionChurn[];
 
   constructor(scenario: ScenarioDoc, from: ScheduleRunner | null = null) {
     this.schema = from?.schema ?? firstSchema(initialTables(scenario.cluster.tables));
@@ -95,7 +95,7 @@ export class ScheduleRunner implements CommandState {
       .filter((spec) => !isInitialChangefeed(spec))
       .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));
     const root = Rng.fromSeed(scenario.seed);
-    this.churns = scenario.churn.map((spec, i) => new Churn(spec, root.fork(`churn/${i}/${spec.do}`)));
+    this.churns = scenario.churn.map((spec, i) => new RegionChurn(spec, root.fork(`churn/${i}/${spec.do}`)));
   }
 
   /** When the next scheduled action is due; Infinity if there is none. */
@@ -109,11 +109,11 @@ export class ScheduleRunner implements CommandState {
   }
 
   /** Call with each record. Returns true if the record has made some scheduled action due. */
-  follow(progress: Progress, record: TraceRecord): boolean {
+  follow(progress: RunProgress, record: TraceRecord): boolean {
     const { failover } = this;
-    if (failover !== null) this.failover = followFailover(failover, record);
+    if (failover !== null) this.failover = updateFailoverOnRecord(failover, record);
     const { event, at } = record;
-    if (this.demand !== null) this.demand = followDemand(this.demand, event);
+    if (this.demand !== null) this.demand = dropAnsweredProbes(this.demand, event);
     if (event.kind === 'ddl.done')
       this.jobs = this.jobs.map((job) => (job.version === event.version ? { ...job, ts: event.ts } : job));
     const hasEndedOrder = this.orders.hear(event, at);
@@ -125,7 +125,7 @@ export class ScheduleRunner implements CommandState {
   }
 
   /** Schedules the changefeeds that wait for a workload's progress. Returns true if one was scheduled just now. */
-  private followWorkloads(progress: Progress, now: SimTime): boolean {
+  private followWorkloads(progress: RunProgress, now: SimTime): boolean {
     let found = false;
     for (const { spec, dueAt } of this.awaited)
       if (dueAt === Infinity && this.hasCome(spec, progress)) found = true;
@@ -138,19 +138,19 @@ export class ScheduleRunner implements CommandState {
     return true;
   }
 
-  private hasCome({ after }: ChangefeedSpec, progress: Progress): boolean {
+  private hasCome({ after }: ChangefeedSpec, progress: RunProgress): boolean {
     return after === 'first-puts'
       ? progress.firstPutsDone
       : after === 'workload' && this.isPlanOver(progress);
   }
 
   /** True once the workloads have ended, or the run is continued: its load then never ends, so nothing may wait for that end. */
-  private isPlanOver(progress: Progress): boolean {
+  private isPlanOver(progress: RunProgress): boolean {
     return progress.workloadsFinished || this.isContinued;
   }
 
   /** Performs the first of the actions that are due at `world.now`. */
-  performNext(scenario: ScenarioDoc, world: World, progress: Progress): void {
+  performNext(scenario: ScenarioDoc, world: World, progress: RunProgress): void {
     const before = this.changefeeds;
     this.performDue(scenario, world, progress);
     for (const id of this.changefeeds) if (!before.has(id)) this.noteAsked(id, world.now);
@@ -160,7 +160,7 @@ export class ScheduleRunner implements CommandState {
     this.askedAt = new Map(this.askedAt).set(id, at);
   }
 
-  private performDue(scenario: ScenarioDoc, world: World, progress: Progress): void {
+  private performDue(scenario: ScenarioDoc, world: World, progress: RunProgress): void {
     const { now } = world;
     const stage = (giver: Omit<OrderOrigin, 'at'> | null): ActionContext => {
       const on: ActionContext = {
@@ -228,7 +228,7 @@ export class ScheduleRunner implements CommandState {
   ): void {
     this.executed++;
     const id = `c${this.executed}`;
-    const action = withRolesFilled(actionOf(command), world);
+    const action = resolveProcessRoles(actionOf(command), world);
     const reason = whyImpossible(action, this.situation(scenario, world));
     world.external(() => {
       if (reason !== null) {
@@ -236,13 +236,13 @@ export class ScheduleRunner implements CommandState {
         world.trace('', { kind: 'command.refused', id, action: action.do, reason });
         return;
       }
-      const against = whyDiscouraged(action, this.situation(scenario, world));
+      const against = whyRefusedFromUser(action, this.situation(scenario, world));
       if (against !== null)
         this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: against }];
-      const says = actionStatementIn(action, world);
+      const says = describeActionInWorld(action, world);
       const given = ACTION_DECLARATIONS[action.do].hashedAsTyped ? typedActionStatement(action) : says;
       world.trace('', { kind: 'command.applied', id, action: action.do, given, says });
-      perform(action, stage({ command: this.executed - 1, says }));
+      performAction(action, stage({ command: this.executed - 1, says }));
     });
   }
 }

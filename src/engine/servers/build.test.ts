@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { SERVERS } from '../../model/servers.ts';
+import { SERVER_TRAITS } from '../../model/servers.ts';
 import { libraryDoc, libraryList } from '../../scenario/library/index.ts';
 import { buildWorld } from './build.ts';
 
 test('every kind of server stands in some story', () => {
-  const missing = new Set<string>(Object.keys(SERVERS));
+  const missing = new Set<string>(Object.keys(SERVER_TRAITS));
   for (const { id } of libraryList()) {
     const world = buildWorld(must(libraryDoc(id), id));
     if (!world.ok) throw new Error(world.error);

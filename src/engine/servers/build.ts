@@ -1,21 +1,21 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { ZoneId, ClusterName, RegionId } from '../../model/ids.ts';
-import type { ClusterSpec, Distance, RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
-import type { RuleList } from '../../model/placement/rules.ts';
+import type { ClusterSpec, ZoneDistance, RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
+import type { RulesByKeyRange } from '../../model/placement/rules.ts';
 import { initialPlacementRules } from '../../scenario/document/placement.ts';
 import { clusterProblemOf } from '../../scenario/document/validate-cluster.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { ZoneLatencies } from '../../sim/network.ts';
 import { World } from '../../sim/world.ts';
-import { addReaders } from '../reads/index.ts';
-import { addStreams } from '../streaming/index.ts';
+import { addReadClients } from '../reads/index.ts';
+import { addStreamingClusters } from '../streaming/index.ts';
 import { addReverseDirection } from './bdr.ts';
-import { Builder } from './builder.ts';
+import { WorldBuilder } from './builder.ts';
 import { addCaptures } from './captures.ts';
 import { addClients } from './clients.ts';
 import { addEtcd } from './etcd.ts';
-import { knownToPd, explicitLayout } from './explicit-layout.ts';
+import { initialPdKnowledge, explicitLayout } from './explicit-layout.ts';
 import type { StorePlacement } from './layout.ts';
 import { placeInitialRegions } from './layout.ts';
 import { addPd } from './pd.ts';
@@ -44,7 +44,7 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
     limits: scenario.limits,
     ...(distances === undefined ? {} : { zoneLatencies: latenciesOf(zones, distances) }),
   });
-  const builder = new Builder(scenario, world);
+  const builder = new WorldBuilder(scenario, world);
   const { pd, splitKeys, regions, replicas, recovery } = scenario.cluster;
   addCluster(builder, 'upstream', upstreamStores(scenario), {
     pdZones: [pd.az, ...pd.otherAzs],
@@ -73,12 +73,12 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
   addTargets(builder);
   for (const { id, bdrMode } of scenario.cluster.changefeeds)
     if (bdrMode === true) addReverseDirection(id, builder);
-  const unbuilt = scenario.cluster.streaming === undefined ? null : addStreams(builder);
-  if (hasReaders(scenario)) addReaders(builder);
+  const unbuilt = scenario.cluster.streaming === undefined ? null : addStreamingClusters(builder);
+  if (hasReadWorkloads(scenario)) addReadClients(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
 }
 
-function latenciesOf(zones: ClusterSpec['azs'], distances: readonly Distance[]): ZoneLatencies {
+function latenciesOf(zones: ClusterSpec['azs'], distances: readonly ZoneDistance[]): ZoneLatencies {
   const latencies = new Map(zones.map(({ id }) => [id, new Map<ZoneId, number>()]));
   for (const {
     between: [a = '', b = ''],
@@ -95,14 +95,14 @@ interface ClusterPlan {
   readonly splitKeys: readonly string[];
   readonly regions?: readonly RegionSpec[] | undefined;
   readonly replicas: number;
-  readonly rules: RuleList | null;
+  readonly rules: RulesByKeyRange | null;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: number;
 }
 
 /** Adds a TiKV cluster: its PD and its stores, with their initial Regions. */
 function addCluster(
-  builder: Builder,
+  builder: WorldBuilder,
   cluster: ClusterName,
   stores: readonly StorePlacement[],
   plan: ClusterPlan,
@@ -126,7 +126,7 @@ function addCluster(
     firstPeerId: plan.firstPeerId + placed.reduce((sum, { region }) => sum + region.peers.length, 0),
     regions: placed.map((entry) => entry.region),
     leaders: placed.map((entry) => entry.leaderStore),
-    ...(isGiven ? { known: knownToPd(stores, placed, plan.replicas) } : {}),
+    ...(isGiven ? { known: initialPdKnowledge(stores, placed, plan.replicas) } : {}),
   });
   addStores(builder, cluster, stores, placed);
 }

@@ -10,7 +10,7 @@ import type { World } from '../../sim/world.ts';
 const CLOCK_OFFSET_MAX_US = 2_000;
 
 /** Adds a document's servers to a world, and holds what they share. */
-export class Builder {
+export class WorldBuilder {
   readonly chance: Rng;
   /** One pool for the values of all stores, since replicas hold the same values. */
   readonly strings = new StringPool();

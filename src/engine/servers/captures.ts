@@ -9,7 +9,7 @@ import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { CaptureOptions } from '../../systems/ticdc/options.ts';
-import type { Builder } from './builder.ts';
+import type { WorldBuilder } from './builder.ts';
 import { etcdMembersOf, pdMemberIdsOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { tablesOptionOf } from './tables.ts';
 
@@ -18,14 +18,14 @@ export function isInitialChangefeed(changefeed: ScenarioDoc['cluster']['changefe
   return changefeed.atUs === 0 && changefeed.after === undefined;
 }
 
-export function addCaptures(builder: Builder): void {
+export function addCaptures(builder: WorldBuilder): void {
   const { cluster } = builder.scenario;
   const changefeeds = cluster.changefeeds.filter(isInitialChangefeed);
   cluster.captures.forEach(({ az: zone }, i) => addCapture(builder, i, zone, changefeeds));
 }
 
 /** Adds a capture to a running cluster. It finds the changefeeds in etcd, and the owner discovers it there. */
-export function joinCapture(zone: ZoneId, builder: Builder): void {
+export function joinCapture(zone: ZoneId, builder: WorldBuilder): void {
   addCapture(builder, captures(builder.world).length, zone, []);
 }
 
@@ -35,7 +35,7 @@ export function nextCaptureId(world: World): ProcessId {
 }
 
 function addCapture(
-  builder: Builder,
+  builder: WorldBuilder,
   index: number,
   zone: ZoneId,
   changefeeds: CaptureOptions['changefeeds'],

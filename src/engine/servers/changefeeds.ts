@@ -23,7 +23,7 @@ export function statusOfChangefeed(changefeed: ChangefeedId, world: World) {
   return bestInformed(changefeed, world)?.statusOf(changefeed) ?? null;
 }
 
-export function ownerRow(changefeed: ChangefeedId, world: World) {
+export function changefeedRowAtOwner(changefeed: ChangefeedId, world: World) {
   const owner = claimedOwners(world, changefeed).find(({ health }) => health !== 'down');
   if (owner === undefined) return undefined;
   return captureActor(owner)

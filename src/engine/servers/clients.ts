@@ -2,38 +2,38 @@ import { AssertionError } from '../../base/assert.ts';
 import { QuantileSketch } from '../../base/sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { putsThreadKeys, runsUpstream, withoutReaders } from '../../scenario/workloads/traits.ts';
+import { putsThreadKeys, runsUpstream, nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/index.ts';
 import type { WorkloadSpec } from '../../systems/client/index.ts';
-import type { Builder } from './builder.ts';
+import type { WorldBuilder } from './builder.ts';
 import { pdMemberIdsOf, UPSTREAM_PD } from './members.ts';
 import { tablesOptionOf } from './tables.ts';
 
 /** The first client, which carries out the operations that a user types. */
-export const CLIENT: ProcessId = 'client-1';
+export const FIRST_CLIENT_ID: ProcessId = 'client-1';
 
 /** The size of each client's range of request ids, far above what any run issues. */
 export const REQUESTS_PER_CLIENT = 1_000_000_000;
 
 /** Returns the workloads of each client, assigned round-robin. */
-export function dealWorkloads(scenario: ScenarioDoc): WorkloadSpec[][] {
+export function workloadsPerClient(scenario: ScenarioDoc): WorkloadSpec[][] {
   const { cluster } = scenario;
-  const workload = withoutReaders(scenario);
+  const workload = nonReadWorkloadsOf(scenario);
   return Array.from({ length: cluster.clients }, (_, i) =>
     workload.filter((spec, at) => runsUpstream(spec) && at % cluster.clients === i),
   );
 }
 
-export function addClients(builder: Builder): void {
+export function addClients(builder: WorldBuilder): void {
   const { config, rules, workload, cluster } = builder.scenario;
-  const dealt = dealWorkloads(builder.scenario);
+  const dealt = workloadsPerClient(builder.scenario);
   const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
   const pdMembers = pdMemberIdsOf('upstream', builder.scenario);
   for (const [i, workloads] of dealt.entries()) {
     const othersPut = dealt.some((each) => each !== workloads && each.some(putsThreadKeys));
-    const process = i === 0 ? CLIENT : `client-${i + 1}`;
+    const process = i === 0 ? FIRST_CLIENT_ID : `client-${i + 1}`;
     const options = {
       ...{ process, pd: UPSTREAM_PD, config, rules },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
@@ -61,7 +61,7 @@ export function clientActor(process: Process): ClientActor {
 }
 
 /** How long the unanswered operations have waited. Latencies alone would look best when the slowest operations never end. */
-export function unansweredAgesIn(world: World): QuantileSketch {
+export function unansweredRequestAges(world: World): QuantileSketch {
   const waits = new QuantileSketch();
   for (const process of world.allProcesses()) {
     if (process.kind !== 'client' || process.health === 'down') continue;

@@ -6,7 +6,7 @@ import { EtcdActor } from '../../systems/etcd/actor.ts';
 import type { Lease } from '../../systems/etcd/leases.ts';
 import type { EtcdMember } from '../../systems/etcd/member.ts';
 import { OWNER_PREFIX, StatusTap } from '../../systems/ticdc/index.ts';
-import type { Builder } from './builder.ts';
+import type { WorldBuilder } from './builder.ts';
 import { ETCD } from './members.ts';
 import { embeddedEtcd, pdMembers } from './pd.ts';
 
@@ -14,7 +14,7 @@ import { embeddedEtcd, pdMembers } from './pd.ts';
  * Adds etcd as a separate process, if the document has one; otherwise etcd is embedded in PD. Captures keep their metadata in etcd, and so
  * does a PD of several members.
  */
-export function addEtcd(builder: Builder): void {
+export function addEtcd(builder: WorldBuilder): void {
   const { captures, pd, etcd } = builder.scenario.cluster;
   if (etcd === null || (captures.length === 0 && pd.otherAzs.length === 0)) return;
   builder.add(

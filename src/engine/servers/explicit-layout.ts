@@ -31,7 +31,7 @@ export function explicitLayout(splitKeys: readonly string[], regions: readonly R
   });
 }
 
-export function knownToPd(
+export function initialPdKnowledge(
   stores: readonly StorePlacement[],
   placed: readonly PlacedRegion[],
   replicas: number,

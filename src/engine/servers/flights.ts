@@ -1,10 +1,10 @@
 import { must } from '../../base/assert.ts';
-import type { BacklogRow, FlightRow, FlightShape } from '../../model/frame.ts';
+import type { ConnectionBacklogRow, InFlightMessageRow, MessageShape } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { SERVERS } from '../../model/servers.ts';
+import { SERVER_TRAITS } from '../../model/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery } from '../../sim/item.ts';
-import { isLoss, isReconnecting, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
+import { isLossForecast, isReconnecting, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
@@ -19,9 +19,12 @@ const ROWS_PER_BATCH = 4;
  * Returns the messages in flight as the page draws them. A Raft batch becomes a few rows, one per Region. A row's id is the queue number
  * plus a fraction, so that its integer part identifies the message.
  */
-export function flightRows(world: World): { readonly flights: FlightRow[]; readonly flightsTotal: number } {
+export function inFlightMessageRows(world: World): {
+  readonly flights: InFlightMessageRow[];
+  readonly flightsTotal: number;
+} {
   const all = world.flights();
-  const flights: FlightRow[] = [];
+  const flights: InFlightMessageRow[] = [];
   for (const delivery of all) {
     if (flights.length >= FLIGHTS_SHOWN_MAX) break;
     if (delivery.message.kind === 'raft.batch')
@@ -31,8 +34,8 @@ export function flightRows(world: World): { readonly flights: FlightRow[]; reado
   return { flights: flights.slice(0, FLIGHTS_SHOWN_MAX), flightsTotal: all.length };
 }
 
-export function backlogRows(world: World): BacklogRow[] {
-  const rows: BacklogRow[] = [];
+export function backlogRows(world: World): ConnectionBacklogRow[] {
+  const rows: ConnectionBacklogRow[] = [];
   for (const from of world.allProcesses())
     for (const [to, direction] of from.out) {
       const messages = direction.backlog.length;
@@ -48,17 +51,17 @@ export function backlogRows(world: World): BacklogRow[] {
 }
 
 /** Returns the flags that mark a displayed message as one that will be lost, or has to wait. */
-export function flightFlagsOf(prospect: DeliveryForecast): Pick<FlightRow, 'doomed' | 'waits'> {
-  return { doomed: isLoss(prospect), ...(prospect === 'waits' && { waits: true }) };
+export function lossAndWaitFlags(prospect: DeliveryForecast): Pick<InFlightMessageRow, 'doomed' | 'waits'> {
+  return { doomed: isLossForecast(prospect), ...(prospect === 'waits' && { waits: true }) };
 }
 
 /** Converts the id of a displayed message, or of a `message:` reference, to the message's sequence number in the event queue. */
-export function flightSeq(id: number): number {
+export function messageSeqOfRowId(id: number): number {
   return Math.floor(id);
 }
 
 /** A short label for a message; for a Raft batch, that of its first message. */
-export function labelOf(message: Message): string {
+export function messageLabelOf(message: Message): string {
   if (message.kind === 'raft.batch') {
     const first = (message as RaftBatch).items[0];
     return first === undefined ? 'raft' : raftLabel(first.message);
@@ -66,19 +69,19 @@ export function labelOf(message: Message): string {
   return message.kind.replace(/^(ticdc|client)\./, '');
 }
 
-type Family = FlightRow['family'];
+type Family = InFlightMessageRow['family'];
 
 /**
  * The display family for each prefix of a message's kind, before the dot. `asked by` means that the family depends on the caller, since a
  * sink writes with the same requests as a client.
  */
 const FAMILIES: ReadonlyMap<string, Family | 'asked by'> = new Map<string, Family | 'asked by'>([
-  ...Object.values(SERVERS).flatMap(({ messages }) => Object.entries(messages)),
+  ...Object.values(SERVER_TRAITS).flatMap(({ messages }) => Object.entries(messages)),
   ['raw', 'asked by'],
   ['kv', 'asked by'],
 ]);
 
-export function familyOf({ from, to, message }: Delivery, world: World): Family {
+export function messageFamilyOf({ from, to, message }: Delivery, world: World): Family {
   if (message.kind.startsWith('cdc.check-leader')) return 'check-leader';
   const family = must(
     FAMILIES.get(message.kind.slice(0, message.kind.indexOf('.'))),
@@ -89,7 +92,7 @@ export function familyOf({ from, to, message }: Delivery, world: World): Family 
   return isCapture(from) || isCapture(to) ? 'sink' : 'client';
 }
 
-function pushBatch(rows: FlightRow[], delivery: Delivery, batch: RaftBatch, world: World): void {
+function pushBatch(rows: InFlightMessageRow[], delivery: Delivery, batch: RaftBatch, world: World): void {
   const base = rowOf(delivery, world);
   const groups = new Map<number, RegionRaftMessage[]>();
   for (const item of batch.items) {
@@ -109,7 +112,7 @@ function pushBatch(rows: FlightRow[], delivery: Delivery, batch: RaftBatch, worl
       shape: raftShape(first.message),
       region: isLast ? 0 : region,
       count: isLast ? left : items.length,
-      ...(!isLast && isRefused(first, delivery.to, world) && { refused: true }),
+      ...(!isLast && isRaftMessageRejected(first, delivery.to, world) && { refused: true }),
     });
     if (isLast) return;
     left -= items.length;
@@ -117,25 +120,25 @@ function pushBatch(rows: FlightRow[], delivery: Delivery, batch: RaftBatch, worl
   }
 }
 
-export function isRefused(item: RegionRaftMessage, to: ProcessId, world: World): boolean {
+export function isRaftMessageRejected(item: RegionRaftMessage, to: ProcessId, world: World): boolean {
   return item.message.reject || storeActor(world.process(to)).turnsAway(item);
 }
 
-function rowOf(delivery: Delivery, world: World): FlightRow {
+function rowOf(delivery: Delivery, world: World): InFlightMessageRow {
   const { seq, from, to, message, sentAt, dueAt } = delivery;
   return {
     id: seq,
     from,
     to,
-    label: labelOf(message),
-    shape: shapeOf(message),
-    family: familyOf(delivery, world),
-    region: regionOf(message),
+    label: messageLabelOf(message),
+    shape: messageShapeOf(message),
+    family: messageFamilyOf(delivery, world),
+    region: regionOfMessage(message),
     count: 1,
     sentAt,
     dueAt,
     bytes: message.bytes,
-    ...flightFlagsOf(world.prospect(delivery)),
+    ...lossAndWaitFlags(world.prospect(delivery)),
   };
 }
 
@@ -160,7 +163,7 @@ export function raftLabel(message: RaftMessage): string {
   return RAFT_LABELS[message.type] ?? message.type;
 }
 
-function raftShape(message: RaftMessage): FlightShape {
+function raftShape(message: RaftMessage): MessageShape {
   if (!message.type.endsWith('Resp')) return 'request';
   return message.reject ? 'rejected' : 'accepted';
 }
@@ -168,7 +171,7 @@ function raftShape(message: RaftMessage): FlightShape {
 const STREAMS: readonly string[] = ['cdc.events', 'cdc.resolved', 'etcd.watch-events'];
 
 /** The shape in which a message is drawn; for a Raft batch, that of its first message. */
-export function shapeOf(message: Message): FlightShape {
+export function messageShapeOf(message: Message): MessageShape {
   if (message.kind === 'raft.batch') {
     const first = (message as RaftBatch).items[0];
     return first === undefined ? 'request' : raftShape(first.message);
@@ -180,7 +183,7 @@ export function shapeOf(message: Message): FlightShape {
 }
 
 /** Reduces a Raft batch to its messages for `region`. Any other message, and a batch with none for that Region, is returned unchanged. */
-export function batchPartFor(message: Message, region: number): Message {
+export function raftBatchPartForRegion(message: Message, region: number): Message {
   if (message.kind !== 'raft.batch') return message;
   const batch = message as RaftBatch;
   const part: RaftBatch = { ...batch, items: batch.items.filter((item) => item.region === region) };
@@ -188,7 +191,7 @@ export function batchPartFor(message: Message, region: number): Message {
 }
 
 /** The Region that a message concerns; 0 if it concerns none, or several. */
-export function regionOf(message: Message): number {
+export function regionOfMessage(message: Message): number {
   if (message.kind === 'raft.batch') {
     const { items } = message as RaftBatch;
     const first = items[0]?.region ?? 0;

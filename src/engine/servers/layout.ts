@@ -4,8 +4,8 @@ import { encodeRawKey } from '../../model/key.ts';
 import { placeRegion } from '../../model/placement/choose.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import type { DiskSpec, StoreLimits } from '../../model/placement/store-spec.ts';
-import type { PlacementRule, RuleList } from '../../model/placement/rules.ts';
-import { RULE_ROLES, rulesFor } from '../../model/placement/rules.ts';
+import type { PlacementRule, RulesByKeyRange } from '../../model/placement/rules.ts';
+import { RULE_ROLES, rulesForRange } from '../../model/placement/rules.ts';
 import type { Peer, Region } from '../../model/region.ts';
 import type { RawResolvedTs } from '../../model/settings/cdc.ts';
 import { withZoneLabel } from '../../scenario/document/placement.ts';
@@ -38,7 +38,7 @@ export interface LayoutSpec {
   readonly splitKeys: readonly string[];
   readonly replicas: number;
   /** Placement rules, which replace the default of `replicas` voters spread over zones. */
-  readonly rules?: RuleList | null;
+  readonly rules?: RulesByKeyRange | null;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: PeerId;
 }
@@ -68,7 +68,7 @@ export function placeInitialRegions(spec: LayoutSpec): PlacedRegion[] {
     const chosen: readonly Chosen[] =
       rules === null
         ? chooseStores(stores, replicas, i, load)
-        : chooseByRules(rulesFor(rules, range), inTurn(stores, i), load, led);
+        : chooseByRules(rulesForRange(rules, range), inTurn(stores, i), load, led);
     const peers: Peer[] = chosen.map(({ id, role = 'voter' }) => ({ id: peerId++, storeId: id, role }));
     for (const store of learnerStores) peers.push({ id: peerId++, storeId: store.id, role: 'learner' });
     for (const store of chosen) load.set(store.id, (load.get(store.id) ?? 0) + 1);

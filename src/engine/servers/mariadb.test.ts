@@ -7,11 +7,11 @@ import { env } from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { createStatements } from '../../formats/ddl.ts';
+import { createSchemaStatements } from '../../formats/ddl.ts';
 import { rowChangeOf } from '../../formats/row-change.ts';
-import { statementsOf } from '../../formats/sql.ts';
+import { sqlStatementsForTxns } from '../../formats/sql.ts';
 import type { DdlOp } from '../../model/catalogue.ts';
-import { ACCOUNTS, encodeRow } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE, encodeRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
 import { recordKey } from '../../model/record-key.ts';
 import { parseSinkUri } from '../../model/sink-uri.ts';
@@ -185,7 +185,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
     ];
     const changes = rows.map(([handle, before, after], i) => {
       const [value, oldValue] = [after, before].map((cells) =>
-        cells === null ? null : encodeRow(ACCOUNTS, cells),
+        cells === null ? null : encodeRow(ACCOUNTS_TABLE, cells),
       );
       const ts = (i + 1) as Ts;
       return must(
@@ -194,7 +194,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
           value: value ?? null,
           oldValue: oldValue ?? null,
           ts,
-          table: ACCOUNTS,
+          table: ACCOUNTS_TABLE,
         }),
         'change',
       );
@@ -202,11 +202,11 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
     const target = parseSinkUri('mysql://db/');
     if (!target.ok || target.value.kind !== 'mysql') throw new Error('no SQL target');
     const statements = [
-      ...statementsOf([{ commitTs: 1 as Ts, changes: changes.slice(0, 3) }], target.value, 0 as Ts),
-      ...statementsOf([{ commitTs: 4 as Ts, changes: changes.slice(3, 4) }], target.value, 0 as Ts),
-      ...statementsOf([{ commitTs: 5 as Ts, changes: changes.slice(4) }], target.value, 0 as Ts),
+      ...sqlStatementsForTxns([{ commitTs: 1 as Ts, changes: changes.slice(0, 3) }], target.value, 0 as Ts),
+      ...sqlStatementsForTxns([{ commitTs: 4 as Ts, changes: changes.slice(3, 4) }], target.value, 0 as Ts),
+      ...sqlStatementsForTxns([{ commitTs: 5 as Ts, changes: changes.slice(4) }], target.value, 0 as Ts),
     ];
-    executed([...createStatements(), ...statements.map(({ text }) => text)].join(';\n'));
+    executed([...createSchemaStatements(), ...statements.map(({ text }) => text)].join(';\n'));
     expect(query('SELECT id, balance, hex(note) FROM bank.accounts').stdout).toBe(
       `1\t-9\t${Buffer.from(`${note}${note}`, 'latin1').toString('hex').toUpperCase()}\n`,
     );

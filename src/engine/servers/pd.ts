@@ -2,7 +2,7 @@ import { AssertionError } from '../../base/assert.ts';
 import { ruleOn, type SystemConfig } from '../../model/config.ts';
 import type { PdRow } from '../../model/frame.ts';
 import type { ClusterName, ProcessId, StoreId, ZoneId } from '../../model/ids.ts';
-import type { RuleList } from '../../model/placement/rules.ts';
+import type { RulesByKeyRange } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
@@ -10,12 +10,12 @@ import { isolationOf } from '../../scenario/document/placement.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 import { EtcdMember } from '../../systems/etcd/member.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { PdServer } from '../../systems/pd-server/index.ts';
 import { PdActor } from '../../systems/pd/index.ts';
 import type { Known, PdOptions } from '../../systems/pd/index.ts';
 import { R_GC_SAFEPOINT, serviceOf, StatusTap } from '../../systems/ticdc/index.ts';
-import type { Builder } from './builder.ts';
+import type { WorldBuilder } from './builder.ts';
 import { ETCD, pdMemberIdsOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { firstRecoveryRegion, storeProcess } from './stores.ts';
 
@@ -23,10 +23,10 @@ import { firstRecoveryRegion, storeProcess } from './stores.ts';
 const RECOVERY_REGION_IDS = 50_000;
 
 /** Where PD's ids begin, and what it knows at the start. */
-export interface PdStart {
+export interface PdInitialState {
   readonly zones: readonly ZoneId[];
   /** The placement rules; null for the default rule, which spreads replicas by zone. */
-  readonly rules: RuleList | null;
+  readonly rules: RulesByKeyRange | null;
   readonly firstRegionId: number;
   readonly firstPeerId: number;
   readonly regions: readonly Region[];
@@ -34,14 +34,16 @@ export interface PdStart {
   readonly known?: Known;
 }
 
-export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): void {
+export function addPd(builder: WorldBuilder, cluster: ClusterName, start: PdInitialState): void {
   const { config: common, rules } = builder.scenario;
   const gcLifeTimeUs = cluster === 'recovery' ? builder.scenario.cluster.recovery?.gcLifeTimeUs : undefined;
   const { firstRegionId, firstPeerId } = start;
   const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
   const placed = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
   const withReaders =
-    cluster === 'upstream' && hasReaders(builder.scenario) ? { ...placed, readers: common.reads } : placed;
+    cluster === 'upstream' && hasReadWorkloads(builder.scenario)
+      ? { ...placed, readers: common.reads }
+      : placed;
   // Reserve the downstream cluster's Region ids. Each new PD leader skips a block of ids, so a dozen failovers would reach them.
   const from = firstRecoveryRegion(builder.scenario);
   const config: PdOptions['config'] =
@@ -74,7 +76,11 @@ function firstServices({ cluster, rules }: ScenarioDoc): string[] {
 }
 
 /** Returns PD's config with the placement rules, and with the rule checker, without which they would have no effect. */
-function withPlacement(config: SystemConfig, cluster: ClusterSpec, first: RuleList): PdOptions['config'] {
+function withPlacement(
+  config: SystemConfig,
+  cluster: ClusterSpec,
+  first: RulesByKeyRange,
+): PdOptions['config'] {
   const { leaderAz: leaderZone } = cluster;
   const rules = cluster.placement?.rules === undefined ? undefined : first;
   const schedulers = new Set(config.pd.schedulers);
@@ -98,7 +104,7 @@ function preferenceOf(member: number, members: readonly ProcessId[], { cluster, 
 function etcdMember(
   process: ProcessId,
   members: readonly ProcessId[],
-  { scenario, chance }: Builder,
+  { scenario, chance }: WorldBuilder,
 ): EtcdMember {
   const { etcdTickUs, etcdElectionUs } = scenario.config.pd;
   const rng = chance.fork(`${process}/etcd`);
@@ -132,7 +138,7 @@ export function pdOf(world: World, process: ProcessId = pdLeader(world)): PdActo
 }
 
 /** The Region of an encoded key, as the PD of a cluster knows it. */
-export function regionAt(key: string, cluster: ClusterName, world: World): Region | null {
+export function pdRegionOfKey(key: string, cluster: ClusterName, world: World): Region | null {
   return pdOf(world, cluster === 'upstream' ? pdLeader(world) : RECOVERY_PD).state.regionByKey(key);
 }
 
@@ -182,6 +188,6 @@ function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
 }
 
 /** True if an unsafe recovery has made this store Tombstone. A real PD would reject such a store when it starts. */
-export function isStoreGivenUp(id: ProcessId, world: World): boolean {
+export function isStoreDeclaredFailed(id: ProcessId, world: World): boolean {
   return pdOf(world).state.hasFailed(id);
 }

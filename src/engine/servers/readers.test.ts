@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
-import { stream } from '../../scenario/library/streaming-parts.ts';
-import { PlayedRun, variantOf } from '../recovery/testing.ts';
+import { streamingClusterSpec } from '../../scenario/library/streaming-parts.ts';
+import { PlayedRun, storyVariantOf } from '../recovery/testing.ts';
 import { tablesInStores } from './testing.ts';
 
 const rowsIn = (run: PlayedRun, table: string): number =>
@@ -14,7 +14,7 @@ test('a consumer that reads a backlog meets a column before its DDL, and still o
     'at=4.6s ddl op=truncateTable table=journal',
     'at=4.9s ddl op=renameTable table=journal to=ledger',
   ];
-  const run = new PlayedRun(variantOf('ddl-column-first', commands, ['stopWhenDrained=false']), 10);
+  const run = new PlayedRun(storyVariantOf('ddl-column-first', commands, ['stopWhenDrained=false']), 10);
   const reader = () => must(run.engine.frame().targets[0]?.reader, 'reader');
   const rows = rowsIn(run, 'bank.accounts') + rowsIn(run, 'bank.ledger');
   expect(reader()).toMatchObject({ rows, backwards: 0, beforeDdl: 0 });
@@ -36,8 +36,8 @@ test('views follow the inserts, updates and deletes of one table each, and never
     'at=5.5s ddl op=truncateTable table=journal',
   ];
   const set = ['cluster.changefeeds[0].startKey=""', 'workload[1].endAtUs=3s', 'stopWhenDrained=false'];
-  const scenario = variantOf('ddl-column-first', commands, set);
-  const streaming = [stream(views.map((view) => ({ ...DEFAULT_VIEW, ...view })))];
+  const scenario = storyVariantOf('ddl-column-first', commands, set);
+  const streaming = [streamingClusterSpec(views.map((view) => ({ ...DEFAULT_VIEW, ...view })))];
   const run = new PlayedRun({ ...scenario, cluster: { ...scenario.cluster, streaming } }, 5.4);
   const before = rowsIn(run, 'bank.journal');
   const sizes = () =>

@@ -1,18 +1,18 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
-import { isStoreGivenUp, pdOf } from './pd.ts';
+import { isStoreDeclaredFailed, pdOf } from './pd.ts';
 import { hasDisk, isStore, storeActor, storeOf, storeProcess } from './stores.ts';
 
 /**
  * The upstream Regions whose replicas do not all hold the same log and data right now. Replicas on lost disks or abandoned stores do not
  * count.
  */
-export function unequalRegions(world: World): readonly RegionId[] {
+export function regionsWithUnequalReplicas(world: World): readonly RegionId[] {
   const unequal: RegionId[] = [];
   for (const { region } of pdOf(world).state.regions()) {
     const [first, ...others] = region.peers
       .filter(({ storeId }) => hasDisk(world.process(storeProcess(storeId))))
-      .filter(({ storeId }) => !isStoreGivenUp(storeProcess(storeId), world))
+      .filter(({ storeId }) => !isStoreDeclaredFailed(storeProcess(storeId), world))
       .map(({ storeId }) => storeOf(world, storeId));
     if (first !== undefined && !others.every((other) => first.agreesWith(other, region.id)))
       unequal.push(region.id);

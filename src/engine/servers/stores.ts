@@ -4,12 +4,12 @@ import type { Region } from '../../model/region.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { StoreOptions } from '../../systems/tikv/index.ts';
 import { StoreActor } from '../../systems/tikv/index.ts';
-import { Builder } from './builder.ts';
+import { WorldBuilder } from './builder.ts';
 import type { PlacedRegion, StorePlacement } from './layout.ts';
 import { pdMemberIdsOf } from './members.ts';
 import { storesWithCities } from '../../scenario/document/cities.ts';
@@ -39,7 +39,7 @@ export function recoveryStores(count: number, zone: ZoneId): StorePlacement[] {
 }
 
 export function addStores(
-  builder: Builder,
+  builder: WorldBuilder,
   cluster: ClusterName,
   stores: readonly StorePlacement[],
   placed: readonly PlacedRegion[],
@@ -64,7 +64,7 @@ export function addStores(
       ...(learners === true ? { learners } : {}),
       ...(rawResolvedTs === undefined ? {} : { rawResolvedTs }),
       ...(sizes.size > 0 ? { sizes } : {}),
-      ...(cluster === 'upstream' && hasReaders(scenario) && { hasReaders: true }),
+      ...(cluster === 'upstream' && hasReadWorkloads(scenario) && { hasReaders: true }),
       limits: scenario.limits,
       bootstrap: regions.filter((region) => hasPeerOn(region, storeId)),
       campaign: placed.filter((entry) => entry.leaderStore === storeId).map((entry) => entry.region.id),
@@ -102,7 +102,7 @@ export function joinStore(
   const ids = storeIds(world);
   const storeId = Math.max(...ids) + 1;
   const process = storeProcess(storeId);
-  const builder = new Builder(scenario, world);
+  const builder = new WorldBuilder(scenario, world);
   const rng = builder.chance.fork(`${process}/raft`);
   const actor = storeOf(world, ids[0] ?? 0).newcomer({ ...place, process, storeId, rng });
   builder.add(process, 'store', 'upstream', place.zone, actor);

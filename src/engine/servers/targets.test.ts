@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { engineOf, withLighterLoad, loadedUntil, storyOf } from '../testing.ts';
+import { engineOf, withLighterLoad, withLoadEndingAt, storyOf } from '../testing.ts';
 
 const S = 1_000_000;
 
@@ -74,7 +74,7 @@ test('each changefeed is compared by itself, also where two write to one server'
 });
 
 test('spread by commit ts, versions of an account come in another order than they were made', () => {
-  const { reader } = targetOf(drained(loadedUntil(storyOf('mq-order-lost'), 3 * S)));
+  const { reader } = targetOf(drained(withLoadEndingAt(storyOf('mq-order-lost'), 3 * S)));
   expect(reader?.rows).toBe(10);
   expect(reader?.backwards).toBeGreaterThan(0);
 });
@@ -138,7 +138,7 @@ test('a database that commits and cannot say so has the rows already: the change
   const story = storyOf('sql-sink', { commands: [], untilUs: 60 * S });
   const [bank] = story.workload;
   const engine = engineOf(
-    loadedUntil({ ...story, workload: [{ ...must(bank, 'bank'), startAtUs: 2 * S }] }, 7 * S),
+    withLoadEndingAt({ ...story, workload: [{ ...must(bank, 'bank'), startAtUs: 2 * S }] }, 7 * S),
     false,
   );
   const reasons: string[] = [];
@@ -196,7 +196,10 @@ test('a second cluster that is away for long makes the changefeed say so, and wa
       { at: 55 * S, do: 'restart', process: 'r-store-101' },
     ],
   });
-  const engine = engineOf({ ...loadedUntil(story, 3 * S), untilUs: 90 * S, stopWhenDrained: false }, false);
+  const engine = engineOf(
+    { ...withLoadEndingAt(story, 3 * S), untilUs: 90 * S, stopWhenDrained: false },
+    false,
+  );
   const states: (readonly [number, string])[] = [];
   engine.onRecord = ({ at, event }) => {
     if (event.kind === 'changefeed.state-changed') states.push([Math.round(at / S), event.state]);

@@ -1,14 +1,14 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { TargetComparison } from '../../checks/index.ts';
 import { initialTables } from '../../model/catalogue.ts';
-import type { ReaderRow, TargetPart, TargetRow } from '../../model/frame.ts';
+import type { TopicConsumerRow, SinkTargetPart, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
-import { parseSinkUri, serverOf, sqlTargetOf } from '../../model/sink-uri.ts';
+import { parseSinkUri, sinkServerOf, sqlTargetOf } from '../../model/sink-uri.ts';
 import type { SinkKind, SinkOf } from '../../model/sink-uri.ts';
 import type { ProcessKind } from '../../model/servers.ts';
 import { filterAccepts } from '../../model/table-filter.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Actor } from '../../sim/actor.ts';
@@ -19,13 +19,13 @@ import { ConsumerActor } from '../../systems/consumer/actor.ts';
 import { ObjectStoreActor } from '../../systems/object-store/actor.ts';
 import { SqlServerActor } from '../../systems/sql-server/actor.ts';
 import type { Run } from '../run/run.ts';
-import type { Builder } from './builder.ts';
+import type { WorldBuilder } from './builder.ts';
 
 const NONE: TargetComparison = { changefeed: '', keys: 0, equal: 0, missing: 0, stale: 0, extra: 0 };
 
 /** How the engine adds and shows the servers of one kind of sink. */
 interface SinkServers<K extends SinkKind> {
-  add(target: SinkOf<K>, builder: Builder, tables: readonly Table[]): void;
+  add(target: SinkOf<K>, builder: WorldBuilder, tables: readonly Table[]): void;
   /** Returns the fields of the target's frame row that depend on the kind of sink. */
   row(target: SinkOf<K>, process: Process, run: Run): Pick<TargetRow, 'parts'> & Partial<TargetRow>;
 }
@@ -65,7 +65,7 @@ function serversOf<K extends SinkKind>(kind: K): SinkServers<K> | null {
 }
 
 /** Adds the servers that a document's changefeeds write to, other than TiKV clusters. */
-export function addTargets(builder: Builder): void {
+export function addTargets(builder: WorldBuilder): void {
   const { changefeeds, tables } = builder.scenario.cluster;
   for (const { sink, redo } of changefeeds) {
     const sharing = changefeeds.filter(
@@ -82,18 +82,18 @@ export function addTargets(builder: Builder): void {
 /** Adds the server of a sink, unless it exists or the sink needs none. A new database starts with `tables`, all empty. */
 export function addTarget(
   sink: string,
-  builder: Builder,
+  builder: WorldBuilder,
   tables = initialTables(builder.scenario.cluster.tables),
 ): void {
   const spec = parseSinkUri(sink);
   if (spec.ok) serversOf(spec.value.kind)?.add(spec.value, builder, tables);
 }
 
-export function addObjectStore(id: ProcessId, builder: Builder): void {
+export function addObjectStore(id: ProcessId, builder: WorldBuilder): void {
   addOnce(id, 'object-store', new ObjectStoreActor(), builder);
 }
 
-function addOnce(id: ProcessId, kind: ProcessKind, actor: Actor, builder: Builder): void {
+function addOnce(id: ProcessId, kind: ProcessKind, actor: Actor, builder: WorldBuilder): void {
   const { recovery, clientAz: clientZone } = builder.scenario.cluster;
   if (!builder.world.hasProcess(id)) builder.add(id, kind, 'recovery', recovery?.az ?? clientZone, actor);
 }
@@ -118,7 +118,7 @@ export function targetRows(run: Run, comparisons: readonly TargetComparison[]): 
   const { world, watch } = run;
   return [...watch.sinks].flatMap(([changefeed, sink]): TargetRow[] => {
     const spec = parseSinkUri(sink);
-    const server = spec.ok ? serverOf(spec.value) : null;
+    const server = spec.ok ? sinkServerOf(spec.value) : null;
     if (!spec.ok || server === null || !world.hasProcess(server.id)) return [];
     const process = world.process(server.id);
     const own = serversOf(spec.value.kind)?.row(spec.value, process, run);
@@ -135,16 +135,16 @@ export function targetRows(run: Run, comparisons: readonly TargetComparison[]): 
 }
 
 /** Lists an object store's data folders under the names of their tables. A folder is `{root}/{schema}/{table}/{version}/{date}`. */
-function tablesIn(store: ObjectStoreActor, root: string): readonly TargetPart[] {
+function tablesIn(store: ObjectStoreActor, root: string): readonly SinkTargetPart[] {
   return store.parts(root).map((each) => ({ ...each, name: each.name.split('/').slice(-4, -2).join('.') }));
 }
 
 /** Returns the balances in a database, with their expected sum. Upstream, money is only moved, so the sum there is the same at every moment. */
 function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRow['balances'] {
   const [bank, other] = workload.filter((spec) => spec.kind === 'bank');
-  const rows = server.rows(ACCOUNTS.name);
+  const rows = server.rows(ACCOUNTS_TABLE.name);
   if (bank === undefined || other !== undefined || rows.length === 0) return null;
-  const column = 1 + ACCOUNTS.columns.findIndex(({ name }) => name === 'balance');
+  const column = 1 + ACCOUNTS_TABLE.columns.findIndex(({ name }) => name === 'balance');
   const each = rows.map(({ cells }) => Number(cells[column]));
   return {
     each,
@@ -153,7 +153,7 @@ function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRo
   };
 }
 
-function readerOf(world: World, broker: ProcessId, topic: string): ReaderRow | null {
+function readerOf(world: World, broker: ProcessId, topic: string): TopicConsumerRow | null {
   for (const { id, actor } of world.allProcesses())
     if (actor instanceof ConsumerActor && actor.broker === broker && actor.topic === topic)
       return { process: id, ...actor.status() };

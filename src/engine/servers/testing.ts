@@ -1,9 +1,9 @@
 import { must } from '../../base/assert.ts';
-import { decodeJob, initialTables, tablesAt, withJob } from '../../model/catalogue.ts';
+import { decodeJob, initialTables, tablesAt, withCommittedJob } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import type { ClusterName } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { jobKey, recordKey } from '../../model/record-key.ts';
+import { ddlJobKey, recordKey } from '../../model/record-key.ts';
 import { decodeRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
 import { TS_MAX } from '../../model/ts.ts';
@@ -33,8 +33,8 @@ export function tablesInStores(engine: Engine, cluster: ClusterName = 'upstream'
       .flatMap((store) => readAt((store.actor as StoreActor).engine, encodeRawKey(key), ts) ?? [])
       .toSorted((a, b) => b.commitTs - a.commitTs)[0];
   let catalogue: Catalogue = { initial: initialTables(engine.doc.cluster.tables), jobs: [] };
-  for (const { value, commitTs } of HANDLES.flatMap((version) => read(jobKey(version)) ?? []))
-    if (value !== null) catalogue = withJob(catalogue, decodeJob(value), commitTs);
+  for (const { value, commitTs } of HANDLES.flatMap((version) => read(ddlJobKey(version)) ?? []))
+    if (value !== null) catalogue = withCommittedJob(catalogue, decodeJob(value), commitTs);
   return Object.fromEntries(
     tablesAt(catalogue, TS_MAX).map((table) => {
       const rows = HANDLES.flatMap((handle) => {

@@ -37,11 +37,11 @@ export function transactionsRow(world: World): TransactionsRow {
         .lockRows()
         .filter(({ kind }) => isRunning(store) || kind !== 'memory'),
     ),
-    waits: [...waitsAtStores(world).filter(({ startTs }) => listed.has(startTs)), ...met],
+    waits: [...lockWaitsAtStores(world).filter(({ startTs }) => listed.has(startTs)), ...met],
   };
 }
 
-export function waitsAtStores(world: World): LockWaitRow[] {
+export function lockWaitsAtStores(world: World): LockWaitRow[] {
   const waits: LockWaitRow[] = [];
   for (const process of world.allProcesses())
     if (isStore(process) && isRunning(process))

@@ -2,7 +2,7 @@ import type { ZoneId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
-import { isStoreGivenUp } from './pd.ts';
+import { isStoreDeclaredFailed } from './pd.ts';
 import { hasDisk } from './stores.ts';
 
 /** Returns the document's zones, and any new zones in which stores have been added since. */
@@ -18,13 +18,13 @@ export function zoneIds(scenario: ScenarioDoc, world: World): ZoneId[] {
 }
 
 /** The processes that a power cut in a zone stops. Clients are not affected. */
-export function processesToKill(zone: ZoneId, world: World): Process[] {
+export function processesToKillInZone(zone: ZoneId, world: World): Process[] {
   return ofZone(zone, world).filter(({ health }) => health !== 'down');
 }
 
 export function processesToRestart(zone: ZoneId, world: World): Process[] {
   return ofZone(zone, world).filter(
-    (process) => process.health === 'down' && hasDisk(process) && !isStoreGivenUp(process.id, world),
+    (process) => process.health === 'down' && hasDisk(process) && !isStoreDeclaredFailed(process.id, world),
   );
 }
 

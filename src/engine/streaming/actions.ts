@@ -3,15 +3,15 @@ import type { Result } from '../../base/result.ts';
 import type { ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { noSuchView } from '../../model/streaming/plan.ts';
-import { frontendOf, metaOf, nodesOf } from '../../model/streaming/spec.ts';
+import { frontendProcessOf, metaProcessOf, computeProcessesOf } from '../../model/streaming/spec.ts';
 import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { sized } from '../../systems/streaming/msg.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import type { Handler, ActionSituation, ActionContext } from '../actions/handler.ts';
+import type { ActionHandler, ActionSituation, ActionContext } from '../actions/handler.ts';
 import { tell } from '../actions/orders.ts';
-import { whyDown, whyNoProcess } from '../actions/refusals.ts';
-import { clustersOf } from './cluster.ts';
+import { whyProcessIsNotUp, whyNoProcess } from '../actions/refusals.ts';
+import { streamingClustersOf } from './cluster.ts';
 import type { StreamingCluster } from './cluster.ts';
 
 /** A message to a process, or a function that changes it directly. */
@@ -23,13 +23,13 @@ type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 /** Builds an action handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
 function handler<K extends ActionKind>(
   ordersOf: (action: ActionOf[K], at: ActionSituation) => readonly Order[],
-): Handler<K> {
+): ActionHandler<K> {
   return {
     whyNot: (action, at) => {
       if (at.scenario.cluster.streaming === undefined) return ['no.streaming'];
       return (
         ordersOf(action, at)
-          .map((order) => (order.ok ? whyDown(order.value[0], at.world) : order.error))
+          .map((order) => (order.ok ? whyProcessIsNotUp(order.value[0], at.world) : order.error))
           .find((reason) => reason !== null) ?? null
       );
     },
@@ -53,7 +53,7 @@ function inClusters(
   { scenario, world }: ActionSituation,
   orderFor: (cluster: StreamingCluster) => Order,
 ): Order[] {
-  const all = clustersOf(scenario, world);
+  const all = streamingClustersOf(scenario, world);
   const named = all.filter(({ spec }) => stream === undefined || spec.id === stream);
   return named.length > 0
     ? named.map(orderFor)
@@ -77,7 +77,7 @@ export const STREAM_HANDLERS = {
   sql: handler<'sql'>(({ text, stream }, at) => {
     const parsed = parseSql(text);
     return parsed.ok
-      ? inClusters(stream, at, ({ spec }) => ok([frontendOf(spec.id), { kind: 'stream.sql', text }]))
+      ? inClusters(stream, at, ({ spec }) => ok([frontendProcessOf(spec.id), { kind: 'stream.sql', text }]))
       : [parsed];
   }),
   slowView: handler<'slowView'>((action, at) =>
@@ -100,18 +100,21 @@ export const STREAM_HANDLERS = {
     return [ok([process, { kind: 'stream.fail-upload' }])];
   }),
   unregisterNode: handler<'unregisterNode'>(({ process }, { scenario, world }) => {
-    const cluster = clustersOf(scenario, world).find(({ spec }) => nodesOf(spec).includes(process));
+    const cluster = streamingClustersOf(scenario, world).find(({ spec }) =>
+      computeProcessesOf(spec).includes(process),
+    );
     if (cluster === undefined) return [fail(whyNoProcess(process, world) ?? ['no.compute-node', process])];
     const { spec, meta } = cluster;
-    const node = nodesOf(spec).indexOf(process) + 1;
-    if (!meta.heardUs.has(node)) return [fail(whyDown(metaOf(spec.id), world) ?? ['no.registered', process])];
+    const node = computeProcessesOf(spec).indexOf(process) + 1;
+    if (!meta.heardUs.has(node))
+      return [fail(whyProcessIsNotUp(metaProcessOf(spec.id), world) ?? ['no.registered', process])];
     return [
       meta.heardUs.size > 1
-        ? ok([metaOf(spec.id), { kind: 'stream.unregister', node }])
+        ? ok([metaProcessOf(spec.id), { kind: 'stream.unregister', node }])
         : fail(['no.last-node', process]),
     ];
   }),
   failCommit: handler<'failCommit'>(({ stream }, at) =>
-    inClusters(stream, at, ({ spec }) => ok([metaOf(spec.id), { kind: 'stream.fail-commit' }])),
+    inClusters(stream, at, ({ spec }) => ok([metaProcessOf(spec.id), { kind: 'stream.fail-commit' }])),
   ),
 };

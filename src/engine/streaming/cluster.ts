@@ -1,6 +1,12 @@
 import { assert, AssertionError } from '../../base/assert.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { frontendOf, metaOf, nodeOf, nodesOf, storageOf } from '../../model/streaming/spec.ts';
+import {
+  frontendProcessOf,
+  metaProcessOf,
+  computeProcessOf,
+  computeProcessesOf,
+  storageProcessOf,
+} from '../../model/streaming/spec.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -16,11 +22,11 @@ import { MetaActor } from '../../systems/streaming/meta/actor.ts';
 import type { MetaState } from '../../systems/streaming/meta/state.ts';
 import { isReadable, storedView, upToTsOf } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import type { Builder } from '../servers/builder.ts';
+import type { WorldBuilder } from '../servers/builder.ts';
 import { brokerActor } from '../servers/targets.ts';
 
 /** Adds the streaming clusters, each in its broker's zone. Returns null, or a one-line reason why they cannot be built. */
-export function addStreams(builder: Builder): string | null {
+export function addStreamingClusters(builder: WorldBuilder): string | null {
   const streams = resolveStreams(builder.scenario);
   if (!streams.ok) return streams.error;
   for (const { spec, broker, topic, definitions } of streams.value) {
@@ -28,7 +34,7 @@ export function addStreams(builder: Builder): string | null {
     const { cluster, zone } = builder.world.process(broker);
     const { id, scope, isolation, barrierIntervalUs, checkpointFrequency, inFlightBarriers, maxLagEpochs } =
       spec;
-    const taken = processesOf(spec).find((process) => builder.world.hasProcess(process));
+    const taken = streamingProcessesOf(spec).find((process) => builder.world.hasProcess(process));
     if (taken !== undefined)
       return `cluster.streaming: expected another id than "${id}", since there is a process ${taken}`;
     const params = {
@@ -40,20 +46,25 @@ export function addStreams(builder: Builder): string | null {
       maxLagEpochs,
     };
     const version = { id: 0, params, views: definitions.map(storedView), nextViewId: definitions.length };
-    builder.add(metaOf(id), 'stream-meta', cluster, zone, new MetaActor(env, version));
-    for (const node of nodesOf(spec))
+    builder.add(metaProcessOf(id), 'stream-meta', cluster, zone, new MetaActor(env, version));
+    for (const node of computeProcessesOf(spec))
       builder.add(node, 'stream-compute', cluster, zone, new ComputeNode(env));
-    builder.add(storageOf(id), 'object-store', cluster, zone, new ObjectStoreActor());
-    builder.add(frontendOf(id), 'stream-frontend', cluster, zone, new FrontendActor(env));
+    builder.add(storageProcessOf(id), 'object-store', cluster, zone, new ObjectStoreActor());
+    builder.add(frontendProcessOf(id), 'stream-frontend', cluster, zone, new FrontendActor(env));
   }
   return null;
 }
 
-export function processesOf(spec: StreamingSpec): ProcessId[] {
-  return [metaOf(spec.id), ...nodesOf(spec), storageOf(spec.id), frontendOf(spec.id)];
+export function streamingProcessesOf(spec: StreamingSpec): ProcessId[] {
+  return [
+    metaProcessOf(spec.id),
+    ...computeProcessesOf(spec),
+    storageProcessOf(spec.id),
+    frontendProcessOf(spec.id),
+  ];
 }
 
-export function clustersOf({ cluster }: ScenarioDoc, world: World): StreamingCluster[] {
+export function streamingClustersOf({ cluster }: ScenarioDoc, world: World): StreamingCluster[] {
   return (cluster.streaming ?? []).map((spec) => new StreamingCluster(spec, world));
 }
 
@@ -66,15 +77,15 @@ export class StreamingCluster {
     readonly spec: StreamingSpec,
     readonly world: World,
   ) {
-    const meta = world.process(metaOf(spec.id)).actor;
-    const frontend = world.process(frontendOf(spec.id)).actor;
+    const meta = world.process(metaProcessOf(spec.id)).actor;
+    const frontend = world.process(frontendProcessOf(spec.id)).actor;
     assert(meta instanceof MetaActor && frontend instanceof FrontendActor, 'no streaming cluster');
     this.meta = meta.state;
     this.frontend = frontend;
   }
 
   processOf({ node }: StoredView): ProcessId {
-    return nodeOf(this.spec.id, node);
+    return computeProcessOf(this.spec.id, node);
   }
 
   nodeOf(view: StoredView): ComputeNode {
@@ -92,7 +103,7 @@ export class StreamingCluster {
   expiries(): ReadonlyMap<ProcessId, SimTime> {
     const { id, nodeTimeoutUs } = this.spec;
     return new Map(
-      [...this.meta.heardUs].map(([node, heardUs]) => [nodeOf(id, node), heardUs + nodeTimeoutUs]),
+      [...this.meta.heardUs].map(([node, heardUs]) => [computeProcessOf(id, node), heardUs + nodeTimeoutUs]),
     );
   }
 

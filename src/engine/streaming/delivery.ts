@@ -1,6 +1,11 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { canFeedViews, parseSinkUri } from '../../model/sink-uri.ts';
-import { frontendOf, metaOf, nodesOf, storageOf } from '../../model/streaming/spec.ts';
+import {
+  frontendProcessOf,
+  metaProcessOf,
+  computeProcessesOf,
+  storageProcessOf,
+} from '../../model/streaming/spec.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -8,8 +13,8 @@ import type { World } from '../../sim/world.ts';
 import { isTable, upstreamsOf } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
 import type { StreamingCluster } from './cluster.ts';
-import { clustersOf } from './cluster.ts';
-import { whyViewIsLate, usualAgeUs } from './held.ts';
+import { streamingClustersOf } from './cluster.ts';
+import { whyViewIsLate, usualViewAgeUs } from './held.ts';
 
 /** What the outcome needs to know about a materialized view. */
 export interface ViewPosition {
@@ -40,7 +45,7 @@ export function viewPositions(
   world: World,
   sinks: ReadonlyMap<ChangefeedId, string>,
 ): ViewPosition[] {
-  return clustersOf(scenario, world).flatMap((cluster, _, all) => {
+  return streamingClustersOf(scenario, world).flatMap((cluster, _, all) => {
     const { id, changefeed } = cluster.spec;
     const { views, params } = cluster.meta.version;
     const canReadSource = canRead(cluster, sinks.get(changefeed) ?? '');
@@ -55,12 +60,12 @@ export function viewPositions(
       isTruncated: view.lost.length > 0,
       process: cluster.processOf(view),
       servers: {
-        meta: metaOf(id),
-        frontend: frontendOf(id),
-        storage: storageOf(id),
+        meta: metaProcessOf(id),
+        frontend: frontendProcessOf(id),
+        storage: storageProcessOf(id),
         broker: cluster.meta.env.broker,
       },
-      nodes: nodesOf(cluster.spec),
+      nodes: computeProcessesOf(cluster.spec),
       expiries: () => cluster.expiries(),
       heldBy: () => whyViewIsLate(view, cluster),
       channels: () => channelsOf(view, cluster),
@@ -91,14 +96,14 @@ function canRead({ meta: { env } }: StreamingCluster, sink: string): boolean {
 }
 
 /** Returns each streaming cluster with its views, which carry the ids that they have in the outcome. */
-export function streamOutlines(scenario: ScenarioDoc, world: World) {
-  return clustersOf(scenario, world).map((cluster, _, all) => {
+export function streamingClusterSummaries(scenario: ScenarioDoc, world: World) {
+  return streamingClustersOf(scenario, world).map((cluster, _, all) => {
     const { id } = cluster.spec;
     const { views, params } = cluster.meta.version;
     return {
       id,
       scope: params.scope,
-      usualAgeUs: usualAgeUs(cluster),
+      usualAgeUs: usualViewAgeUs(cluster),
       views: views.map((view) => ({
         ...view,
         id: viewId(id, view.name, all.length),
@@ -109,9 +114,12 @@ export function streamOutlines(scenario: ScenarioDoc, world: World) {
 }
 
 /** A number that changes when a frontend gets another version of its views. */
-export function visibleVersions(scenario: ScenarioDoc, world: World): number {
+export function frontendVersionSum(scenario: ScenarioDoc, world: World): number {
   if (scenario.cluster.streaming === undefined) return 0;
-  return clustersOf(scenario, world).reduce((sum, { frontend }) => sum + (frontend.version?.id ?? -1), 0);
+  return streamingClustersOf(scenario, world).reduce(
+    (sum, { frontend }) => sum + (frontend.version?.id ?? -1),
+    0,
+  );
 }
 
 function viewId(stream: string, view: string, streams: number): string {

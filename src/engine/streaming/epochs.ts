@@ -1,5 +1,5 @@
 import type { EpochCell } from '../../model/streaming/rows.ts';
-import { databaseOf, type Epoch } from '../../model/streaming/spec.ts';
+import { databaseOfView, type Epoch } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { cursorOn, readersOf, isTable, type StoredView } from '../../systems/streaming/version.ts';
 import type { StreamingCluster } from './cluster.ts';
@@ -14,7 +14,7 @@ export function epochCellsOf(view: StoredView, cluster: StreamingCluster): Epoch
   const { meta, frontend } = cluster;
   const { views, params } = meta.version;
   const peers = views.filter(
-    ({ name }) => params.scope !== 'database' || databaseOf(name) === databaseOf(view.name),
+    ({ name }) => params.scope !== 'database' || databaseOfView(name) === databaseOfView(view.name),
   );
   const pinnedBy = ({ name, committed }: StoredView) => [
     committed,

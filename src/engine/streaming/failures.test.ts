@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { drawsOf } from '../../../tests/matrix.ts';
 import { COMMIT_SCOPES } from '../../model/streaming/spec.ts';
-import { SLOW_TRANSFERS, stream, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import {
+  SLOW_TRANSFERS,
+  streamingClusterSpec,
+  streamingStory,
+  VIEWS,
+} from '../../scenario/library/streaming-parts.ts';
 import { runTrial } from '../sweep/trial.ts';
 import { storyOf } from '../testing.ts';
 import { PlayedStreams } from './testing.ts';
@@ -56,7 +61,7 @@ describe.each([true, false])('with isolation %s', (isolation) => {
   const rows = MATRIX.filter(([, , , affected]) => isolation || affected[1] !== ALL);
   test.each(rows)('who restarts for %s', (_, actions, cause, affected) => {
     const run = PlayedStreams.of(
-      ...COMMIT_SCOPES.map((scope) => stream(SIX, { id: scope, scope, isolation })),
+      ...COMMIT_SCOPES.map((scope) => streamingClusterSpec(SIX, { id: scope, scope, isolation })),
     ).to(2.5);
     for (const action of actions) {
       for (const scope of COMMIT_SCOPES) run.do(action.replace('$', scope));
@@ -70,7 +75,9 @@ describe.each([true, false])('with isolation %s', (isolation) => {
   });
 
   test('a database that cannot start again holds the others only without it', () => {
-    const run = PlayedStreams.of(stream(SIX, { isolation })).to(2.5).do('kill process=mv-compute-3');
+    const run = PlayedStreams.of(streamingClusterSpec(SIX, { isolation }))
+      .to(2.5)
+      .do('kill process=mv-compute-3');
     run.sql('RECOVER');
     expect(run.to(7).late).toHaveLength(isolation ? 2 : 6);
     expect(run.view('audit.rich').why).toMatch(/^restarting for 4.50 s: .* ← mv-compute-3 is down$/);
@@ -80,7 +87,7 @@ describe.each([true, false])('with isolation %s', (isolation) => {
 
 describe('the object store', () => {
   const slowed = (by: string) =>
-    PlayedStreams.of(stream([accounts, levels, total]))
+    PlayedStreams.of(streamingClusterSpec([accounts, levels, total]))
       .to(3)
       .do(`fault id=f fault=slow-link from=mv-compute-1 to=mv-s3 addUs=${by}`);
 
@@ -103,7 +110,7 @@ describe('the object store', () => {
   });
 
   test('fails an upload after 3 s when it refuses connections', () => {
-    const run = PlayedStreams.of(stream([accounts]))
+    const run = PlayedStreams.of(streamingClusterSpec([accounts]))
       .to(2.5)
       .do('kill process=mv-s3')
       .to(6.5);
@@ -116,7 +123,7 @@ describe('the object store', () => {
 });
 
 test('restarts back off from 20 ms to 5 s', () => {
-  const run = PlayedStreams.of(stream([accounts])).to(0.5);
+  const run = PlayedStreams.of(streamingClusterSpec([accounts])).to(0.5);
   const atMs: number[] = [];
   run.engine.onRecord = ({ at, event }) => event.kind === 'stream.opening' && atMs.push(at / 1_000);
   run.do('kill process=mv-compute-1').to(17);
@@ -131,7 +138,7 @@ test('restarts back off from 20 ms to 5 s', () => {
 test.each(['meta', 'compute-1', 'compute-2', 's3'])(
   'nothing is lost wherever in a checkpoint %s crashes',
   (process) => {
-    const run = PlayedStreams.of(stream([accounts, levels, alike])).to(1.5);
+    const run = PlayedStreams.of(streamingClusterSpec([accounts, levels, alike])).to(1.5);
     for (const afterMs of [0.3, 0.7, 1.2, 15, 31, 32, 33, 45, 52.5, 53, 54]) {
       run
         .do('sql text=FLUSH')
@@ -148,7 +155,7 @@ test.each(['meta', 'compute-1', 'compute-2', 's3'])(
 test('a join that outgrows memory fails its actor, until it is dropped', () => {
   const workload = [{ ...SLOW_TRANSFERS, accounts: 150, endAtUs: 1 }];
   const run = new PlayedStreams(
-    streamingStory([stream([accounts])], { id: 'test', title: '', shows: '', workload }),
+    streamingStory([streamingClusterSpec([accounts])], { id: 'test', title: '', shows: '', workload }),
   ).to(2.5);
   const pairs = 'SELECT a.id FROM accounts a JOIN accounts b ON a.balance = b.balance';
   expect(run.sql(pairs)).toContain('the query makes more than 10000 rows');
@@ -167,8 +174,8 @@ test('every scope catches up after random trouble @full', () => {
 
 test('commits that take longer than the time between checkpoints need a change, and slow ones that keep up do not', () => {
   const run = PlayedStreams.of(
-    stream([accounts], { commitUs: 1_300_000 }),
-    stream([accounts], { id: 'cured', commitUs: 1_300_000, checkpointFrequency: 2 }),
+    streamingClusterSpec([accounts], { commitUs: 1_300_000 }),
+    streamingClusterSpec([accounts], { id: 'cured', commitUs: 1_300_000, checkpointFrequency: 2 }),
   ).to(20);
   const ends = new Set<string>();
   for (let i = 0; i < 10; i++) {

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { frontendOf, metaOf, storageOf } from '../../model/streaming/spec.ts';
+import { frontendProcessOf, metaProcessOf, storageProcessOf } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import { laggardOf, mergingInto } from '../../systems/streaming/meta/barriers.ts';
@@ -31,7 +31,7 @@ export function whyViewIsLate(view: StoredView, cluster: StreamingCluster): Chai
     pending: [oldest],
   } = meta.job(view);
   if (view.lost.length > 0) return [progressOf(view, meta.version)];
-  const away = firstAway([metaOf(spec.id), frontendOf(spec.id)], cluster);
+  const away = firstAway([metaProcessOf(spec.id), frontendProcessOf(spec.id)], cluster);
   if (away.length > 0) return away;
   if (restart !== null)
     return [
@@ -47,11 +47,11 @@ export function whyViewIsLate(view: StoredView, cluster: StreamingCluster): Chai
     return upstream.length > 0 ? upstream : [progressOf(view, meta.version), ...stuck];
   }
   if (stuck.length > 0) return stuck;
-  return (cluster.ageUs(view) ?? world.now) > usualAgeUs(cluster) ? ofInput(view, cluster) : [];
+  return (cluster.ageUs(view) ?? world.now) > usualViewAgeUs(cluster) ? ofInput(view, cluster) : [];
 }
 
 /** The greatest age that a view reaches between two commits while nothing delays it. */
-export function usualAgeUs({ meta }: StreamingCluster): number {
+export function usualViewAgeUs({ meta }: StreamingCluster): number {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
   return barrierIntervalUs * checkpointFrequency + WATERMARK_US + BARRIER_US;
 }
@@ -65,7 +65,7 @@ function firstAway(processes: readonly ProcessId[], { world }: StreamingCluster)
 function ofOpening(view: StoredView, cluster: StreamingCluster): Chain {
   const views = whoRestarts([view.name], cluster.meta.version).flat();
   const away = firstAway(
-    [...views.map((each) => cluster.processOf(each)), storageOf(cluster.spec.id)],
+    [...views.map((each) => cluster.processOf(each)), storageProcessOf(cluster.spec.id)],
     cluster,
   );
   const loading = views.find((each) => cluster.actorOf(each)?.state.storage.isBusy === true);
@@ -73,7 +73,7 @@ function ofOpening(view: StoredView, cluster: StreamingCluster): Chain {
 }
 
 function ofStorage(view: StoredView, cluster: StreamingCluster): Chain {
-  const storage = storageOf(cluster.spec.id);
+  const storage = storageProcessOf(cluster.spec.id);
   return [['late.storage', cluster.processOf(view), storage], ...firstAway([storage], cluster)];
 }
 
@@ -101,7 +101,7 @@ function ofCommit(view: StoredView, { meta, world, spec }: StreamingCluster): Ch
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
   const intervalUs = barrierIntervalUs * checkpointFrequency;
   if (spec.commitUs < intervalUs)
-    return [['late.commit', metaOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
+    return [['late.commit', metaProcessOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
   const queued = meta.job(view).pending.filter(({ checkpoint, collected }) => checkpoint && collected);
   return [['late.commit-backlog', queued.length, spec.commitUs, intervalUs]];
 }
@@ -120,7 +120,7 @@ function holderAmong<T extends { readonly view: StoredView; readonly share: Pend
 
 function ofActor(view: StoredView, cluster: StreamingCluster): Chain {
   const process = cluster.processOf(view);
-  const storage = storageOf(cluster.spec.id);
+  const storage = storageProcessOf(cluster.spec.id);
   const away = firstAway([process], cluster);
   if (away.length > 0) return away;
   const actor = cluster.actorOf(view);
@@ -155,7 +155,7 @@ function ofUpstream(view: StoredView, cluster: StreamingCluster): Chain {
 /** Returns why a view is late whose barriers pass but bring no new data. */
 function ofInput(view: StoredView, cluster: StreamingCluster): Chain {
   const { meta, world, spec } = cluster;
-  if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendOf(spec.id)]];
+  if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendProcessOf(spec.id)]];
   const merging = mergingInto(meta, meta.graphs.find((graph) => graph.includes(view)) ?? []);
   if (merging !== undefined) return [['late.merge', merging.name], ...ofActor(merging, cluster)];
   const upstream = ofUpstream(view, cluster);

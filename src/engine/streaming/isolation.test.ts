@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { stream, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import { streamingClusterSpec, VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { PlayedStreams } from './testing.ts';
 
 const { accounts, levels, rich, auditAccounts } = VIEWS;
@@ -9,7 +9,10 @@ const { accounts, levels, rich, auditAccounts } = VIEWS;
 /** Plays a cluster in which `levels` is alone on node 2, and the database `audit` is on node 3. */
 function played(changes: Partial<StreamingSpec> = {}): PlayedStreams {
   return PlayedStreams.of(
-    stream([accounts, levels, rich, auditAccounts], { nodeTimeoutUs: 4 * US_PER_S, ...changes }),
+    streamingClusterSpec([accounts, levels, rich, auditAccounts], {
+      nodeTimeoutUs: 4 * US_PER_S,
+      ...changes,
+    }),
   ).to(3.5);
 }
 

@@ -1,8 +1,8 @@
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey } from '../../model/record-key.ts';
 import type { BalanceByStage } from '../../model/streaming/rows.ts';
-import { storageOf } from '../../model/streaming/spec.ts';
-import { ACCOUNTS, decodeRow, isRow } from '../../model/table-row.ts';
+import { storageProcessOf } from '../../model/streaming/spec.ts';
+import { ACCOUNTS_TABLE, decodeRow, isEncodedRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
 import { TS_MAX } from '../../model/ts.ts';
 import { upsertIn } from '../../systems/streaming/compute/changefeed-reader.ts';
@@ -16,10 +16,10 @@ import { brokerActor, objectStoreActor } from '../servers/targets.ts';
 import type { StreamingCluster } from './cluster.ts';
 
 const ACCOUNT = 0;
-const KEY = recordKey(ACCOUNTS.id, ACCOUNT);
+const KEY = recordKey(ACCOUNTS_TABLE.id, ACCOUNT);
 
 /** The balance of one account at each stage from TiKV to the published view, read where it is stored. Null without a table of the accounts. */
-export function rowPathOf(cluster: StreamingCluster): BalanceByStage | null {
+export function balanceAtEachStage(cluster: StreamingCluster): BalanceByStage | null {
   const table = cluster.meta.version.views.find((view) => isTable(view) && view.plan.source === undefined);
   if (table === undefined) return null;
   const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT])[0]?.row[1] ?? null;
@@ -41,7 +41,7 @@ function inTikv({ world }: StreamingCluster): Cell {
     .flatMap((store) => readAt(storeActor(store).engine, encodeRawKey(KEY), TS_MAX) ?? [])
     .sort((a, b) => b.commitTs - a.commitTs);
   const value = newest?.value ?? '';
-  return isRow(value) ? (decodeRow(ACCOUNTS, value)[0] ?? null) : null;
+  return isEncodedRow(value) ? (decodeRow(ACCOUNTS_TABLE, value)[0] ?? null) : null;
 }
 
 function inTopic({ plan }: StoredView, { world, meta: { env } }: StreamingCluster): Cell {
@@ -56,7 +56,7 @@ function inTopic({ plan }: StoredView, { world, meta: { env } }: StreamingCluste
 
 function published({ id }: StoredView, { world, frontend, spec }: StreamingCluster): Cell {
   const view = frontend.version?.views.find((each) => each.id === id && isReadable(each));
-  const store = objectStoreActor(world.process(storageOf(spec.id)));
+  const store = objectStoreActor(world.process(storageProcessOf(spec.id)));
   for (const path of view === undefined ? [] : pathsAt(view, view.committed).reverse()) {
     const body = store.bodyOf(path);
     if (body === null) return null;

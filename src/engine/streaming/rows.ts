@@ -12,23 +12,23 @@ import {
   upstreamsOf,
 } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import { clustersOf, processesOf } from './cluster.ts';
+import { streamingClustersOf, streamingProcessesOf } from './cluster.ts';
 import type { StreamingCluster } from './cluster.ts';
 import { epochCellsOf } from './epochs.ts';
 import { whyViewIsLate } from './held.ts';
-import { rowPathOf } from './row-path.ts';
+import { balanceAtEachStage } from './row-path.ts';
 
 export function streamRows(scenario: ScenarioDoc, world: World): StreamRow[] {
-  return clustersOf(scenario, world).map((cluster, _, all) => {
+  return streamingClustersOf(scenario, world).map((cluster, _, all) => {
     const { spec, meta, frontend } = cluster;
     return {
       id: spec.id,
       params: meta.version.params,
       barrierRpc: spec.barrierRpc,
       policy: frontend.session.policy,
-      processes: processesOf(spec).map((id) => ({ id, health: world.process(id).health })),
+      processes: streamingProcessesOf(spec).map((id) => ({ id, health: world.process(id).health })),
       views: viewRows(cluster),
-      way: all.length === 1 ? rowPathOf(cluster) : null,
+      way: all.length === 1 ? balanceAtEachStage(cluster) : null,
       answer: frontend.answer,
       running: frontend.running?.text ?? '',
     };

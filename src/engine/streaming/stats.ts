@@ -1,8 +1,8 @@
-import { copyOf } from '../../base/copy.ts';
+import { deepCopyState } from '../../base/copy.ts';
 import { QuantileSketch } from '../../base/sketch.ts';
 import type { StreamEvent } from '../../model/events/streaming.ts';
 import type { StreamReport } from '../../model/streaming/rows.ts';
-import { metaOf } from '../../model/streaming/spec.ts';
+import { metaProcessOf } from '../../model/streaming/spec.ts';
 import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -12,8 +12,8 @@ import { formatCauseChain } from '../../model/words/statement.ts';
 import type { MessageTexts } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
-import type { Series } from '../analysis/series.ts';
-import { clustersOf } from './cluster.ts';
+import type { MetricSeries } from '../analysis/series.ts';
+import { streamingClustersOf } from './cluster.ts';
 import type { StreamingCluster } from './cluster.ts';
 import { viewRows } from './rows.ts';
 
@@ -99,7 +99,7 @@ function openBarriersOf({ meta, spec, world }: StreamingCluster): StreamReport['
   const open = [...meta.jobs.values()].flatMap(({ pending }) =>
     pending.filter(({ collected }) => !collected),
   );
-  if (open.length === 0 || world.process(metaOf(spec.id)).health === 'down') return null;
+  if (open.length === 0 || world.process(metaProcessOf(spec.id)).health === 'down') return null;
   const oldestUs = open.reduce((us, { injectedUs }) => Math.min(us, injectedUs), world.now);
   return {
     count: new Set(open.map(({ epoch }) => epoch)).size,
@@ -119,8 +119,8 @@ export class StreamStats {
     if ('stream' in event) this.clusters.get(event.stream)?.observe(at, event);
   }
 
-  sample(world: World, series: Series): void {
-    for (const cluster of clustersOf(this.scenario, world)) {
+  sample(world: World, series: MetricSeries): void {
+    for (const cluster of streamingClustersOf(this.scenario, world)) {
       const { id } = cluster.spec;
       for (const view of cluster.meta.version.views) {
         const ageUs = cluster.ageUs(view);
@@ -134,7 +134,7 @@ export class StreamStats {
   }
 
   report(world: World, words: MessageTexts): StreamReport[] {
-    return clustersOf(this.scenario, world).map((cluster) => {
+    return streamingClustersOf(this.scenario, world).map((cluster) => {
       const { id, barrierRpc } = cluster.spec;
       const { views, restarts, barrierUs, logKeptBytes, rowsRepeated } =
         this.clusters.get(id) ?? new ClusterStats();
@@ -167,6 +167,6 @@ export class StreamStats {
   }
 
   clone(): StreamStats {
-    return copyOf(this);
+    return deepCopyState(this);
   }
 }

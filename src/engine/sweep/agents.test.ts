@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../testing.ts';
-import { actionOnAgent } from './agents.ts';
+import { relayAgentFaultName } from './agents.ts';
 import { runTrial } from './trial.ts';
 
 const S = 1_000_000;
@@ -22,12 +22,12 @@ test('what is done to a store counts where that passes entries on', () => {
   const engine = engineOf(storyOf('fr-trouble', { beats: [] }), false);
   engine.advance(2 * S);
   const frame = engine.frame();
-  expect(actionOnAgent({ do: 'kill', process: 'store-3' }, frame)).toBe('agent killed');
-  expect(actionOnAgent({ do: 'labelStore', store: 3, zone: 'az-1' }, frame)).toBe('agent relabelled');
+  expect(relayAgentFaultName({ do: 'kill', process: 'store-3' }, frame)).toBe('agent killed');
+  expect(relayAgentFaultName({ do: 'labelStore', store: 3, zone: 'az-1' }, frame)).toBe('agent relabelled');
   const partition = { do: 'fault', id: 'f', fault: 'partition-az', with: { az: 'az-2' } } as const;
-  expect(actionOnAgent(partition, frame)).toBe('agent cut off');
+  expect(relayAgentFaultName(partition, frame)).toBe('agent cut off');
   // Store 5 is alone in its zone, so it has no replica to relay to.
-  expect(actionOnAgent({ do: 'kill', process: 'store-5' }, frame)).toBeNull();
+  expect(relayAgentFaultName({ do: 'kill', process: 'store-5' }, frame)).toBeNull();
 });
 
 test('a trial says what became of those who pass entries on, also what did not happen', () => {

@@ -3,7 +3,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { ReplicationReport } from '../../model/report.ts';
 
 /** Counts by name, with the names in a fixed order. */
-export type Tally = Readonly<Record<string, number>>;
+export type CountsByName = Readonly<Record<string, number>>;
 
 /** The faults that can hit a store while it relays entries. */
 const DONE: readonly string[] = [
@@ -22,10 +22,10 @@ const AGENTS: readonly string[] = ['disk-read', 'late-read', 'snapshot', 'snapsh
  * Counts the faults that hit relaying replicas (agents), and their consequences. Cases that never occurred are listed with 0, since the
  * sweep proves nothing about them.
  */
-export function agentTally(
+export function relayAgentFaultCounts(
   actions: readonly string[],
   { fallbacks, agents, relayed }: ReplicationReport,
-): Tally {
+): CountsByName {
   const tally: Record<string, number> = {};
   for (const name of DONE) tally[name] = actions.filter((action) => action === name).length;
   tally['entries passed on'] = relayed;
@@ -35,7 +35,7 @@ export function agentTally(
 }
 
 /** Names what `action` does to a store that is relaying entries right now; null if it affects no such store. */
-export function actionOnAgent(action: Action, frame: Frame): string | null {
+export function relayAgentFaultName(action: Action, frame: Frame): string | null {
   const busy = new Set(frame.peers.filter(({ note }) => note === 'relaying').map(({ store }) => store));
   const agents = frame.stores.filter(({ id, cluster }) => cluster === 'upstream' && busy.has(id));
   const isOne = (end: unknown): boolean =>

@@ -14,7 +14,7 @@ const LOOK_EVERY_US = 100_000;
 const BROKEN = 'assertion';
 
 /** The result of a run that exhibits what happens without a rule. */
-export interface ExhibitResult {
+export interface RuleOffRunResult {
   /** The ids of the violated checks, each once, in order of time. */
   readonly violated: readonly string[];
   /** The run's outcome in English if it is `degraded`; otherwise null. */
@@ -22,7 +22,10 @@ export interface ExhibitResult {
 }
 
 /** Plays a scenario until soon after one of the checks `wanted` is violated, or else to its end. Fails if the cluster cannot be built. */
-export function exhibitRun(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<ExhibitResult> {
+export function playUntilViolation(
+  scenario: ScenarioDoc,
+  wanted: readonly string[] = [],
+): Result<RuleOffRunResult> {
   const built = createEngine(scenario, { history: false });
   if (!built.ok) return built;
   const engine = built.value;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { RULES, withRule } from '../../scenario/rules/index.ts';
-import { setPaths } from '../../scenario/document/set.ts';
-import { exhibitRun } from '../index.ts';
+import { RULES, withRuleSwitched } from '../../scenario/rules/index.ts';
+import { setScenarioFields } from '../../scenario/document/set.ts';
+import { playUntilViolation } from '../index.ts';
 
 /**
  * Tests each protocol rule that has a story, on the story's own seed: without the rule, one of the checks that guard it is violated.
@@ -42,17 +42,17 @@ function storyOf(id: string): ScenarioDoc {
 
 /** Returns the checks that a run violates, by its end or until one of `wanted` is violated. */
 function violated(scenario: ScenarioDoc, wanted: readonly string[] = []): readonly string[] {
-  const found = exhibitRun(scenario, wanted);
+  const found = playUntilViolation(scenario, wanted);
   if (!found.ok) throw new Error(found.error);
   return found.value.violated;
 }
 
 function without(scenario: ScenarioDoc, rule: string): ScenarioDoc {
-  return { ...scenario, rules: withRule(scenario.rules, rule, false) };
+  return { ...scenario, rules: withRuleSwitched(scenario.rules, rule, false) };
 }
 
 function withSettings(scenario: ScenarioDoc, settings: readonly string[]): ScenarioDoc {
-  const set = setPaths(scenario, settings);
+  const set = setScenarioFields(scenario, settings);
   if (!set.ok) throw new Error(set.error);
   return set.value;
 }

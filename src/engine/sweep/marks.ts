@@ -2,7 +2,7 @@ import type { CoverageHit, CoveragePointId } from '../../model/coverage-points.t
 import type { Engine } from '../api.ts';
 
 /** Returns a map of where the run first reaches each coverage point, which fills as the run plays. `onEach` is also called for later hits. */
-export function firstMarksOf(
+export function trackFirstCoverageHits(
   engine: Engine,
   onEach?: (reached: CoverageHit) => void,
 ): ReadonlyMap<CoveragePointId, CoverageHit> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { PlayedRun, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, storyVariantOf } from '../recovery/testing.ts';
 import { engineOf, storyOf } from '../testing.ts';
 import { lightWorkloadOf, RandomActionMix } from './mix.ts';
 import { runTrial } from './trial.ts';
@@ -72,7 +72,7 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
 };
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
-  const scenario = variantOf(
+  const scenario = storyVariantOf(
     story,
     script.map((line) => `at=${line}`),
     set,
@@ -83,7 +83,10 @@ test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
 });
 
 test('views whose changefeed was removed stand still with a warning', () => {
-  const engine = engineOf(variantOf('ckpt-whole-way', ['at=0.2s removeChangefeed changefeed=cf-1']), false);
+  const engine = engineOf(
+    storyVariantOf('ckpt-whole-way', ['at=0.2s removeChangefeed changefeed=cf-1']),
+    false,
+  );
   engine.advance(US_PER_S / 2);
   expect(engine.report().warnings).toEqual([expect.stringContaining('the views of mv get nothing more')]);
 });
@@ -97,7 +100,7 @@ test('nobody can resolve a lock while the Region of its primary has no majority'
   const busy = ['endAtUs=2s', 'thinkUs=3ms', 'accounts=10', 'startAtUs=0.8s'].map(
     (each) => `workload[0].${each}`,
   );
-  const run = new PlayedRun(variantOf('sql-sink', script, busy), 8);
+  const run = new PlayedRun(storyVariantOf('sql-sink', script, busy), 8);
   expect(run.all('puller.locks-scanned').at(-1)?.locks).toBeGreaterThan(0);
   expect(run.violated).toEqual([]);
 });

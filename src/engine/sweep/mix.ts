@@ -16,14 +16,14 @@ import { US_PER_MS } from '../../model/time.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { readersOf } from '../../scenario/workloads/traits.ts';
+import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { Engine } from '../api.ts';
 import { completeTarget } from './nemesis/target.ts';
 import { electionUsOf } from './nemesis/chance.ts';
 import { drawFault } from './nemesis/faults.ts';
 import { healAll } from './nemesis/healing.ts';
 import type { FaultInjector } from './nemesis/index.ts';
-import { streamTrouble } from './nemesis/streams.ts';
+import { drawStreamingFaults } from './nemesis/streams.ts';
 
 /** The durations of a run of random actions are in election timeouts, so that they fit the timers of any story. */
 const MIX_ELECTIONS = 5;
@@ -95,7 +95,7 @@ export class RandomActionMix implements FaultInjector {
     const rng = Rng.fromSeed(scenario.seed).fork(`mix/${scenario.id}`);
     this.rng = rng;
     this.electionUs = electionUsOf(scenario);
-    this.readers = ['nobody', ...readersOf(scenario).map(({ id }) => id)];
+    this.readers = ['nobody', ...readWorkloadsOf(scenario).map(({ id }) => id)];
     this.untilUs = MIX_ELECTIONS * this.electionUs;
     this.healedByUs = Math.min(LIMITS.untilUs, this.untilUs + HEALING_ELECTIONS * this.electionUs);
     this.nextAt = rng.below(2 * this.electionUs);
@@ -134,7 +134,7 @@ export class RandomActionMix implements FaultInjector {
       const aim = completeTarget({}, frame, rng);
       return drawFault(this.one(FAULTS), `m${rng.below(4)}`, { frame, aim, electionUs, rng });
     }
-    if (kind === 'sql') return streamTrouble(frame, rng).find((action) => action.do === 'sql') ?? null;
+    if (kind === 'sql') return drawStreamingFaults(frame, rng).find((action) => action.do === 'sql') ?? null;
     const words = Object.entries<Param>(ACTION_DECLARATIONS[kind].params)
       .filter(([, { optional }]) => !optional || rng.below(3) === 0)
       .map(

@@ -23,7 +23,7 @@ const IDLE_ELECTIONS = 5;
  * Plays a run of random operator actions. They may have destroyed a majority, so the run gets time to become idle, but is not required to
  * recover.
  */
-export function playMix(engine: Engine, mix: FaultInjector): void {
+export function playRandomActions(engine: Engine, mix: FaultInjector): void {
   engine.expectCommands(true);
   trouble(engine, mix);
   engine.expectCommands(false);

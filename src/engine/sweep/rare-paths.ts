@@ -1,5 +1,5 @@
 import { REDO_STORE } from '../../model/recovery.ts';
-import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import { parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
@@ -23,7 +23,7 @@ function pathsOf(scenario: ScenarioDoc): readonly Path[] {
   const { cluster } = scenario;
   const targets = cluster.changefeeds.flatMap(({ sink }) => {
     const target = sink === undefined ? null : parseSinkUri(sink);
-    return (target?.ok === true ? serverOf(target.value)?.id : null) ?? [];
+    return (target?.ok === true ? sinkServerOf(target.value)?.id : null) ?? [];
   });
   // The sink that writes transactions to the downstream cluster retries forever.
   const neverGivesUp =
@@ -115,7 +115,7 @@ function goalsOf({ commands }: ScenarioDoc): readonly Path[] {
 }
 
 /** Counts the rare events that faults lead to. Events that never occurred are listed with 0, since the sweep proves nothing about them. */
-export class RarePaths {
+export class RareEventCounter {
   readonly tally: Record<string, number> = {};
   private readonly byKind = new Map<TraceKind, readonly Path[]>();
 

@@ -13,7 +13,7 @@ export function withRecoveryChecks(checks: readonly string[] | undefined): reado
 }
 
 /** The indexes of the commands that were refused. */
-export function refusedIndexesIn({ refusals }: Engine): readonly number[] {
+export function refusedCommandIndexes({ refusals }: Engine): readonly number[] {
   return refusals.map(({ id }) => Number(id.slice(1)) - 1);
 }
 
@@ -26,7 +26,7 @@ export function replayableFailure(
   played: Engine,
   at: SimTime,
 ): { readonly scenario: ScenarioDoc; readonly print: LinkFingerprint; readonly events: number } {
-  const refused = refusedIndexesIn(played);
+  const refused = refusedCommandIndexes(played);
   if (refused.length === 0) return { scenario, print: played.print(at), events: 0 };
   const kept = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
   // A refusal leaves a trace record, so the fingerprint must be computed again without it.

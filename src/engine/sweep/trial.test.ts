@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { createEngine } from '../index.ts';
 import { engineAt, storyOf } from '../testing.ts';
-import { shrink } from '../hunt/shrink.ts';
+import { shrinkFailingScenario } from '../hunt/shrink.ts';
 import { runTrial } from './trial.ts';
 
 const S = 1_000_000;
@@ -74,7 +74,7 @@ describe('a trial under the nemesis', () => {
     expect(first).toMatchObject({ check: failure.id, at: failure.at });
     expect(formatStatement(must(first, 'a violation').says, english)).toBe(failure.words);
 
-    const small = shrink(scenario, failure);
+    const small = shrinkFailingScenario(scenario, failure);
     expect(small.failure.id).toBe(failure.id);
     expect(small.scenario.commands.length).toBeLessThan(scenario.commands.length);
     expect(trialOf(small.scenario, false).failure).toEqual(small.failure);

@@ -7,28 +7,28 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
-import { formatTimed } from '../../scenario/actions/index.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import { formatTimedCommand } from '../../scenario/actions/index.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 import type { LinkFingerprint } from '../../scenario/link/fingerprint.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
-import type { Tally } from './agents.ts';
-import { agentTally } from './agents.ts';
+import type { CountsByName } from './agents.ts';
+import { relayAgentFaultCounts } from './agents.ts';
 import { reportedCaveats } from '../analysis/warnings.ts';
-import { NOT_AT_REST } from '../outcome/not-judged.ts';
-import { firstMarksOf } from './marks.ts';
+import { NOT_IDLE_CAVEAT } from '../outcome/not-judged.ts';
+import { trackFirstCoverageHits } from './marks.ts';
 import { lightWorkloadOf, RandomActionMix } from './mix.ts';
 import { Nemesis } from './nemesis/index.ts';
-import { playMix, playNemesis, playUntilIdle } from './play.ts';
+import { playRandomActions, playNemesis, playUntilIdle } from './play.ts';
 import { replayableFailure, withRecoveryChecks } from './replayable.ts';
-import { RarePaths } from './rare-paths.ts';
+import { RareEventCounter } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../model/coverage-points.ts';
 
 /** How a trial failed: a violated check, work that never ended, or a bug in the simulator itself. */
-export interface Failure {
+export interface TrialFailure {
   /** The id of the violated check, such as `not-drained` or `replicas-differ`, or `assertion`. */
   readonly id: string;
   readonly words: string;
@@ -36,9 +36,9 @@ export interface Failure {
 }
 
 /** The result of playing one seed. */
-export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
+export interface SeedTrialResult extends Pick<Report, 'damage' | 'notJudged'> {
   readonly seed: number;
-  readonly failure: Failure | null;
+  readonly failure: TrialFailure | null;
   readonly result: RunResult;
   /**
    * A document that replays the trial, with every command, load and setting that was drawn. Null if nothing failed, unless `keepScenario`
@@ -54,9 +54,9 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   /** How often each operation was carried out and each fault began. Random draws may never produce what a sweep is meant to prove. */
   readonly actions: Readonly<Record<string, number>>;
   /** What happened to the replicas that relay entries (agents); empty without the nemesis or without follower replication. */
-  readonly agents: Tally;
+  readonly agents: CountsByName;
   /** How often each rare event occurred that a healthy run never has, and how often a recovery finished. */
-  readonly paths: Tally;
+  readonly paths: CountsByName;
   /** The coverage points that the trial reached, and where it first did. */
   readonly marks: readonly CoverageHit[];
   /** True if the run became idle and recovered, or failed. False if it ended too early for a verdict, or its recovery gave up. */
@@ -79,7 +79,7 @@ export interface TrialOptions {
   readonly mix?: boolean;
   /** The ids of the checks to run; all by default. */
   readonly checks?: readonly string[] | undefined;
-  /** Return `Trial.scenario` even if nothing failed. It then ends where the trial did. */
+  /** Return `SeedTrialResult.scenario` even if nothing failed. It then ends where the trial did. */
   readonly keepScenario?: boolean;
 }
 
@@ -88,7 +88,7 @@ export interface TrialOptions {
  * every change arrives, and all replicas of a Region hold the same log and data. A document with `stopWhenDrained` must become idle. After
  * a disaster only the recovery has to end.
  */
-export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Trial> {
+export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<SeedTrialResult> {
   const nemesis = options.nemesis ? new Nemesis(given, options.asGiven, options.branch, options.rare) : null;
   const scenario = nemesis?.scenario ?? given;
   const mix = options.mix === true ? new RandomActionMix(scenario) : null;
@@ -96,8 +96,8 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
   const built = createEngine(judged, { history: false, checks: withRecoveryChecks(options.checks) });
   if (!built.ok) return built;
   const engine = built.value;
-  const paths = new RarePaths(given, options.nemesis);
-  const marks = firstMarksOf(engine, (reached) => nemesis?.onMark(reached));
+  const paths = new RareEventCounter(given, options.nemesis);
+  const marks = trackFirstCoverageHits(engine, (reached) => nemesis?.onMark(reached));
   engine.onRecord = (record) => {
     paths.observe(record.event);
     nemesis?.observe(record);
@@ -105,7 +105,7 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
 
   let isCutShort = false;
   const failure = catchingAssertions(engine, () => {
-    if (mix !== null) playMix(engine, mix);
+    if (mix !== null) playRandomActions(engine, mix);
     else if (nemesis !== null) isCutShort = !playNemesis(engine, nemesis);
     else if (scenario.stopWhenDrained) isCutShort = !playUntilIdle(engine, scenario.untilUs);
     else engine.advance(judged.untilUs);
@@ -131,11 +131,11 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
     agents:
       nemesis === null || scenario.config.replication.mode === 'leader'
         ? {}
-        : agentTally(nemesis.toAgents, report.replication),
+        : relayAgentFaultCounts(nemesis.toAgents, report.replication),
     paths: { ...paths.tally, ...(mix === null ? {} : { [engine.atRest ? 'at rest' : 'not at rest']: 1 }) },
     marks: [...marks.values()],
     isJudged: failure !== null || notJudged.every(({ why }) => why === 'check'),
-    refused: engine.refusals.map(formatTimed),
+    refused: engine.refusals.map(formatTimedCommand),
     fingerprint: engine.fingerprint,
   });
 }
@@ -143,16 +143,16 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
 /** Returns a trial's result. `isCutShort` is true if the run had to become idle, which the engine may not know, and did not in time. */
 function resultOf(
   { outcome, notJudged }: Report,
-  failure: Failure | null,
+  failure: TrialFailure | null,
   isCutShort: boolean,
   scenario: ScenarioDoc,
-): Pick<Trial, 'result' | 'notJudged'> {
+): Pick<SeedTrialResult, 'result' | 'notJudged'> {
   if (failure !== null) return { result: 'broken', notJudged };
   if (!isCutShort || notJudged.some(({ why }) => why === 'rest' || why === 'recovery'))
     return { result: outcome.result, notJudged };
   return {
     result: outcome.result === 'ok' ? 'unjudged' : outcome.result,
-    notJudged: [...notJudged, ...reportedCaveats([NOT_AT_REST], scenario).notJudged],
+    notJudged: [...notJudged, ...reportedCaveats([NOT_IDLE_CAVEAT], scenario).notJudged],
   };
 }
 
@@ -170,7 +170,7 @@ function scenarioToJudge(
   // Drop commands beyond the original end: healing may make the run longer, but not its script.
   const due = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
   // A continued load would never let the run become idle after the nemesis.
-  const commands = nemesis === null ? due : due.filter((command) => !isContinuation(command));
+  const commands = nemesis === null ? due : due.filter((command) => !isContinueRun(command));
   // Keep running after draining, because replicas still have to learn what is committed.
   const judged: ScenarioDoc = {
     ...scenario,
@@ -197,7 +197,7 @@ function scenarioToReplay(
   scenario: ScenarioDoc,
   judged: ScenarioDoc,
   engine: Engine,
-  failure: Failure | null,
+  failure: TrialFailure | null,
   isCutShort: boolean,
 ): ScenarioDoc {
   const { commands } = engine.doc;
@@ -220,7 +220,7 @@ function scenarioToReplay(
 }
 
 /** Calls `play`, and turns a failed assertion of the simulator into a failure of the trial. */
-function catchingAssertions(engine: Engine, play: () => Failure | null): Failure | null {
+function catchingAssertions(engine: Engine, play: () => TrialFailure | null): TrialFailure | null {
   try {
     return play();
   } catch (error) {

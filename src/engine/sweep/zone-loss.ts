@@ -14,7 +14,7 @@ export interface ZoneLoss {
 }
 
 /** Measures the first story's cluster after it permanently loses one of its three zones. The seed selects the zone. */
-export function loseZone(seed: number, config: SystemConfig): ZoneLoss {
+export function measureZoneLoss(seed: number, config: SystemConfig): ZoneLoss {
   const electionUs = config.raft.electionTicks * config.raft.tickUs;
   const lostAt = electionUs + 5_000 * US_PER_MS;
   const untilUs = lostAt + 6 * electionUs + 5_000 * US_PER_MS;

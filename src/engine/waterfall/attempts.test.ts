@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import type { TxnPhase } from '../../model/txn.ts';
 import type { WaitKind } from '../../model/waterfall.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import { obstacleFrom } from '../causes/wait-obstacle.ts';
-import { Attempts } from './attempts.ts';
-import type { Activity } from './attempts.ts';
+import { WriteAttempts } from './attempts.ts';
+import type { WriteActivity } from './attempts.ts';
 
-const LOST: Failure = ['failure.connection-lost'];
-const NO_ROUTE: Failure = ['failure.no-route'];
+const LOST: ClientFailure = ['failure.connection-lost'];
+const NO_ROUTE: ClientFailure = ['failure.no-route'];
 
 /** Builds a write that spends its time in steps of 10 µs from 0 on. */
 function write() {
-  const attempts = new Attempts();
+  const attempts = new WriteAttempts();
   let now = 0;
-  const spend = (phase: TxnPhase | null, waits: readonly WaitKind[], more: Partial<Activity> = {}) => {
+  const spend = (phase: TxnPhase | null, waits: readonly WaitKind[], more: Partial<WriteActivity> = {}) => {
     for (const wait of waits)
       attempts.spend({ phase, wait, stores: [], found: null, ...more }, now, (now += 10));
   };

@@ -1,12 +1,12 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TxnPhase } from '../../model/txn.ts';
-import type { Bar, Obstacle, WaitKind, WaterfallRow } from '../../model/waterfall.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { WaitBar, BlockingCause, WaitKind, WaterfallRow } from '../../model/waterfall.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { MaybeObstacle } from '../causes/wait-obstacle.ts';
 
 /** What a write is waiting for between two queue items of the run. */
-export interface Activity {
+export interface WriteActivity {
   readonly phase: TxnPhase | null;
   readonly wait: WaitKind;
   readonly stores: readonly ProcessId[];
@@ -15,15 +15,15 @@ export interface Activity {
 
 interface Attempt {
   readonly phase: TxnPhase | null;
-  error: Failure | null;
-  readonly stretches: (Activity & { readonly from: SimTime; to: SimTime })[];
+  error: ClientFailure | null;
+  readonly stretches: (WriteActivity & { readonly from: SimTime; to: SimTime })[];
 }
 
 /** Divides a write's time among its attempts, and merges attempts that ended the same way into one row. */
-export class Attempts {
+export class WriteAttempts {
   private readonly all: Attempt[] = [];
 
-  spend(activity: Activity, from: SimTime, to: SimTime): void {
+  spend(activity: WriteActivity, from: SimTime, to: SimTime): void {
     const { phase, wait, found } = activity;
     const last = this.all.at(-1);
     const goesOn = last?.phase === phase && (last.error === null || wait === 'backoff' || wait === 'pd');
@@ -34,13 +34,13 @@ export class Attempts {
   }
 
   /** Records that the current attempt failed. An attempt that finds no store to ask fails without taking any time. */
-  fail(phase: TxnPhase | null, error: Failure): void {
+  fail(phase: TxnPhase | null, error: ClientFailure): void {
     const last = this.all.at(-1);
     (last?.error === null && last.phase === phase ? last : this.begin(phase)).error = error;
   }
 
   /** Records a write's final error. A transaction reports it after rolling back, so it is attributed to the step before the rollback. */
-  giveUp(phase: TxnPhase | null, error: Failure): void {
+  giveUp(phase: TxnPhase | null, error: ClientFailure): void {
     const failed = this.all.findLast((each) => each.phase !== 'rollback' && each.phase !== 'cleanup');
     if (failed === undefined) this.fail(phase, error);
     else failed.error ??= error;
@@ -64,7 +64,7 @@ export class Attempts {
     });
   }
 
-  get obstacle(): Obstacle | null {
+  get obstacle(): BlockingCause | null {
     return longestObstacle(this.all.flatMap(({ stretches }) => stretches));
   }
 
@@ -75,8 +75,8 @@ export class Attempts {
   }
 }
 
-function barsOf(stretches: Attempt['stretches']): Bar[] {
-  const bars: Bar[] = [];
+function barsOf(stretches: Attempt['stretches']): WaitBar[] {
+  const bars: WaitBar[] = [];
   for (const { wait, from, to } of stretches) {
     const last = bars.at(-1);
     if (last?.is === wait && last.to === from) bars[bars.length - 1] = { ...last, to };
@@ -85,7 +85,7 @@ function barsOf(stretches: Attempt['stretches']): Bar[] {
   return bars;
 }
 
-function longestObstacle(stretches: Attempt['stretches']): Obstacle | null {
+function longestObstacle(stretches: Attempt['stretches']): BlockingCause | null {
   const met = stretches.flatMap(({ found, from, to }) =>
     found === null ? [] : { says: found.says, chain: found.chain, us: to - from },
   );

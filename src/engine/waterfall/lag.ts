@@ -1,12 +1,12 @@
 import { haveSameRoot } from '../../model/cause.ts';
 import type { SimTime } from '../../model/time.ts';
-import { durationOf } from '../../model/waterfall.ts';
+import { totalDurationOf } from '../../model/waterfall.ts';
 import type { LagRow, TimeInterval } from '../../model/waterfall.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import type { CausePeriod, CauseTrack } from '../journal/cause-log.ts';
-import { SAMPLE_US } from '../run/rates.ts';
+import type { WaitCausePeriod, WaitCauseTrack } from '../journal/cause-log.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 
-type Piece = Omit<CausePeriod, 'blocksSince' | 'blocksUntil'>;
+type Piece = Omit<WaitCausePeriod, 'blocksSince' | 'blocksUntil'>;
 
 /** The causes that occur all the time in a healthy cluster. */
 export const ORDINARY_CAUSES: ReadonlySet<CauseStatement[0]> = new Set([
@@ -28,12 +28,13 @@ function rank({ says }: Piece): number {
  * Divides a lag, which is the wait of the oldest change that has not arrived, into the normal lag and the obstacles. The normal lag takes
  * first the time without any obstacle, and then the earliest time.
  */
-export function lagRows(track: CauseTrack, to: SimTime, lagUs: number): LagRow[] {
+export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: number): LagRow[] {
   const pieces = piecesOf(track, to - lagUs, to);
-  const idleUs = durationOf(pieces.filter((piece) => rank(piece) === 0));
+  const idleUs = totalDurationOf(pieces.filter((piece) => rank(piece) === 0));
   const usualUs = track.usualUs(to);
   // Peaks vary, and a sample comes late. Neither small excess should get a row of its own.
-  const isAboutUsual = idleUs < usualUs + 2 * SAMPLE_US && idleUs > (track.knowsUsual(to) ? usualUs : 0);
+  const isAboutUsual =
+    idleUs < usualUs + 2 * SAMPLE_INTERVAL_US && idleUs > (track.knowsUsual(to) ? usualUs : 0);
   let leftUs = isAboutUsual ? idleUs : usualUs;
   const usual: TimeInterval[] = [];
   const rest = pieces
@@ -57,12 +58,13 @@ export function lagRows(track: CauseTrack, to: SimTime, lagUs: number): LagRow[]
 }
 
 /** Covers a time range with periods of causes, without gaps. A cause lasts until the next one begins, if no sample lies between them. */
-function piecesOf(track: CauseTrack, from: SimTime, to: SimTime): Piece[] {
+function piecesOf(track: WaitCauseTrack, from: SimTime, to: SimTime): Piece[] {
   const pieces: Piece[] = [];
   const reach = (end: SimTime) => {
     const last = pieces.at(-1);
     const start = last?.to ?? from;
-    if (last !== undefined && end - start <= SAMPLE_US) pieces[pieces.length - 1] = { ...last, to: end };
+    if (last !== undefined && end - start <= SAMPLE_INTERVAL_US)
+      pieces[pieces.length - 1] = { ...last, to: end };
     else if (end > start) pieces.push({ ...UNEXPLAINED, from: start, to: end });
   };
   for (const hold of track.between(from, to)) {

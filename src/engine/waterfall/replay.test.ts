@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
-import { durationOf } from '../../model/waterfall.ts';
+import { totalDurationOf } from '../../model/waterfall.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
+import { commandAt, engineCoreAdvancedTo, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 import { WriteReplay } from './replay.ts';
 
 const AT = 300 * MS;
@@ -12,7 +12,7 @@ const PUT = 'put key=a value=v';
 /** Replays the first write from `AT` on. The script's lines have their times in ms. */
 function replayOf(script: readonly (readonly [number, string])[], more: Partial<ScenarioDoc> = {}) {
   const commands = script.map(([ms, line]) => commandAt(ms * MS, line));
-  const core = coreAt({ ...tinyScenario(NO_CHANGEFEED), commands, ...more }, S);
+  const core = engineCoreAdvancedTo({ ...tinyScenario(NO_CHANGEFEED), commands, ...more }, S);
   const write = must(
     core.journal(AT, S).writes.find(({ at }) => at >= AT),
     'write',
@@ -43,7 +43,7 @@ test('a healthy put is a request, Raft and a reply, which add up to its latency'
   expect(rows.map(({ phase, bars, stores }) => [phase, bars.map(({ is }) => is), stores])).toEqual(
     ['request', 'raft', 'reply'].map((wait) => [null, [wait], ['store-1']]),
   );
-  expect(durationOf(rows.flatMap(({ bars }) => bars))).toBe(waterfall.to - AT);
+  expect(totalDurationOf(rows.flatMap(({ bars }) => bars))).toBe(waterfall.to - AT);
 });
 
 test('an obstacle lasts from when it is met until it is gone, within a hundredth of the write’s age', () => {

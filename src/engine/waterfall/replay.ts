@@ -5,16 +5,16 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { TxnPhase } from '../../model/txn.ts';
 import type { Waterfall, WriteId } from '../../model/waterfall.ts';
-import { awaitedObstacle } from '../causes/awaited.ts';
+import { awaitedRepliesObstacle } from '../causes/awaited.ts';
 import type { MaybeObstacle } from '../causes/wait-obstacle.ts';
 import { processObstacle } from '../causes/obstacles.ts';
-import { RunMoment } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/run-moment.ts';
 import type { EngineCore } from '../core.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
-import { Attempts } from './attempts.ts';
-import type { Activity } from './attempts.ts';
+import { WriteAttempts } from './attempts.ts';
+import type { WriteActivity } from './attempts.ts';
 import { WaitClassifier } from './waits.ts';
 
 /** Finding what delays a write reads every Region, so within one wait the search is repeated only once the write is older by this fraction. */
@@ -27,11 +27,11 @@ type Progress = { -readonly [K in keyof Omit<Waterfall, 'rows' | 'obstacle'>]: W
 export class WriteReplay {
   private readonly run: Run;
   private readonly waits: WaitClassifier;
-  private readonly attempts = new Attempts();
+  private readonly attempts = new WriteAttempts();
   private write: Progress | null = null;
   private thread: ReturnType<typeof threadOf> | null = null;
   private phase: TxnPhase | null = null;
-  private sample: (Pick<Activity, 'wait' | 'found'> & { readonly until: SimTime }) | null = null;
+  private sample: (Pick<WriteActivity, 'wait' | 'found'> & { readonly until: SimTime }) | null = null;
 
   constructor(
     core: EngineCore,
@@ -103,7 +103,7 @@ export class WriteReplay {
     }
   }
 
-  private activityUntil(to: SimTime): Activity {
+  private activityUntil(to: SimTime): WriteActivity {
     const { request, at } = this.id;
     this.thread ??= threadOf(request, this.run);
     const { client, actor, slot } = this.thread;
@@ -128,8 +128,8 @@ export class WriteReplay {
   }
 
   private obstacleTo(client: ProcessId, awaited: readonly AwaitedReply[]): MaybeObstacle {
-    const present = new RunMoment(this.run);
-    const found = processObstacle(client, present) ?? awaitedObstacle(client, awaited, present);
+    const present = new CauseSearchContext(this.run);
+    const found = processObstacle(client, present) ?? awaitedRepliesObstacle(client, awaited, present);
     // Backoffs and applying are not obstacles here: the bars show them, and they happen in a healthy cluster too.
     return found?.says[0] === 'cause.backoff' || found?.says[0] === 'cause.applying' ? null : found;
   }

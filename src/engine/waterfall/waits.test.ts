@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AwaitedReply } from '../../model/awaited.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { recordOf } from '../journal/testing.ts';
+import { fakeTraceRecord } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import { WaitClassifier } from './waits.ts';
 
@@ -23,7 +23,7 @@ const COMMITTED = { kind: 'raft.committed', region: 2, term: 5, index: 30 } as c
 /** What request 7 waits for after these events, which happen at 20 µs. */
 function kindOf(awaited: readonly AwaitedReply[], ...events: PartialEvent[]) {
   const waits = new WaitClassifier(7);
-  for (const event of events) waits.note(recordOf(20, event));
+  for (const event of events) waits.note(fakeTraceRecord(20, event));
   return waits.kindOf(awaited);
 }
 

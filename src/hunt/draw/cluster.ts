@@ -3,8 +3,8 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { ClusterSpec, StoreSpec } from '../../scenario/document/document.ts';
 import { FOUR_ZONES } from '../../scenario/library/story.ts';
 import { pick } from '../chance.ts';
-import { maybe } from './maybe.ts';
-import type { ScenarioPlot } from './plots.ts';
+import { fieldsByChance } from './maybe.ts';
+import type { RandomScenarioOutline } from './plots.ts';
 
 export const ZONES = ['az-1', 'az-2', 'az-3'] as const;
 
@@ -17,7 +17,7 @@ const BOUNDARIES = {
 } as const;
 
 /** Draws a random cluster's stores, Regions, PD and clients. */
-export function drawCluster({ data }: ScenarioPlot, rng: Rng): Partial<ClusterSpec> {
+export function drawCluster({ data }: RandomScenarioOutline, rng: Rng): Partial<ClusterSpec> {
   const count = pick([3, 3, 4, 4, 5, 6], rng);
   const replicas = count >= 5 && rng.chance(1, 2) ? 5 : pick([3, 3, 3, 3, 3, 3, 3, 1], rng);
   const hasHosts = rng.chance(1, 6);
@@ -38,8 +38,8 @@ export function drawCluster({ data }: ScenarioPlot, rng: Rng): Partial<ClusterSp
     etcd: rng.chance(1, 4) ? { az: pick(ZONES, rng) } : null,
     clientAz: pick(ZONES, rng),
     clients: pick([1, 1, 2, 3], rng),
-    ...maybe(8, rng, { leaderAz: pick(ZONES, rng) }),
-    ...maybe(8, rng, {
+    ...fieldsByChance(8, rng, { leaderAz: pick(ZONES, rng) }),
+    ...fieldsByChance(8, rng, {
       distances: [{ between: ['az-1', 'az-3'], roundTripUs: pick([8, 30], rng) * US_PER_MS }],
     }),
     ...(hasHosts && { placement: { locationLabels: ['zone', 'host'], isolationLevel: 'host' } }),

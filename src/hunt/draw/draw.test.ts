@@ -8,10 +8,10 @@ import { jsonSchemaText } from '../../scenario/document/json-schema.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { drawScenario } from './index.ts';
-import { PLOTS } from './plots.ts';
-import { NEVER_SCALED, KNOWN_UNSAFE_SETTINGS, NEVER_DRAWN } from './settings.ts';
+import { RANDOM_SCENARIO_OUTLINES } from './plots.ts';
+import { UNRANDOMIZED_SETTINGS, KNOWN_UNSAFE_SETTINGS, EXCLUDED_SETTING_VALUES } from './settings.ts';
 
-const DRAWN = PLOTS.flatMap((plot) =>
+const DRAWN = RANDOM_SCENARIO_OUTLINES.flatMap((plot) =>
   Array.from({ length: 80 }, (_, i) => drawScenario(plot, Rng.fromSeed(i).fork(plot.name))),
 );
 
@@ -62,7 +62,9 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.cluster.regions': 'describes an imported cluster',
   '.cluster.stores.realId': 'describes an imported cluster',
   '.cluster.stores.down': 'describes an imported cluster',
-  ...Object.fromEntries(Object.entries(NEVER_DRAWN).map(([value, why]) => [`.config.${value}`, why])),
+  ...Object.fromEntries(
+    Object.entries(EXCLUDED_SETTING_VALUES).map(([value, why]) => [`.config.${value}`, why]),
+  ),
 };
 
 test('every drawn scenario is a valid document', () => {
@@ -87,11 +89,11 @@ test('every setting gets another value than its usual one', () => {
       each.slice(1, each.indexOf('=')),
     ),
   );
-  const holes = Object.keys(NEVER_DRAWN).map((each) => each.slice(0, each.indexOf('=')));
+  const holes = Object.keys(EXCLUDED_SETTING_VALUES).map((each) => each.slice(0, each.indexOf('=')));
   const settings = usual.filter((each) => each.includes('=')).map((each) => each.slice(1, each.indexOf('=')));
-  expect(settings.filter((each) => !others.has(each) && ![...NEVER_SCALED, ...holes].includes(each))).toEqual(
-    [],
-  );
+  expect(
+    settings.filter((each) => !others.has(each) && ![...UNRANDOMIZED_SETTINGS, ...holes].includes(each)),
+  ).toEqual([]);
 });
 
 test('every sink, protocol, way of recovery and limit is drawn', () => {

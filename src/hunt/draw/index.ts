@@ -1,14 +1,19 @@
 import type { Rng } from '../../base/rng.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { scenarioOf } from '../../scenario/library/story.ts';
+import { scenarioFromParts } from '../../scenario/library/story.ts';
 import { drawCluster } from './cluster.ts';
 import { drawWorkloads } from './load.ts';
-import type { ScenarioPlot } from './plots.ts';
+import type { RandomScenarioOutline } from './plots.ts';
 import { withRareFeatures } from './rarities.ts';
-import { drawChurn, drawEnding } from './script.ts';
-import { drawLimits, withDrawnConfig, withGcSafeForLateFeeds, withDefaultTsBatches } from './settings.ts';
-import { drawTargets } from './targets.ts';
+import { drawRegionChurn, drawMigrationCommands } from './script.ts';
+import {
+  drawLoweredServerLimits,
+  withRandomConfig,
+  withGcSafeForLateFeeds,
+  withDefaultTsBatches,
+} from './settings.ts';
+import { drawChangefeedsAndSinks } from './targets.ts';
 
 /**
  * The length of a random scenario. The nemesis (the random fault injector) acts only in the first half, and its longest fault lasts twenty
@@ -17,23 +22,26 @@ import { drawTargets } from './targets.ts';
 const UNTIL_US = 42 * US_PER_S;
 
 /** Draws a random scenario for fault injection from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
-export function drawScenario(plot: ScenarioPlot, rng: Rng): ScenarioDoc {
-  const limits = drawLimits(rng.fork('limits'));
+export function drawScenario(plot: RandomScenarioOutline, rng: Rng): ScenarioDoc {
+  const limits = drawLoweredServerLimits(rng.fork('limits'));
   // Turn fencing on if the target is a cluster: without it, a capture that wakes up after its lease has expired breaks guarantees, as in
   // the real system (tiflow#9440).
   const isFenced = plot.target === 'cluster' || plot.target === 'both-ways';
-  const scenario = scenarioOf({
+  const scenario = scenarioFromParts({
     id: `drawn-${plot.name}`,
     title: 'A cluster drawn by a hunt',
     shows: 'Its stores, load, targets, settings and faults are all chosen by chance.',
-    cluster: { ...drawCluster(plot, rng.fork('cluster')), ...drawTargets(plot, rng.fork('targets')) },
+    cluster: {
+      ...drawCluster(plot, rng.fork('cluster')),
+      ...drawChangefeedsAndSinks(plot, rng.fork('targets')),
+    },
     rules: isFenced ? { off: [], on: ['R-FENCE'] } : { off: [] },
     ...(limits !== null && { limits }),
     workload: drawWorkloads(plot, rng.fork('load')),
-    commands: drawEnding(plot, rng.fork('ending')),
-    churn: drawChurn(rng.fork('churn')),
+    commands: drawMigrationCommands(plot, rng.fork('ending')),
+    churn: drawRegionChurn(rng.fork('churn')),
     untilUs: UNTIL_US,
   });
-  const drawn = withDrawnConfig(scenario, rng);
+  const drawn = withRandomConfig(scenario, rng);
   return withDefaultTsBatches(withGcSafeForLateFeeds(withRareFeatures(drawn, plot, rng.fork('rarities'))));
 }

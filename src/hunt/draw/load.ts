@@ -14,18 +14,18 @@ import { DEFAULT_READS, type ReadsWorkload } from '../../scenario/workloads/read
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
 import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
-import { maybe } from './maybe.ts';
-import type { ScenarioPlot } from './plots.ts';
+import { fieldsByChance } from './maybe.ts';
+import type { RandomScenarioOutline } from './plots.ts';
 
 /**
  * Draws the workloads of a random scenario. They have no end time: the fault injector ends them when its faults end, and varies the pace of
  * `mixed` and `bank`.
  */
-export function drawWorkloads(plot: ScenarioPlot, rng: Rng): readonly WorkloadSpec[] {
+export function drawWorkloads(plot: RandomScenarioOutline, rng: Rng): readonly WorkloadSpec[] {
   return [...writers(plot, rng), ...readers(plot, rng.fork('readers'))];
 }
 
-function writers({ data, target }: ScenarioPlot, rng: Rng): WorkloadSpec[] {
+function writers({ data, target }: RandomScenarioOutline, rng: Rng): WorkloadSpec[] {
   return data.flatMap((kind): WorkloadSpec[] => {
     if (kind === 'raw') return rawKeys(rng);
     if (kind === 'lists') return [lists(rng)];
@@ -42,7 +42,7 @@ function writers({ data, target }: ScenarioPlot, rng: Rng): WorkloadSpec[] {
  * Draws the read workloads of a random scenario. One with a switchover gets none: a switchover is refused if there are read clients, since
  * they would stay behind.
  */
-function readers({ data, target, ending }: ScenarioPlot, rng: Rng): ReadsWorkload[] {
+function readers({ data, target, ending }: RandomScenarioOutline, rng: Rng): ReadsWorkload[] {
   if (!data.includes('bank') || target === 'views' || ending === 'switchover' || rng.chance(2, 3)) return [];
   return ['one', 'other'].slice(0, rng.between(1, 2)).map((id) => {
     const stalenessUs = pick([0, 0, 300, 1_500], rng) * US_PER_MS;
@@ -51,8 +51,8 @@ function readers({ data, target, ending }: ScenarioPlot, rng: Rng): ReadsWorkloa
       ...{ replicaRead: pick(REPLICA_READS, rng), keys: pick([0, 1, 2], rng) },
       ...{ stalenessUs, bounded: stalenessUs > 0 && rng.chance(1, 3) },
       ...(rng.chance(3, 4) && { az: pick(ZONES, rng) }),
-      ...maybe(6, rng, { labels: { host: 'h2' } }),
-      ...maybe(4, rng, { firstAccount: 1, accounts: 2 }),
+      ...fieldsByChance(6, rng, { labels: { host: 'h2' } }),
+      ...fieldsByChance(4, rng, { firstAccount: 1, accounts: 2 }),
     };
   });
 }
@@ -104,7 +104,7 @@ function journal(rng: Rng): WorkloadSpec {
       deletePercent: pick([10, 25, 60], rng),
       reloadUs: pick([100, 500], rng) * US_PER_MS,
     },
-    ...maybe(6, rng, { tables: ['bank.journal'] }),
+    ...fieldsByChance(6, rng, { tables: ['bank.journal'] }),
   };
 }
 

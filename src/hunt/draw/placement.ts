@@ -2,13 +2,13 @@ import type { Rng } from '../../base/rng.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import type { ClusterSpec, PlacementSpec } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
-import { maybe } from './maybe.ts';
+import { fieldsByChance } from './maybe.ts';
 
 /**
  * Draws placement rules: the default rule, and a group that overrides it for some keys with a leader in a given zone, followers, and
  * perhaps a learner.
  */
-export function drawRules({ replicas, stores, splitKeys }: ClusterSpec, rng: Rng): PlacementSpec {
+export function drawPlacementRules({ replicas, stores, splitKeys }: ClusterSpec, rng: Rng): PlacementSpec {
   const bound = splitKeys.length === 0 ? {} : { [pick(['startKey', 'endKey'], rng)]: pick(splitKeys, rng) };
   const own = { group: 'app', ...bound, locationLabels: ['zone'] };
   const anywhere = pick<NonNullable<PlacementRule['constraints']>[number]>(
@@ -25,7 +25,7 @@ export function drawRules({ replicas, stores, splitKeys }: ClusterSpec, rng: Rng
       role: 'voter',
       count: replicas,
       locationLabels: ['zone'],
-      ...maybe(3, rng, { isolationLevel: 'zone' }),
+      ...fieldsByChance(3, rng, { isolationLevel: 'zone' }),
     },
     {
       ...{ ...own, id: 'leader', index: 1, override: rng.chance(1, 2), role: 'leader', count: 1 },

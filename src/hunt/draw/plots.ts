@@ -1,10 +1,10 @@
-import type { GroupId } from '../../scenario/library/catalogue.ts';
+import type { StoryTopicId } from '../../scenario/library/catalogue.ts';
 
 /**
  * The outline of a random scenario: what is written, where it is replicated to, and how the run ends. These depend on each other, so they
  * are chosen together.
  */
-export interface ScenarioPlot {
+export interface RandomScenarioOutline {
   readonly name: string;
   /**
    * The kinds of data that are written. `raw`: keys of RawKV. `bank`: transactions on accounts. `tables`: also other tables, and schema
@@ -23,11 +23,11 @@ export interface ScenarioPlot {
     | 'blackhole';
   readonly ending?: 'switchover' | 'restore' | 'undo' | 'flashback' | 'redo';
   /** The topics of the safety rules that can matter in this kind of scenario, besides those of Raft and Regions. */
-  readonly topics: readonly GroupId[];
+  readonly topics: readonly StoryTopicId[];
 }
 
 /** All outlines of random scenarios. Trials use them in turn, so that even a short hunt covers them all. */
-export const PLOTS: readonly [ScenarioPlot, ...ScenarioPlot[]] = [
+export const RANDOM_SCENARIO_OUTLINES: readonly [RandomScenarioOutline, ...RandomScenarioOutline[]] = [
   { name: 'raw-to-cluster', data: ['raw'], target: 'cluster', topics: ['timestamps', 'capture', 'zones'] },
   { name: 'bank-to-cluster', data: ['bank'], target: 'cluster', topics: ['txn', 'capture', 'zones'] },
   { name: 'raw', data: ['raw'], target: 'none', topics: ['timestamps', 'zones'] },
@@ -69,7 +69,9 @@ export const PLOTS: readonly [ScenarioPlot, ...ScenarioPlot[]] = [
 ];
 
 /** Returns the outlines of random scenarios in which safety rules of these topics can matter; all outlines if none matches. */
-export function plotsFor(topics: readonly GroupId[]): readonly ScenarioPlot[] {
-  const fitting = PLOTS.filter((plot) => plot.topics.some((topic) => topics.includes(topic)));
-  return fitting.length === 0 ? PLOTS : fitting;
+export function outlinesForTopics(topics: readonly StoryTopicId[]): readonly RandomScenarioOutline[] {
+  const fitting = RANDOM_SCENARIO_OUTLINES.filter((plot) =>
+    plot.topics.some((topic) => topics.includes(topic)),
+  );
+  return fitting.length === 0 ? RANDOM_SCENARIO_OUTLINES : fitting;
 }

@@ -1,12 +1,12 @@
 import type { Rng } from '../../base/rng.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
-import { scenarioOf } from '../../scenario/library/story.ts';
+import { scenarioFromParts } from '../../scenario/library/story.ts';
 import { DEFAULT_RANGES } from '../../scenario/workloads/ranges.ts';
 import { pick } from '../chance.ts';
 import { drawRaceCommands } from '../incidents/race.ts';
 import { ZONES } from './cluster.ts';
-import { drawLimits, withDrawnConfig } from './settings.ts';
+import { drawLoweredServerLimits, withRandomConfig } from './settings.ts';
 
 /** When the overlapping Region operations and faults of a race scenario begin. The cluster has elected its leaders by then. */
 const FROM_US = 600 * US_PER_MS;
@@ -26,10 +26,10 @@ const LIGHT_LOAD = {
  * Draws a race of Region operations and faults, in the smallest cluster that can have one. Some states of a replica need three or four
  * events in one place. A full scenario seldom has those, and costs as much as a dozen races.
  */
-export function drawRace(rng: Rng): ScenarioDoc {
+export function drawRegionRaceScenario(rng: Rng): ScenarioDoc {
   const replicas = pick([3, 3, 3, 5], rng);
-  const limits = drawLimits(rng.fork('limits'));
-  const calm = scenarioOf({
+  const limits = drawLoweredServerLimits(rng.fork('limits'));
+  const calm = scenarioFromParts({
     id: 'drawn-race',
     title: 'A race drawn by a hunt',
     shows:
@@ -48,7 +48,7 @@ export function drawRace(rng: Rng): ScenarioDoc {
     at: FROM_US + command.at,
   }));
   const endAtUs = commands.at(-1)?.at ?? FROM_US;
-  const { config, ...drawn } = withDrawnConfig(calm, rng);
+  const { config, ...drawn } = withRandomConfig(calm, rng);
   return {
     ...drawn,
     // With a short Raft log, a replica that was away has to catch up by a snapshot.

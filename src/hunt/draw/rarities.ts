@@ -4,10 +4,10 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { ChangefeedSpec, ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { validate } from '../../scenario/document/validate.ts';
 import { pick } from '../chance.ts';
-import { drawRules } from './placement.ts';
-import type { ScenarioPlot } from './plots.ts';
+import { drawPlacementRules } from './placement.ts';
+import type { RandomScenarioOutline } from './plots.ts';
 
-type Rarity = (cluster: ClusterSpec, plot: ScenarioPlot, rng: Rng) => Partial<ClusterSpec>;
+type Rarity = (cluster: ClusterSpec, plot: RandomScenarioOutline, rng: Rng) => Partial<ClusterSpec>;
 
 /**
  * Returns a rare variation that alters a random scenario's changefeeds. It skips scenarios with a recovery, views or two-way replication,
@@ -21,7 +21,7 @@ function ofChangefeed(draw: (rng: Rng) => Partial<ChangefeedSpec>): Rarity {
 }
 
 const RARITIES: readonly Rarity[] = [
-  (cluster, _, rng) => ({ placement: drawRules(cluster, rng) }),
+  (cluster, _, rng) => ({ placement: drawPlacementRules(cluster, rng) }),
   // Stores with mixed generations of the resolved ts, as during a rolling upgrade.
   ({ stores }, _, rng) => ({
     stores: stores.map((store) => ({ ...store, rawResolvedTs: pick(RAW_RESOLVED_TS, rng) })),
@@ -38,7 +38,7 @@ const RARITIES: readonly Rarity[] = [
 const ONE_IN = 10;
 
 /** Randomly adds rare features that fit only some clusters. Each is kept only if the scenario stays valid. */
-export function withRareFeatures(scenario: ScenarioDoc, plot: ScenarioPlot, rng: Rng): ScenarioDoc {
+export function withRareFeatures(scenario: ScenarioDoc, plot: RandomScenarioOutline, rng: Rng): ScenarioDoc {
   return RARITIES.reduce((before, rarity) => {
     if (!rng.chance(1, ONE_IN)) return before;
     const after = { ...before, cluster: { ...before.cluster, ...rarity(before.cluster, plot, rng) } };

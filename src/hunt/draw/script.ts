@@ -1,9 +1,9 @@
 import type { Rng } from '../../base/rng.ts';
 import { UNDO_MODES } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { ChurnSpec, ScenarioCommand } from '../../scenario/document/document.ts';
+import type { RegionChurnSpec, ScenarioCommand } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
-import type { ScenarioPlot } from './plots.ts';
+import type { RandomScenarioOutline } from './plots.ts';
 
 const BACKUP = 's3://backup/a';
 
@@ -11,7 +11,10 @@ const BACKUP = 's3://backup/a';
  * Draws the commands that end a random scenario: a switchover, a restore, or a disaster and its recovery. The fault injector waits for each
  * command to finish before the next, so only the first one's time matters much.
  */
-export function drawEnding({ ending }: ScenarioPlot, rng: Rng): readonly ScenarioCommand[] {
+export function drawMigrationCommands(
+  { ending }: RandomScenarioOutline,
+  rng: Rng,
+): readonly ScenarioCommand[] {
   const at = rng.between(2_500, 5_000) * US_PER_MS;
   const then = at + rng.between(1, 800) * US_PER_MS;
   if (ending === undefined) return [];
@@ -29,7 +32,7 @@ export function drawEnding({ ending }: ScenarioPlot, rng: Rng): readonly Scenari
 }
 
 /** Draws periodic splits, merges and leader transfers, in addition to those of the random fault injector. */
-export function drawChurn(rng: Rng): readonly ChurnSpec[] {
+export function drawRegionChurn(rng: Rng): readonly RegionChurnSpec[] {
   if (!rng.chance(1, 4)) return [];
   return (['split', 'merge', 'transfer'] as const)
     .filter(() => rng.chance(2, 3))

@@ -30,10 +30,10 @@ const UNSOUND: Readonly<Record<string, string>> = {
   'cdc.checkLeader=beforeMinTs': 'a store may be deposed between the answers and its choice of a timestamp',
 };
 
-export const NEVER_DRAWN = { ...KNOWN_UNSAFE_SETTINGS, ...UNSOUND };
+export const EXCLUDED_SETTING_VALUES = { ...KNOWN_UNSAFE_SETTINGS, ...UNSOUND };
 
 /** The numeric settings that are never randomized: they are safe only in their ratio to each other, or set the pace of the whole trial. */
-export const NEVER_SCALED: readonly string[] = [
+export const UNRANDOMIZED_SETTINGS: readonly string[] = [
   'raft.tickUs',
   'raft.electionTicks',
   'raft.leaderLeaseUs',
@@ -102,13 +102,13 @@ function drawConfig(rng: Rng): SystemConfig {
   for (const { group, name, kind, path } of ALL) {
     const own = rng.fork(path);
     const now = config[group]?.[name];
-    const isSound = (value: unknown) => !(`${path}=${String(value)}` in NEVER_DRAWN);
+    const isSound = (value: unknown) => !(`${path}=${String(value)}` in EXCLUDED_SETTING_VALUES);
     if (kind.type === 'flag' && own.chance(1, 5) && isSound(now !== true))
       set(group, { [name]: now !== true });
     if (kind.type === 'one' && own.chance(1, 2)) set(group, { [name]: pick(kind.of.filter(isSound), own) });
     if (kind.type === 'some' && own.chance(1, 2))
       set(group, { [name]: kind.of.filter((each) => (now as string[]).includes(each) || own.chance(1, 2)) });
-    if ('max' in kind && !NEVER_SCALED.includes(path) && own.chance(1, numbersOneIn)) {
+    if ('max' in kind && !UNRANDOMIZED_SETTINGS.includes(path) && own.chance(1, numbersOneIn)) {
       const scaled = Math.ceil((Math.max(1, Number(now)) * pick([1, 4], own)) / 2);
       set(group, { [name]: Math.min(kind.max, Math.max(kind.min, scaled)) });
     }
@@ -124,7 +124,7 @@ const ATTEMPTS_MAX = 20;
  * Returns the scenario with random settings. Some independently drawn settings conflict, so the draw is repeated until the scenario is
  * valid.
  */
-export function withDrawnConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+export function withRandomConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   for (let attempt = 0; ; attempt++) {
     const drawn = { ...scenario, config: drawConfig(rng.fork(`settings/${attempt}`)) };
     if (validate(drawn) === null || attempt === ATTEMPTS_MAX) return drawn;
@@ -154,7 +154,7 @@ export function withDefaultTsBatches(scenario: ScenarioDoc): ScenarioDoc {
 }
 
 /** Draws lowered server limits. Most trials lower about a third of the limits (BUGGIFY in Zhou et al., "FoundationDB", SIGMOD 2021). */
-export function drawLimits(rng: Rng): LoweredLimits | null {
+export function drawLoweredServerLimits(rng: Rng): LoweredLimits | null {
   if (rng.chance(1, 4)) return null;
   const lowered = LIMIT_IDS.flatMap((id) => {
     const own = rng.fork(id);

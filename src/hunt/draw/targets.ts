@@ -4,14 +4,14 @@ import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import { BARRIER_RPCS, COMMIT_SCOPES, type StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ChangefeedSpec, ClusterSpec } from '../../scenario/document/document.ts';
-import { stream, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import { streamingClusterSpec, VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
-import { maybe } from './maybe.ts';
-import type { ScenarioPlot } from './plots.ts';
+import { fieldsByChance } from './maybe.ts';
+import type { RandomScenarioOutline } from './plots.ts';
 
 /** Draws a cluster's captures and changefeeds, and the targets that they write to. */
-export function drawTargets(plot: ScenarioPlot, rng: Rng): Partial<ClusterSpec> {
+export function drawChangefeedsAndSinks(plot: RandomScenarioOutline, rng: Rng): Partial<ClusterSpec> {
   const { data, target, ending } = plot;
   if (target === 'none') return { captures: [], recovery: null, changefeeds: [] };
   const hasSecond = target === 'cluster' || target === 'both-ways';
@@ -25,23 +25,23 @@ export function drawTargets(plot: ScenarioPlot, rng: Rng): Partial<ClusterSpec> 
       ...(ending === 'restore' ? [] : [first]),
       ...(second ? [{ ...rangeOf(plot), id: 'cf-2', atUs: 0, spans: 1, sink: 'blackhole://' }] : []),
     ],
-    ...(data.includes('tables') && { tables: [{ name: 'journal', ...maybe(3, rng, { rows: 8 }) }] }),
+    ...(data.includes('tables') && { tables: [{ name: 'journal', ...fieldsByChance(3, rng, { rows: 8 }) }] }),
     ...(target === 'views' && { streaming: [drawStreaming(rng)] }),
   };
 }
 
-function drawSecondCluster({ data }: ScenarioPlot, rng: Rng): ClusterSpec['recovery'] {
+function drawSecondCluster({ data }: RandomScenarioOutline, rng: Rng): ClusterSpec['recovery'] {
   const stores = pick([1, 1, 1, 3], rng);
   return {
     ...{ stores, replicas: stores, az: 'dr' },
     // Keep old versions long: a recovery cannot go back to a syncpoint whose versions are gone.
     gcLifeTimeUs: 600 * US_PER_S,
-    ...maybe(2, rng, { splitKeys: [data.includes('bank') ? 't1_r3' : 'm'] }),
+    ...fieldsByChance(2, rng, { splitKeys: [data.includes('bank') ? 't1_r3' : 'm'] }),
   };
 }
 
 /** Returns a changefeed's key range. Most sink formats carry only tables, so raw keys are excluded for those. */
-function rangeOf({ data, target }: ScenarioPlot): Pick<ChangefeedSpec, 'startKey' | 'endKey'> {
+function rangeOf({ data, target }: RandomScenarioOutline): Pick<ChangefeedSpec, 'startKey' | 'endKey'> {
   const takesRawKeys = ['cluster', 'open', 'blackhole'].includes(target);
   return {
     startKey: data.includes('tables') || (data.includes('raw') && !takesRawKeys) ? 't1_r0' : '',
@@ -49,7 +49,7 @@ function rangeOf({ data, target }: ScenarioPlot): Pick<ChangefeedSpec, 'startKey
   };
 }
 
-function drawChangefeed(plot: ScenarioPlot, rng: Rng): ChangefeedSpec {
+function drawChangefeed(plot: RandomScenarioOutline, rng: Rng): ChangefeedSpec {
   const { data, target, ending } = plot;
   const sink = drawSink(plot, rng);
   const canSplit = !['mysql', 'files'].includes(target) && !data.includes('tables');
@@ -59,13 +59,13 @@ function drawChangefeed(plot: ScenarioPlot, rng: Rng): ChangefeedSpec {
     // A changefeed that is created late begins with a scan of all that has been written.
     atUs: isLate ? rng.between(300, 900) * US_PER_MS : 0,
     ...(sink !== null && { sink }),
-    ...(canSplit && data.includes('bank') && maybe(3, rng, { splitKeys: ['t1_r3'] })),
+    ...(canSplit && data.includes('bank') && fieldsByChance(3, rng, { splitKeys: ['t1_r3'] })),
     ...(target === 'both-ways' && { bdrMode: true }),
     ...drawPrecautions(plot, rng),
   };
 }
 
-function drawPrecautions({ data, target, ending }: ScenarioPlot, rng: Rng): DisasterRecoverySpec {
+function drawPrecautions({ data, target, ending }: RandomScenarioOutline, rng: Rng): DisasterRecoverySpec {
   const isOpen = ending === undefined && !data.includes('raw');
   const hasPoints =
     ending === 'undo' || ending === 'flashback' || (isOpen && target === 'cluster' && rng.chance(1, 2));
@@ -74,20 +74,20 @@ function drawPrecautions({ data, target, ending }: ScenarioPlot, rng: Rng): Disa
     ...REDO_DEFAULTS,
     flushUs: pick([100, 500], rng) * US_PER_MS,
     metaFlushUs: pick([100, 300], rng) * US_PER_MS,
-    ...maybe(3, rng, { fileBytesMax: 1_048_576 }),
+    ...fieldsByChance(3, rng, { fileBytesMax: 1_048_576 }),
   };
   return {
     ...(hasPoints && {
       syncpointIntervalUs: US_PER_S,
-      ...maybe(2, rng, { syncpointAlign: pick(SYNCPOINT_ALIGNMENTS, rng) }),
-      ...maybe(3, rng, { syncpointRetentionUs: 3 * US_PER_S }),
+      ...fieldsByChance(2, rng, { syncpointAlign: pick(SYNCPOINT_ALIGNMENTS, rng) }),
+      ...fieldsByChance(3, rng, { syncpointRetentionUs: 3 * US_PER_S }),
     }),
     ...(hasLog && { redo }),
   };
 }
 
 /** Draws a sink URI for a random scenario's changefeed. Null if it writes to the downstream cluster, or there is no changefeed. */
-function drawSink({ target }: ScenarioPlot, rng: Rng): string | null {
+function drawSink({ target }: RandomScenarioOutline, rng: Rng): string | null {
   const some = (...parameters: string[]): string[] => parameters.filter(() => rng.chance(1, 3));
   const partitions = `partition-num=${pick([1, 2, 3], rng)}`;
   const extension = 'enable-tidb-extension=true';
@@ -128,7 +128,7 @@ function drawSink({ target }: ScenarioPlot, rng: Rng): string | null {
 function drawStreaming(rng: Rng): StreamingSpec {
   const { accounts, levels, rich, total, alike, ledger, auditTotal, auditAccounts } = VIEWS;
   const more = [rich, total, alike, ledger, auditTotal, auditAccounts].filter(() => rng.chance(1, 2));
-  return stream([accounts, levels, ...more], {
+  return streamingClusterSpec([accounts, levels, ...more], {
     ...{ scope: pick(COMMIT_SCOPES, rng), isolation: rng.chance(3, 4), barrierRpc: pick(BARRIER_RPCS, rng) },
     ...{ barrierIntervalUs: pick([250, 1_000], rng) * US_PER_MS, checkpointFrequency: pick([1, 1, 3], rng) },
     ...{ inFlightBarriers: pick([2, 10_000], rng), maxLagEpochs: pick([0, 0, 2], rng) },

@@ -1,6 +1,6 @@
 import type { Action } from '../../model/command.ts';
 import { captureProcess, type ProcessId } from '../../model/ids.ts';
-import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
+import { parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
 import { logUniformUs, pick } from '../chance.ts';
 import type { IncidentSite } from './site.ts';
 
@@ -32,7 +32,7 @@ function serviceLinks(place: IncidentSite): (readonly [ProcessId, ProcessId])[] 
   const targets = changefeeds.flatMap(({ sink }) => {
     if (sink === undefined) return recovery === null ? [] : 'r-store-101';
     const parsed = parseSinkUri(sink);
-    return (parsed.ok ? serverOf(parsed.value)?.id : undefined) ?? [];
+    return (parsed.ok ? sinkServerOf(parsed.value)?.id : undefined) ?? [];
   });
   const links: (readonly [ProcessId, ProcessId])[] = [
     [store, 'pd-1'],

@@ -51,7 +51,7 @@ export function drawIncident(scenario: ScenarioDoc, rng: Rng): readonly Scenario
 const DRAWS_MAX = 30;
 
 /** Draws a replacement for a script's operation on a Region, or for a fault and its end. Empty for any other command. */
-export function drawReplacement(
+export function drawReplacementCommands(
   unit: readonly ScenarioCommand[],
   scenario: ScenarioDoc,
   rng: Rng,

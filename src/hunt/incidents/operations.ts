@@ -2,7 +2,7 @@ import { DDL_OPS } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import { captureProcess } from '../../model/ids.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
-import { firstBank, readersOf } from '../../scenario/workloads/traits.ts';
+import { firstBank, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { logUniformUs, pick } from '../chance.ts';
 import type { IncidentSite } from './site.ts';
 
@@ -109,7 +109,7 @@ function ofTables(place: IncidentSite): Operation[] {
 }
 
 function ofReaders({ scenario, rng }: IncidentSite): Operation[] {
-  return readersOf(scenario).flatMap(({ id: reader }) =>
+  return readWorkloadsOf(scenario).flatMap(({ id: reader }) =>
     [0, logUniformUs(250, 6, rng)].map((stalenessUs): Operation => [
       { do: 'setReads', reader, replicaRead: pick(REPLICA_READS, rng), stalenessUs },
     ]),

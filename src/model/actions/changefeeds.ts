@@ -5,7 +5,7 @@ import {
   choiceParam,
   momentParam,
   optional,
-  orTso,
+  alsoAcceptingTso,
   param,
   rangeParam,
 } from './declaration.ts';
@@ -23,7 +23,7 @@ const FILTER = optional(
   ),
 );
 
-const TARGET = orTso(
+const TARGET = alsoAcceptingTso(
   optional(
     rangeParam(
       'duration',
@@ -43,7 +43,7 @@ export const CHANGEFEED_ACTIONS = {
       endKey: optional(
         param('boundary', 'first key behind the range; the end of the key space when omitted'),
       ),
-      startTs: orTso(
+      startTs: alsoAcceptingTso(
         optional(
           momentParam(
             ['now', 'beginning', 'backup'],
@@ -75,7 +75,7 @@ export const CHANGEFEED_ACTIONS = {
     words: 'Let a stopped changefeed go on from its checkpoint.',
     params: {
       changefeed: CHANGEFEED,
-      overwriteCheckpointTs: orTso(
+      overwriteCheckpointTs: alsoAcceptingTso(
         optional(
           momentParam(
             ['now'],

@@ -1,4 +1,4 @@
-import type { WireTs } from '../wire-time.ts';
+import type { RealTsoText } from '../wire-time.ts';
 import type { ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { ActionStatement } from './index.ts';
 
@@ -94,7 +94,7 @@ export function momentParam<const Choice extends string>(
   return { ...base, type: 'moment', words, choices };
 }
 
-export function orTso<P extends Param>(given: P): P & { readonly tso: true } {
+export function alsoAcceptingTso<P extends Param>(given: P): P & { readonly tso: true } {
   return { ...given, tso: true };
 }
 
@@ -113,7 +113,7 @@ type ValueOf<P extends Param> = P['type'] extends 'choice'
     ? P['choices'][number] | number
     : ValueTypes[P['type']];
 
-type TsoOf<P extends Param> = P extends { readonly tso: true } ? WireTs : never;
+type TsoOf<P extends Param> = P extends { readonly tso: true } ? RealTsoText : never;
 
 type OptionalIn<P extends Params> = {
   [Field in keyof P]: P[Field]['optional'] extends true ? Field : never;

@@ -1,6 +1,6 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
-import type { ConsoleAnswer, Failure } from '../words/clients.ts';
+import type { ConsoleAnswer, ClientFailure } from '../words/clients.ts';
 
 export type ClientOp = 'put' | 'get' | 'delete' | 'cas';
 
@@ -42,7 +42,7 @@ export type RawEvent =
       regionCount: number;
       latencyUs: number;
     }
-  | { kind: 'client.scan-failed'; client: ProcessId; request: number; error: Failure }
+  | { kind: 'client.scan-failed'; client: ProcessId; request: number; error: ClientFailure }
   /**
    * An operation succeeded. For put and delete, `ts` is the version written. For get, `value` is what was read (null if absent). For `cas`,
    * `value` is what the key held, and `ts` is 0 if the comparison failed and nothing was written.
@@ -64,7 +64,7 @@ export type RawEvent =
       request: number;
       op: ClientOp;
       key: string;
-      error: Failure;
+      error: ClientFailure;
     }
   /** The answer never came: the write may or may not have happened (docs/protocols/raw-writes.md#lost-answers). */
   | {
@@ -73,12 +73,12 @@ export type RawEvent =
       request: number;
       op: ClientOp;
       key: string;
-      error: Failure;
+      error: ClientFailure;
     }
   /** The answer that the console shows for a typed operation. Traced after the event that ends the operation. */
   | { kind: 'client.answered'; client: ProcessId; request: number; typed: string; answer: ConsoleAnswer }
   /** A retry after a Region error; part of the same request. */
-  | { kind: 'client.retried'; client: ProcessId; request: number; error: Failure; attempt: number }
+  | { kind: 'client.retried'; client: ProcessId; request: number; error: ClientFailure; attempt: number }
   /** Every operation of the workload ended; `ts` is a TSO taken afterwards. */
   | { kind: 'workload.finished'; client: ProcessId; workload: string; ts: Ts }
   /** The YCSB workload has loaded each record once, and starts its mix of operations. */

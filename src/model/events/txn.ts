@@ -1,7 +1,7 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
 import type { CommitProtocol, TxnMode } from '../txn.ts';
-import type { Failure, TxnPurpose } from '../words/clients.ts';
+import type { ClientFailure, TxnPurpose } from '../words/clients.ts';
 
 /** The position in the Raft log at which a transaction's command was proposed. `request` is the sender's request id. */
 type TxnProposal = {
@@ -63,9 +63,9 @@ export type TxnEvent =
       protocol: CommitProtocol;
     }
   /** A transaction aborted, and certainly has no effect. The client may retry with a new transaction. */
-  | { kind: 'txn.aborted'; client: ProcessId; request: number; startTs: Ts; error: Failure }
+  | { kind: 'txn.aborted'; client: ProcessId; request: number; startTs: Ts; error: ClientFailure }
   /** No answer came, so the transaction may or may not be committed. */
-  | { kind: 'txn.unknown'; client: ProcessId; request: number; startTs: Ts; error: Failure }
+  | { kind: 'txn.unknown'; client: ProcessId; request: number; startTs: Ts; error: ClientFailure }
   /** A request ran into another transaction's lock; `error` is the store's answer. */
   | { kind: 'txn.blocked'; client: ProcessId; request: number; key: string; lockTs: Ts; error: string }
   /** A client learned the outcome of a lock's transaction: its commit ts, or TS_ZERO if it was rolled back. */

@@ -72,7 +72,7 @@ export function isRuleSatisfied({ rule, replicas, wrongRole }: RuleFit<Replica>)
 }
 
 /** True if every rule is satisfied and no replica is left over. */
-export function isSatisfied({ fits, orphans }: RegionFit<Replica>): boolean {
+export function areAllRulesSatisfied({ fits, orphans }: RegionFit<Replica>): boolean {
   return fits.length > 0 && fits.every(isRuleSatisfied) && orphans.length === 0;
 }
 
@@ -84,7 +84,7 @@ export function ruleFitOf<R extends Replica>({ fits }: RegionFit<R>, replica: R)
  * True if the Region fits its rules no worse with `to` in place of `from`. Balancing checks this before it moves a replica to another
  * store, or the leadership to another replica.
  */
-export function mayReplace<R extends Replica>(fit: RegionFit<R>, from: R, to: Labelled): boolean {
+export function mayReplaceReplica<R extends Replica>(fit: RegionFit<R>, from: R, to: Labelled): boolean {
   const own = ruleFitOf(fit, from);
   if (own === undefined) return false;
   const { role, constraints, locationLabels } = own.rule;

@@ -34,7 +34,7 @@ export function isTiFlash(store: Labelled): boolean {
  * True for a special-use store, to which neither repair nor balancing sends replicas (pd: pkg/schedule/filter/filters.go,
  * NewSpecialUseFilter).
  */
-export function isSpecialUse(store: Labelled): boolean {
+export function isSpecialUseStore(store: Labelled): boolean {
   return ['reserved', 'hotRegion'].includes(labelOf(store, 'specialUse'));
 }
 

@@ -1,11 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { placeRegion, storesToAdd } from './choose.ts';
 import type { Replica } from './fit.ts';
-import { fitRegion, isSatisfied, mayReplace } from './fit.ts';
+import { fitRegion, areAllRulesSatisfied, mayReplaceReplica } from './fit.ts';
 import type { LabelConstraint } from './labels.ts';
 import { distinctScore, isolationScore, meetsConstraints, parseLabels } from './labels.ts';
 import type { PlacementRule } from './rules.ts';
-import { buildRuleList, defaultRule, leaderZoneRules, ruleBoundsIn, ruleName, rulesFor } from './rules.ts';
+import {
+  buildRuleList,
+  defaultRule,
+  leaderZoneRules,
+  ruleBoundsIn,
+  ruleName,
+  rulesForRange,
+} from './rules.ts';
 
 const LEVELS = ['zone', 'host'];
 
@@ -62,7 +69,7 @@ describe('the rules of a range', () => {
     rule('default'),
   ];
   const of = (list: ReturnType<typeof buildRuleList>, startKey: string, endKey: string) =>
-    rulesFor(list, { startKey, endKey }).map(ruleName).join(' ');
+    rulesForRange(list, { startKey, endKey }).map(ruleName).join(' ');
 
   it('are in the order of groups and indexes, less what is overridden', () => {
     const list = buildRuleList(rules);
@@ -110,13 +117,13 @@ describe('a fit', () => {
       [rule('any'), rule('a', { constraints: inZone('a') })],
     );
     expect(fit.fits.map(({ replicas }) => names(replicas))).toEqual(['b1', 'a1']);
-    expect(isSatisfied(fit)).toBe(true);
+    expect(areAllRulesSatisfied(fit)).toBe(true);
   });
 
   it('allows a move that isolates no worse', () => {
     const from = at('a1');
     const fit = fitRegion([from, at('b1'), at('c1')], [three]);
-    expect([at('a2'), at('d1'), at('b2')].map((to) => mayReplace(fit, from, to))).toEqual([
+    expect([at('a2'), at('d1'), at('b2')].map((to) => mayReplaceReplica(fit, from, to))).toEqual([
       true,
       true,
       false,

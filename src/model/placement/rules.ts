@@ -45,15 +45,18 @@ export interface RuleGroup {
 }
 
 /** The key space in ascending ranges, each with the placement rules that apply to it, in their order. The first range begins at `''`. */
-export type RuleList = readonly { readonly startKey: string; readonly rules: readonly PlacementRule[] }[];
+export type RulesByKeyRange = readonly {
+  readonly startKey: string;
+  readonly rules: readonly PlacementRule[];
+}[];
 
-export function groupOf(rule: PlacementRule): string {
+export function ruleGroupOf(rule: PlacementRule): string {
   return rule.group ?? 'pd';
 }
 
 /** Returns a rule's name as PD writes it, such as `pd/default`. */
 export function ruleName(rule: PlacementRule): string {
-  return `${groupOf(rule)}/${rule.id}`;
+  return `${ruleGroupOf(rule)}/${rule.id}`;
 }
 
 /** The rule that PD makes of max-replicas, location-labels and isolation-level. */
@@ -94,13 +97,16 @@ export function leaderZoneRules(
 }
 
 /** Sorts rules by group and index, cuts the key space at their bounds and drops what is overridden (pd: pkg/schedule/placement/rule_list.go). */
-export function buildRuleList(rules: readonly PlacementRule[], groups: readonly RuleGroup[] = []): RuleList {
+export function buildRuleList(
+  rules: readonly PlacementRule[],
+  groups: readonly RuleGroup[] = [],
+): RulesByKeyRange {
   const byId = new Map(groups.map((group) => [group.id, group]));
-  const groupIndex = (rule: PlacementRule): number => byId.get(groupOf(rule))?.index ?? 0;
+  const groupIndex = (rule: PlacementRule): number => byId.get(ruleGroupOf(rule))?.index ?? 0;
   const sorted = rules.toSorted(
     (a, b) =>
       groupIndex(a) - groupIndex(b) ||
-      compareStrings(groupOf(a), groupOf(b)) ||
+      compareStrings(ruleGroupOf(a), ruleGroupOf(b)) ||
       (a.index ?? 0) - (b.index ?? 0) ||
       compareStrings(a.id, b.id),
   );
@@ -110,10 +116,10 @@ export function buildRuleList(rules: readonly PlacementRule[], groups: readonly 
     .map((startKey) => ({ startKey, rules: [] as PlacementRule[] }));
   for (const rule of sorted) {
     const { startKey = '', endKey = '' } = rule;
-    const group = groupOf(rule);
+    const group = ruleGroupOf(rule);
     const overridesGroups = byId.get(group)?.override === true;
     const stays = (earlier: PlacementRule): boolean =>
-      groupOf(earlier) === group ? rule.override !== true : !overridesGroups;
+      ruleGroupOf(earlier) === group ? rule.override !== true : !overridesGroups;
     for (let at = indexOf(list, startKey); ; at++) {
       const range = list[at];
       if (range === undefined || (endKey !== '' && range.startKey >= endKey)) break;
@@ -124,14 +130,14 @@ export function buildRuleList(rules: readonly PlacementRule[], groups: readonly 
 }
 
 /** Returns the rules that apply to a Region's range; none if the range crosses a rule's boundary, where PD must split it first. */
-export function rulesFor(list: RuleList, range: KeyRange): readonly PlacementRule[] {
+export function rulesForRange(list: RulesByKeyRange, range: KeyRange): readonly PlacementRule[] {
   const at = indexOf(list, range.startKey);
   const next = list[at + 1];
   return next !== undefined && isBeforeEnd(next.startKey, range) ? [] : (list[at]?.rules ?? []);
 }
 
 /** Returns the start and end keys of placement rules that lie inside a key range. */
-export function ruleBoundsIn(list: RuleList, range: KeyRange): string[] {
+export function ruleBoundsIn(list: RulesByKeyRange, range: KeyRange): string[] {
   const bounds: string[] = [];
   for (let at = indexOf(list, range.startKey) + 1; ; at++) {
     const key = list[at]?.startKey;
@@ -158,7 +164,7 @@ function isBeforeEnd(key: string, { endKey }: KeyRange): boolean {
 }
 
 /** Returns the index of the range in `list` that holds `key`. */
-function indexOf(list: RuleList, key: string): number {
+function indexOf(list: RulesByKeyRange, key: string): number {
   let [low, high] = [0, list.length - 1];
   while (low < high) {
     const middle = (low + high + 1) >> 1;

@@ -67,7 +67,7 @@ function reserveGib({ capacityMib }: Disk, { lowSpaceRatio }: ScoreSettings): nu
 }
 
 /** True if the disk is so full that PD's v2 Region score is dominated by free space, and each move changes it by far more than PD tolerates. */
-export function isInReserve(disk: Disk, settings: ScoreSettings): boolean {
+export function isDiskNearlyFull(disk: Disk, settings: ScoreSettings): boolean {
   return settings.scoreFormula === 'v2' && disk.availableMib / GIB <= reserveGib(disk, settings);
 }
 

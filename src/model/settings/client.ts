@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { interval, wholeSetting } from './setting.ts';
+import { interval, integerSetting } from './setting.ts';
 
 /** Timeouts and retries of whoever calls the cluster: workloads, captures and tools. */
 export const CLIENT = {
@@ -20,5 +20,5 @@ export const CLIENT = {
    * s for a broken call. It also divides the second between probes of an unreachable store, and the 10 min after which a route
    * with such a store expires.
    */
-  backoffRate: wholeSetting(1, 1_000, 1, 10),
+  backoffRate: integerSetting(1, 1_000, 1, 10),
 };

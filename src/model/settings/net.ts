@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, interval, time, wholeSetting } from './setting.ts';
+import { bytes, interval, time, integerSetting } from './setting.ts';
 
 /** The network between all processes. */
 export const NET = {
@@ -41,5 +41,5 @@ export const NET = {
    * How many messages may wait on one connection, behind a cut or for the handshake. One more loses them all and breaks the
    * connection, so with 0 even the shortest cut does. Modelled: it stands for the buffers of a sender and its socket.
    */
-  backlogMessages: wholeSetting(0, 65_536, 8_192),
+  backlogMessages: integerSetting(0, 65_536, 8_192),
 };

@@ -39,7 +39,7 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
 }
 
 /** Returns the bounds of a PD option in µs; null if the option is not a duration. */
-export function timeRangeOf(option: PdOption): { readonly min: number; readonly max: number } | null {
+export function pdOptionTimeBounds(option: PdOption): { readonly min: number; readonly max: number } | null {
   const { kind } = PD[OPTIONS[option][0]];
   return kind.type === 'time' ? kind : null;
 }

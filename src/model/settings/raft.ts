@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, flag, MIB, interval, ticks, time, wholeSetting } from './setting.ts';
+import { bytes, count, flag, MIB, interval, ticks, time, integerSetting } from './setting.ts';
 
 /** The Raft group of each Region, in TiKV. */
 export const RAFT = {
@@ -43,7 +43,7 @@ export const RAFT = {
    * Entries that a leader may apply when a quorum has them on disk and its own disk does not yet. TiKV:
    * `raftstore.max-apply-unpersisted-log-limit`.
    */
-  maxApplyUnpersisted: wholeSetting(0, 1_000_000, 1_024),
+  maxApplyUnpersisted: integerSetting(0, 1_000_000, 1_024),
   /** Entries that a follower may lag behind and still be handed the leadership. TiKV: `raftstore.leader-transfer-max-log-lag`. */
   leaderTransferMaxLogLag: count(128),
   /** Has no effect, as in TiKV: nothing has read `raftstore.raft-reject-transfer-leader-duration` since tikv#6539. */

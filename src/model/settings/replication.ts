@@ -1,5 +1,5 @@
 import { US_PER_S } from '../time.ts';
-import { flag, oneOf, interval, time, wholeSetting } from './setting.ts';
+import { flag, oneOf, interval, time, integerSetting } from './setting.ts';
 
 /**
  * How a Region's log travels between zones (docs/protocols/follower-replication.md). TiKV has only the mode `leader`. The
@@ -66,5 +66,5 @@ export const REPLICATION = {
   /**
    * What a cloud provider bills for a gigabyte between zones, in US cents. The default is 1 on the way out and 1 on the way in.
    */
-  centsPerGb: wholeSetting(0, 1_000, 2),
+  centsPerGb: integerSetting(0, 1_000, 2),
 };

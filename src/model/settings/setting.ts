@@ -44,13 +44,18 @@ export const longDuration = (real: number, watchable = real): Setting<number> =>
   ...{ kind: { type: 'time', min: US_PER_MS, max: DAY_US }, real, watchable },
 });
 
-export const wholeSetting = (min: number, max: number, real: number, watchable = real): Setting<number> => ({
+export const integerSetting = (
+  min: number,
+  max: number,
+  real: number,
+  watchable = real,
+): Setting<number> => ({
   ...{ kind: { type: 'whole', min, max }, real, watchable },
 });
 
-export const ticks = (real: number, watchable = real) => wholeSetting(1, 1_000, real, watchable);
-export const count = (real: number, watchable = real) => wholeSetting(1, 1_000_000, real, watchable);
-export const bytes = (real: number, watchable = real) => wholeSetting(1, TIB, real, watchable);
+export const ticks = (real: number, watchable = real) => integerSetting(1, 1_000, real, watchable);
+export const count = (real: number, watchable = real) => integerSetting(1, 1_000_000, real, watchable);
+export const bytes = (real: number, watchable = real) => integerSetting(1, TIB, real, watchable);
 
 export const flag = (real: boolean, watchable = real): Setting<boolean> => ({
   ...{ kind: { type: 'flag' }, real, watchable },
@@ -61,7 +66,7 @@ export const oneOf = <const T extends string>(of: readonly T[], real: NoInfer<T>
 });
 
 /** Declares a setting that is a subset of `of`, with each value at most once. */
-export const someOf = <const T extends string>(
+export const subsetSetting = <const T extends string>(
   of: readonly T[],
   real: readonly NoInfer<T>[],
 ): Setting<readonly T[]> => ({ ...{ kind: { type: 'some', of }, real, watchable: real } });

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, longDuration, MIB, interval, time, wholeSetting } from './setting.ts';
+import { bytes, count, longDuration, MIB, interval, time, integerSetting } from './setting.ts';
 
 /** A TiKV store: what its work costs, splits and merges, snapshots, and its reports to PD. */
 export const STORE = {
@@ -66,7 +66,7 @@ export const STORE = {
   /** A disk write that takes longer than this raises the store's slow score. TiKV: `raftstore.inspect-interval`. */
   slowWriteUs: time(100 * US_PER_MS),
   /** The size above which a Region asks for a split; 0: no splits by size. TiKV: `coprocessor.region-split-size`. */
-  regionSplitBytes: wholeSetting(0, 1_099_511_627_776, 256 * MIB),
+  regionSplitBytes: integerSetting(0, 1_099_511_627_776, 256 * MIB),
   /**
    * How often a store asks PD for the safe point of garbage collection. TiKV: `POLL_SAFE_POINT_INTERVAL`
    * (tikv: src/server/gc_worker/gc_manager.rs).

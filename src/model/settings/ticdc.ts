@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, longDuration, MIB, oneOf, interval, time, wholeSetting } from './setting.ts';
+import { bytes, count, longDuration, MIB, oneOf, interval, time, integerSetting } from './setting.ts';
 
 /** The captures of TiCDC and TiKV-CDC: their sessions, their owner, and the path of a change to its sink. */
 export const TICDC = {
@@ -47,7 +47,7 @@ export const TICDC = {
   /** How often a sink flushes what it has gathered. TiKV-CDC: the sink's tick. */
   sinkTickUs: interval(500 * US_PER_MS, 100 * US_PER_MS),
   /** Workers that write raw keys to the downstream cluster at once. TiKV-CDC: `concurrency`, in the sink's URI. */
-  sinkWorkers: wholeSetting(1, 256, 4),
+  sinkWorkers: integerSetting(1, 256, 4),
   /** The most entries in one batch to the downstream cluster or to a queue. TiKV-CDC: a bound of the TiKV sink. */
   sinkBatchEntries: count(4_096),
   /** The most bytes in one batch to the downstream cluster. TiKV-CDC: a bound of the TiKV sink. */

@@ -1,9 +1,9 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { qualifiedTableName } from '../catalogue.ts';
-import { ACCOUNTS, INITIAL_COLUMNS } from '../table-row.ts';
+import { ACCOUNTS_TABLE, INITIAL_COLUMNS } from '../table-row.ts';
 import type { SqlError } from '../words/streaming.ts';
-import { databaseOf, FEED_SOURCE_NAME, STREAM_LIMITS } from './spec.ts';
+import { databaseOfView, FEED_SOURCE_NAME, STREAM_LIMITS } from './spec.ts';
 import type { ViewName, ViewSpec } from './spec.ts';
 import { parseSelect, parseViewName, SqlRejection, catchSqlRejection } from './sql.ts';
 import type { Comparison, Select } from './sql.ts';
@@ -38,10 +38,10 @@ export interface ViewDefinition extends ViewSpec {
 
 /** Returns the plan of a table: the changefeed's rows unchanged, with the initial columns of the upstream table `source`. */
 function tablePlan(source: string): Plan {
-  const isAccounts = source === ACCOUNTS.name;
+  const isAccounts = source === ACCOUNTS_TABLE.name;
   const columns: readonly Column[] = [
     { name: 'id', type: 'int' },
-    ...(isAccounts ? ACCOUNTS.columns : INITIAL_COLUMNS),
+    ...(isAccounts ? ACCOUNTS_TABLE.columns : INITIAL_COLUMNS),
   ];
   const plan = {
     inputs: [FEED_SOURCE_NAME],
@@ -56,8 +56,8 @@ function tablePlan(source: string): Plan {
 
 /** Returns the upstream table that `feed` or `feed.journal` refers to; null for any other name. */
 export function upstreamTableNamed(view: ViewName): string | null {
-  if (view === FEED_SOURCE_NAME) return ACCOUNTS.name;
-  return databaseOf(view) === FEED_SOURCE_NAME
+  if (view === FEED_SOURCE_NAME) return ACCOUNTS_TABLE.name;
+  return databaseOfView(view) === FEED_SOURCE_NAME
     ? qualifiedTableName(view.slice(FEED_SOURCE_NAME.length + 1))
     : null;
 }
@@ -79,20 +79,20 @@ export function defineView(
     return fail(['sql.exists', name]);
   if (others.length >= STREAM_LIMITS.views) return fail(['sql.views-max', STREAM_LIMITS.views]);
   if (spec.node > nodes) return fail(['sql.no-node', spec.node, nodes]);
-  const select = parseSelect(spec.sql, databaseOf(name));
+  const select = parseSelect(spec.sql, databaseOfView(name));
   if (!select.ok) return select;
   const { from, items, on, where, groupBy } = select.value;
   const first = from[0]?.view ?? '';
   const source = others.some((other) => other.name === first) ? null : upstreamTableNamed(first);
   const isTable = source !== null && [items, on, where, groupBy].every((part) => part.length === 0);
-  const plan = isTable ? ok(tablePlan(source)) : planOf(select.value, others);
+  const plan = isTable ? ok(tablePlan(source)) : planSelect(select.value, others);
   if (!plan.ok) return plan;
   const names = plan.value.columns.map((column) => column.name);
   const twice = names.find((each, i) => names.indexOf(each) < i);
   return twice === undefined ? ok({ ...spec, name, plan: plan.value }) : fail(['sql.column-twice', twice]);
 }
 
-export function planOf(select: Select, views: readonly ViewDefinition[]): Result<Plan, SqlError> {
+export function planSelect(select: Select, views: readonly ViewDefinition[]): Result<Plan, SqlError> {
   return catchSqlRejection(() => {
     const inputs = select.from.map(({ view, alias }) => ({ alias, ...planNamed(view, views) }));
     const paths = inputs.reduce((sum, input) => sum + input.paths, 0);

@@ -153,16 +153,16 @@ export const STREAM_LIMITS = {
 export const FEED_SOURCE_NAME = 'feed';
 export const DEFAULT_DATABASE = 'bank';
 
-export function databaseOf(view: ViewName): string {
+export function databaseOfView(view: ViewName): string {
   const point = view.indexOf('.');
   return point < 0 ? DEFAULT_DATABASE : view.slice(0, point);
 }
 
-export const metaOf = (stream: string): ProcessId => `${stream}-meta`;
-export const frontendOf = (stream: string): ProcessId => `${stream}-frontend`;
-export const storageOf = (stream: string): ProcessId => `${stream}-s3`;
-export const nodeOf = (stream: string, node: number): ProcessId => `${stream}-compute-${node}`;
+export const metaProcessOf = (stream: string): ProcessId => `${stream}-meta`;
+export const frontendProcessOf = (stream: string): ProcessId => `${stream}-frontend`;
+export const storageProcessOf = (stream: string): ProcessId => `${stream}-s3`;
+export const computeProcessOf = (stream: string, node: number): ProcessId => `${stream}-compute-${node}`;
 
-export function nodesOf({ id, computeNodes }: StreamingSpec): ProcessId[] {
-  return Array.from({ length: computeNodes }, (_, i) => nodeOf(id, i + 1));
+export function computeProcessesOf({ id, computeNodes }: StreamingSpec): ProcessId[] {
+  return Array.from({ length: computeNodes }, (_, i) => computeProcessOf(id, i + 1));
 }

@@ -3,7 +3,7 @@ import { fail, ok } from '../../base/result.ts';
 import { parseDuration, US_PER_MS } from '../time.ts';
 import type { SqlError } from '../words/streaming.ts';
 import {
-  databaseOf,
+  databaseOfView,
   DEFAULT_DATABASE,
   DEFAULT_VIEW,
   FEED_SOURCE_NAME,
@@ -179,7 +179,7 @@ class Parser {
     }
     this.expect('as');
     const start = this.offset;
-    this.select(databaseOf(name));
+    this.select(databaseOfView(name));
     return { name, sql: this.text.slice(start, this.offset).trim(), ...options };
   }
 

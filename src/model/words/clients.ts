@@ -71,14 +71,14 @@ export type AnswerSentences = {
   /** The console's answer to a commit. `protocol` is null for a transaction that had nothing to write. */
   'answer.txn-committed': [commitTs: Ts, protocol: CommitProtocol | null];
   'answer.txn-rolled-back': [];
-  'answer.txn-failed': [error: Failure];
+  'answer.txn-failed': [error: ClientFailure];
   'answer.txn-skipped': [txn: string];
-  'answer.failed': [error: Failure];
-  'answer.unknown': [error: Failure];
+  'answer.failed': [error: ClientFailure];
+  'answer.unknown': [error: ClientFailure];
   'answer.all-written': [keys: number, regions: number];
   'answer.all-read': [found: readonly RowStatement[], more: number];
-  'answer.some-failed': [done: number, keys: number, error: Failure];
-  'answer.some-unknown': [done: number, keys: number, error: Failure];
+  'answer.some-failed': [done: number, keys: number, error: ClientFailure];
+  'answer.some-unknown': [done: number, keys: number, error: ClientFailure];
   'answer.scanned': [keys: number, regions: number, found: readonly RowStatement[], more: number];
 };
 
@@ -105,7 +105,7 @@ export type PurposeSentences = {
 
 export type VersionStatement = StatementOf<VersionSentences>;
 export type BusyReason = StatementOf<BusySentences>;
-export type Failure = StatementOf<FailureSentences>;
+export type ClientFailure = StatementOf<FailureSentences>;
 export type RowStatement = StatementOf<RowSentences>;
 export type ConsoleAnswer = StatementOf<AnswerSentences>;
 export type TxnPurpose = StatementOf<PurposeSentences>;
@@ -134,7 +134,7 @@ export const COMMIT_PROTOCOL_TEXT: Readonly<Record<CommitProtocol, string>> = {
  * Returns the English console answers that mention a key's version, formatted with `spell`. The command line prints a version as a number,
  * and the page like any other timestamp.
  */
-export function versionWords(spell: (ts: Ts) => string) {
+export function versionAnswerWords(spell: (ts: Ts) => string) {
   return {
     'answer.written': (ts) => `ok, version ${spell(ts)}`,
     'answer.read': (value, ts) => `${JSON.stringify(value)}, version ${spell(ts)}`,
@@ -192,7 +192,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'busy.no-timestamps': (why) => `TsoBatchUsedUp: ${why}`,
   'busy.clock-not-set': 'the clock is not set yet',
 
-  ...versionWords(String),
+  ...versionAnswerWords(String),
   'answer.served': (value, readTs, store, way) =>
     `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${READ_METHOD_TEXT[way]}`,
   'answer.not-swapped': (value) =>

@@ -1,5 +1,5 @@
 import type { ClusterName } from '../ids.ts';
-import { serverKind } from '../servers.ts';
+import { serverTraitsOf } from '../servers.ts';
 import type { ProcessKind } from '../servers.ts';
 import type { SentencesOf } from './statement.ts';
 
@@ -209,7 +209,7 @@ const LABELS = {
   zone: 'zone',
 };
 
-export type Label = keyof typeof LABELS;
+export type InspectorLabelId = keyof typeof LABELS;
 
 /** Why a follower gets entries from the leader itself, although follower replication is on. */
 const NO_RELAY = {
@@ -230,10 +230,10 @@ const range = (from: number, to: number): string => (from === to ? `${from}` : `
  * reword it.
  */
 export const inspectionWords = {
-  'inspect.label': (id: Label) => LABELS[id],
+  'inspect.label': (id: InspectorLabelId) => LABELS[id],
   'inspect.verbatim': (text: string) => text,
   'inspect.process': (kind: ProcessKind, cluster: ClusterName, health: string) =>
-    `${serverKind(kind).name}, ${serverKind(kind).apart === true ? 'outside of the TiKV clusters' : `${cluster} cluster`}, ${health}`,
+    `${serverTraitsOf(kind).name}, ${serverTraitsOf(kind).apart === true ? 'outside of the TiKV clusters' : `${cluster} cluster`}, ${health}`,
   'inspect.lane': (waiting: number, held: number) =>
     `${waiting} waiting${held === 0 ? '' : `, ${held} of them held by a fault`}`,
   'inspect.clock-offset': (time: string, isAhead: boolean) => `${time} ${isAhead ? 'ahead' : 'behind'}`,

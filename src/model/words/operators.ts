@@ -90,8 +90,8 @@ export type CancelSentences = {
 /** Describes a PD operator: one that a user requested, or one that PD created itself. */
 export type OperatorStatement = StatementOf<OperatorSentences> | ActionStatement;
 /** A store's reason for refusing a step of a PD operator. */
-export type StepFailure = StatementOf<CancelSentences>;
-export type CancelStatement = StepFailure | RefusalStatement;
+export type OperatorStepFailure = StatementOf<CancelSentences>;
+export type CancelStatement = OperatorStepFailure | RefusalStatement;
 
 export const operatorWords: WordsFor<OperatorSentences> = {
   'operator.balance-leaders': (region, from, to) =>

@@ -1,6 +1,6 @@
 import type { ActionStatement } from '../actions/index.ts';
 import type { RegionId } from '../ids.ts';
-import type { ReaderFigure } from '../outcome.ts';
+import type { ReadClientMetric } from '../outcome.ts';
 import { countWithNoun, formatCount, kilobytes, formatRoundedMs, spellCount } from './amounts.ts';
 import type { CauseStatement } from './causes.ts';
 import type { CaveatStatement } from './caveats.ts';
@@ -27,9 +27,9 @@ export type DeliveryName = StatementOf<NameSentences>;
 
 /** Clauses that compare a read client's metric in two runs. `figure` is the value in the run that is described first. */
 type ReaderSentences = {
-  [Figure in ReaderFigure as `effect.${Figure}`]: [reader: string, figure: number, other: number];
+  [Figure in ReadClientMetric as `effect.${Figure}`]: [reader: string, figure: number, other: number];
 };
-export type ReaderClause = StatementOf<ReaderSentences>;
+export type ReadEffectClause = StatementOf<ReaderSentences>;
 
 /** The Regions that a sentence names: their ids, or for a sampled cluster only the number of real Regions that they represent. */
 export type NamedRegions = readonly RegionId[] | number;

@@ -2,15 +2,15 @@
  * A note on a trade-off chart or one of its points. It is not one of the engine's usual messages (`Statement`), since that union is as
  * large as TypeScript allows.
  */
-export interface PointNote {
-  readonly is: keyof typeof pointWords;
+export interface TradeOffRemark {
+  readonly is: keyof typeof tradeOffRemarkWords;
   readonly about: string;
 }
 
 /** Names the checkpoint of the changefeed or view `id`, or the recovery point if `id` is ''. */
 const progressOf = (id: string) => (id === '' ? 'The recovery point' : `The checkpoint of ${id}`);
 
-export const pointWords = {
+export const tradeOffRemarkWords = {
   violated: (checks: string): string => `A guarantee is broken: ${checks}.`,
   crashed: (error: string): string => `The run did not finish: ${error}.`,
   defaultDelay: (value: string): string =>

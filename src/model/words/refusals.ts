@@ -1,6 +1,6 @@
 import type { ZoneId, ChangefeedId, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { SimTime } from '../time.ts';
-import { formatMoment } from '../time.ts';
+import { formatTimeToMs } from '../time.ts';
 import type { OperatorStatement } from './operators.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 import type { SqlErrors, StreamRefusals } from './streaming.ts';
@@ -387,7 +387,7 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.argument': (problem) => problem,
   'no.history': 'a run without history cannot be changed',
   'no.moment': (action, at, untilUs) =>
-    `${action} at ${formatMoment(at)}: the run lasts from 0 to ${formatMoment(untilUs)}`,
+    `${action} at ${formatTimeToMs(at)}: the run lasts from 0 to ${formatTimeToMs(untilUs)}`,
 
   'no.fault': (id) => `no fault ${JSON.stringify(id)} is active`,
   'no.talk': (from, to, through) =>

@@ -89,7 +89,7 @@ export type ViewHoldReason = StatementOf<ViewHolds>;
  * True if `each`, a list of views with their epochs, has only one entry. A sentence then needs other wording, since a lone “total 2999”
  * would read as the query's result.
  */
-export function isOneView(each: string): boolean {
+export function listsOneView(each: string): boolean {
   return !each.includes(', ');
 }
 
@@ -143,11 +143,11 @@ export const streamWords: WordsFor<StreamSentences> = {
   'read.global-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all views`,
   'read.created-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all finished views`,
   'read.involved-min': (epoch, each) =>
-    isOneView(each)
+    listsOneView(each)
       ? `epoch ${epoch}: the newest that the view has`
       : `epoch ${epoch}: the newest that all views of the query have (${each})`,
   'read.latest': (each) =>
-    isOneView(each)
+    listsOneView(each)
       ? 'the newest epoch of the view'
       : `the newest epoch of each view, which need not be one moment (${each})`,
   'read.monotone': (epoch, before) =>

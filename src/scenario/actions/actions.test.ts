@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ACTIONS, formatAction } from './index.ts';
-import { parseAction, parseTimed } from './parse-action.ts';
+import { parseAction, parseTimedCommand } from './parse-action.ts';
 import { RAW_ACTIONS, typedActionText } from '../../model/actions/raw.ts';
 
 describe('the catalogue', () => {
@@ -72,9 +72,9 @@ describe('action text', () => {
 
   test('has its moment anywhere', () => {
     const expected = { ok: true, value: { at: 5_000_000, action: { do: 'splitRegion', region: 3 } } };
-    expect(parseTimed('at=5s splitRegion region=3')).toEqual(expected);
-    expect(parseTimed('splitRegion region=3 at=5000ms')).toEqual(expected);
-    expect(parseTimed('at=5 splitRegion region=3')).toEqual(expected);
+    expect(parseTimedCommand('at=5s splitRegion region=3')).toEqual(expected);
+    expect(parseTimedCommand('splitRegion region=3 at=5000ms')).toEqual(expected);
+    expect(parseTimedCommand('at=5 splitRegion region=3')).toEqual(expected);
   });
 
   test.each([
@@ -106,7 +106,7 @@ describe('action text', () => {
     ['at=soon splitRegion region=3', 'at: expected a moment such as 5s or 300ms, at most 3600s, got "soon"'],
     ['at=2h splitRegion region=3', 'at: expected a moment such as 5s or 300ms, at most 3600s, got "2h"'],
   ])('%s', (text, line) => {
-    const parsed = parseTimed(text);
+    const parsed = parseTimedCommand(text);
     expect(parsed.ok ? 'accepted' : parsed.error).toBe(line);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseAction, parseTimed } from './parse-action.ts';
+import { parseAction, parseTimedCommand } from './parse-action.ts';
 
 test.each([
   [
@@ -37,7 +37,7 @@ test.each([
 ])('%s', (line, text) => {
   expect(parseAction(text).ok).toBe(true);
   expect(parseAction(line)).toEqual(parseAction(text));
-  expect(parseTimed(`at=8s ${line}`)).toEqual(parseTimed(`at=8s ${text}`));
+  expect(parseTimedCommand(`at=8s ${line}`)).toEqual(parseTimedCommand(`at=8s ${text}`));
 });
 
 test.each([

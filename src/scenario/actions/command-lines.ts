@@ -4,7 +4,7 @@ import { writesToTikv } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { logicalOf, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { tsOfWire, wireTs } from '../../model/wire-time.ts';
+import { parseRealTso, formatRealTso } from '../../model/wire-time.ts';
 
 /** Parses the command lines of the real disaster recovery tools into the fields of actions. */
 
@@ -33,9 +33,9 @@ const ignored: Flag = () => ok({});
 
 /** Parses a TSO in either form: sinks count from 2026 and write 18 digits, while reports and syncpoints count from the start of the run. */
 function readTso(digits: string): Result<Ts> {
-  const ts = digits.length <= 15 ? (Number(digits) as Ts) : tsOfWire(digits);
+  const ts = digits.length <= 15 ? (Number(digits) as Ts) : parseRealTso(digits);
   return ts === null
-    ? fail(`expected a TSO of this run, which starts at ${wireTs(TS_ZERO)}, got ${digits}`)
+    ? fail(`expected a TSO of this run, which starts at ${formatRealTso(TS_ZERO)}, got ${digits}`)
     : ok(ts);
 }
 
@@ -47,7 +47,7 @@ const tso =
     const ts = readTso(value);
     if (!ts.ok) return ts;
     const ms = physicalMs(ts.value);
-    return ok({ [field]: ms > 0 && logicalOf(ts.value) === 0 ? ms * US_PER_MS : wireTs(ts.value) });
+    return ok({ [field]: ms > 0 && logicalOf(ts.value) === 0 ? ms * US_PER_MS : formatRealTso(ts.value) });
   };
 
 /** Parses an optional TSO flag. Zero is the real flag's default, and means that none is given. */

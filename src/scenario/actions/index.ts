@@ -94,8 +94,8 @@ export function formatAction(action: DraftAction): string {
   return formatFields(action, Object.keys(ACTION_DECLARATIONS[action.do].params));
 }
 
-/** Formats a command as text that `parseTimed` accepts: `at=5s splitRegion region=3`. */
-export function formatTimed(command: TimedCommand): string {
+/** Formats a command as text that `parseTimedCommand` accepts: `at=5s splitRegion region=3`. */
+export function formatTimedCommand(command: TimedCommand): string {
   return `at=${formatSeconds(command.at)} ${formatAction(command.action)}`;
 }
 

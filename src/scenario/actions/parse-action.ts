@@ -49,7 +49,7 @@ function readAction(source: string): Result<Action> {
 }
 
 /** Parses a command such as `at=5s splitRegion region=3`. `at` may appear anywhere, and a bare number is seconds. */
-export function parseTimed(source: string): Result<TimedCommand> {
+export function parseTimedCommand(source: string): Result<TimedCommand> {
   return leniently(source, readTimed);
 }
 

@@ -3,22 +3,22 @@ import type { Action, ActionKind } from '../../model/command.ts';
 import { storageFolderOf } from '../../model/recovery.ts';
 import { splitRules } from '../../model/table-filter.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { tsOfWire } from '../../model/wire-time.ts';
+import { parseRealTso } from '../../model/wire-time.ts';
 import { LIMITS } from '../document/limits.ts';
 import {
-  boundary,
-  exactly,
+  keyBoundarySchema,
+  literalSchema,
   key,
-  matching,
+  patternSchema,
   name,
-  numberId,
+  numericIdSchema,
   oneOf,
-  scalar,
+  scalarSchema,
   sqlName,
   text,
   time,
-  typedKey,
-  whole,
+  typedKeySchema,
+  integerSchema,
   withFilterRuleCheck,
 } from '../document/schema-parts.ts';
 import type { Param, ValueKind, ValueTypes } from '../../model/actions/declaration.ts';
@@ -33,7 +33,7 @@ export const TTL_MAX_S = 1_000_000_000;
 const TEXT_OR_WHOLE = { anyOf: [{ type: 'string' }, { type: 'integer' }] };
 
 /** The schema of a list such as `a=1,b=2`. Keys contain no `=`, and neither keys nor values contain a comma. */
-const pairList = scalar(
+const pairList = scalarSchema(
   'keys and values such as a=1,b=2',
   (input) => {
     if (typeof input !== 'string' || input.length > LIMITS.textChars) return undefined;
@@ -42,15 +42,15 @@ const pairList = scalar(
   { type: 'string' },
 );
 
-const keyList = matching('keys such as a,b,c', /^[\x20-\x7e]*$/, LIMITS.textChars);
+const keyList = patternSchema('keys such as a,b,c', /^[\x20-\x7e]*$/, LIMITS.textChars);
 
-const sqlNames = matching(
+const sqlNames = patternSchema(
   'a name of a-z, 0-9 and _ that begins with a letter (at most 32 characters), or several such as a,b',
   /^[a-z][a-z0-9_]{0,31}(?:,[a-z][a-z0-9_]{0,31})*$/,
   LIMITS.textChars,
 );
 
-const seconds = scalar(
+const seconds = scalarSchema(
   'whole seconds such as 10s, at least 1s',
   (input) => {
     const us = typeof input === 'string' ? parseDuration(input) : null;
@@ -64,7 +64,7 @@ const seconds = scalar(
 const FAULT_PARAM_NAME = /^[a-z][A-Za-z0-9]*$/;
 const RESERVED = ['id', 'fault', 'at', 'do'];
 
-const faultParam = scalar<string | number>(
+const faultParam = scalarSchema<string | number>(
   `text of at most ${LIMITS.nameChars} characters or a whole number`,
   (input) => {
     if (typeof input === 'number')
@@ -88,8 +88,8 @@ const faultParams = v.pipe(
 );
 
 const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unknown, ValueTypes[V]> } = {
-  region: () => numberId,
-  store: () => numberId,
+  region: () => numericIdSchema,
+  store: () => numericIdSchema,
   process: () => name,
   az: () => name,
   name: () => name,
@@ -105,16 +105,16 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   sqlNames: () => sqlNames,
   filter: () => withFilterRuleCheck(text(), splitRules),
   key: () => key,
-  boundary: () => boundary,
-  typedKey: () => typedKey,
+  boundary: () => keyBoundarySchema,
+  typedKey: () => typedKeySchema,
   text: () => text(),
   pairs: () => pairList,
   keys: () => keyList,
   seconds: () => seconds,
-  number: ({ min, max }) => whole(min, max),
+  number: ({ min, max }) => integerSchema(min, max),
   duration: ({ min, max }) => time(min, max),
   moment: ({ choices }) =>
-    scalar<string | number>(
+    scalarSchema<string | number>(
       `${choices.join(', ')} or a moment such as 5s`,
       (input) => {
         const us = v.safeParse(time(US_PER_MS), input);
@@ -135,9 +135,9 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   faultParams: () => faultParams,
 };
 
-const tsoText = scalar(
+const tsoText = scalarSchema(
   'a timestamp as sinks write it',
-  (input) => (typeof input === 'string' && tsOfWire(input) !== null ? input : undefined),
+  (input) => (typeof input === 'string' && parseRealTso(input) !== null ? input : undefined),
   { type: 'string', pattern: '^\\d+$' },
 );
 
@@ -162,7 +162,7 @@ export function actionFieldSchemas(kind: ActionKind): v.ObjectEntries {
 }
 
 /** True if the action has this field and `value` is invalid for it. */
-export function isMalformed(kind: ActionKind, field: string, value: unknown): boolean {
+export function isActionFieldInvalid(kind: ActionKind, field: string, value: unknown): boolean {
   const schema = actionFieldSchemas(kind)[field];
   return schema !== undefined && !v.is(schema, value);
 }
@@ -172,7 +172,7 @@ export const ACTION_SCHEMAS: ReadonlyMap<string, v.GenericSchema<unknown, Action
 );
 
 function shapeOf(kind: ActionKind): v.GenericSchema<unknown, Action> {
-  return v.strictObject({ do: exactly(kind), ...actionFieldSchemas(kind) }) as v.GenericSchema<
+  return v.strictObject({ do: literalSchema(kind), ...actionFieldSchemas(kind) }) as v.GenericSchema<
     unknown,
     Action
   >;

@@ -7,10 +7,10 @@ import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { runsUpstream, writesRawKeys, writesRows } from '../workloads/traits.ts';
-import { moveToCity, hasCityNames } from './cities.ts';
+import { moveZoneToCity, hasCityNames } from './cities.ts';
 import { RECOVERY_ZONE } from './distances.ts';
-import { withFields, type EditResult, type EditRefusal, withCluster } from './refusal.ts';
-import { withCommands } from './renaming.ts';
+import { withFieldChanges, type EditResult, type EditRefusal, withClusterChanges } from './refusal.ts';
+import { replaceCommands } from './renaming.ts';
 
 export const TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
 export type Target = (typeof TARGETS)[number];
@@ -25,7 +25,7 @@ const NO_SYNCPOINTS = {
   syncpointRetentionUs: undefined,
 };
 
-export function targetOf({ sink = DEFAULT_SINK }: ChangefeedSpec): SinkKind {
+export function sinkKindOf({ sink = DEFAULT_SINK }: ChangefeedSpec): SinkKind {
   const spec = parseSinkUri(sink);
   return spec.ok ? spec.value.kind : 'blackhole';
 }
@@ -40,7 +40,7 @@ export function addChangefeed(scenario: ScenarioDoc): EditResult {
     scenario.commands.some((each) => 'changefeed' in each && each.changefeed === id);
   while (isTaken(`cf-${number}`)) number++;
   const id = `cf-${number}`;
-  const added = withCluster(scenario, {
+  const added = withClusterChanges(scenario, {
     captures: captures.length === 0 ? [{ az: clientZone }] : captures,
     changefeeds: [...changefeeds, { id, ...DEFAULT_CHANGEFEED, sink: 'blackhole://' }],
   });
@@ -54,7 +54,10 @@ export function removeChangefeed(scenario: ScenarioDoc, id: string): EditResult 
     'changefeed' in each && each.changefeed === id ? null : each,
   );
   const changefeeds = scenario.cluster.changefeeds.filter((changefeed) => changefeed.id !== id);
-  return withSecondCluster(withCluster(withCommands(scenario, commands), { changefeeds }), scenario);
+  return withSecondCluster(
+    withClusterChanges(replaceCommands(scenario, commands), { changefeeds }),
+    scenario,
+  );
 }
 
 /** Sets a changefeed's target. The protocol depends on the workload, because Canal-JSON and CSV carry only table rows. */
@@ -66,9 +69,9 @@ export function setTarget(scenario: ScenarioDoc, id: string, target: Target): Ed
     if (wholeTables && !writesOnlyRows(scenario)) return 'needs-tables';
     const others = changefeeds.filter((other) => other !== changefeed);
     const hasRedoElsewhere = recovery === null && others.some(({ redo }) => redo !== undefined);
-    if (target === 'tikv' && (hasRedoElsewhere || others.some((other) => targetOf(other) === 'tikv')))
+    if (target === 'tikv' && (hasRedoElsewhere || others.some((other) => sinkKindOf(other) === 'tikv')))
       return 'second-cluster-taken';
-    return withFields(changefeed, {
+    return withFieldChanges(changefeed, {
       sink: sinkUri(target, id, writesOnlyRows(scenario)),
       redo: undefined,
       bdrMode: undefined,
@@ -79,31 +82,36 @@ export function setTarget(scenario: ScenarioDoc, id: string, target: Target): Ed
   return typeof next === 'string' ? next : withSecondCluster(next, scenario);
 }
 
-export function setSpans(scenario: ScenarioDoc, id: string, spans: number): EditResult {
+export function setSpanCount(scenario: ScenarioDoc, id: string, spans: number): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
     if (spans < 1 || spans > LIMITS.spans) return 'limit';
-    const target = targetOf(changefeed);
+    const target = sinkKindOf(changefeed);
     return target === 's3' || target === 'mysql' ? 'whole-tables' : { ...changefeed, spans };
   });
 }
 
 /** Includes or excludes a table in a changefeed's filter. It adds a rule for that table, unless dropping the table's own rule is enough. */
-export function setTableChosen(scenario: ScenarioDoc, id: string, table: string, isOn: boolean): EditResult {
+export function setTableReplicated(
+  scenario: ScenarioDoc,
+  id: string,
+  table: string,
+  isOn: boolean,
+): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
     if (isReadByViews(scenario, id)) return 'views-read-it';
     const others = (changefeed.filter ?? [ALL_TABLES]).filter((rule) => rule.replace(/^!/, '') !== table);
     const isEnough = others.length > 0 && filterAccepts(others, table) === isOn;
     const filter = isEnough ? others : [...others, isOn ? table : `!${table}`];
     if (filter.length > LIMITS.filterRules) return 'limit';
-    return withFields(changefeed, { filter: filter.join() === ALL_TABLES ? undefined : filter });
+    return withFieldChanges(changefeed, { filter: filter.join() === ALL_TABLES ? undefined : filter });
   });
 }
 
 export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
-    if (!isOn) return withFields(changefeed, { redo: undefined });
+    if (!isOn) return withFieldChanges(changefeed, { redo: undefined });
     // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
-    const isRecovered = targetOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
+    const isRecovered = sinkKindOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
     if (!isRecovered || changefeed.bdrMode === true) return 'needs-database';
     return writesOnlyRows(scenario) ? { ...changefeed, redo: REDO_LOG } : 'needs-tables';
   });
@@ -111,8 +119,8 @@ export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): EditR
 
 export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
-    if (!isOn) return withFields(changefeed, NO_SYNCPOINTS);
-    if (targetOf(changefeed) !== 'tikv' || changefeed.bdrMode === true) return 'needs-second-cluster';
+    if (!isOn) return withFieldChanges(changefeed, NO_SYNCPOINTS);
+    if (sinkKindOf(changefeed) !== 'tikv' || changefeed.bdrMode === true) return 'needs-second-cluster';
     return writesOnlyRows(scenario)
       ? { ...changefeed, syncpointIntervalUs: SYNCPOINT_EVERY_US }
       : 'needs-tables';
@@ -124,7 +132,7 @@ export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
   const isRaw = scenario.workload.some(writesRawKeys);
   const changefeeds: ChangefeedSpec[] = [];
   for (const changefeed of scenario.cluster.changefeeds) {
-    const target = targetOf(changefeed);
+    const target = sinkKindOf(changefeed);
     if (isReadByViews(scenario, changefeed.id) && !writesOnlyRows(scenario)) return 'views-read-it';
     const needsTables =
       target === 's3' ||
@@ -133,14 +141,14 @@ export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
     if (isRaw && needsTables) return 'changefeed-needs-tables';
     const keepsSink = target !== 'kafka' || isReadByViews(scenario, changefeed.id);
     changefeeds.push(
-      withFields(changefeed, {
+      withFieldChanges(changefeed, {
         ...{ startKey: '', endKey: '', splitKeys: undefined, after: undefined, bdrMode: undefined },
         filter: undefined,
         sink: keepsSink ? changefeed.sink : sinkUri(target, changefeed.id, writesOnlyRows(scenario)),
       }),
     );
   }
-  return withCluster(scenario, { changefeeds });
+  return withClusterChanges(scenario, { changefeeds });
 }
 
 /** Returns the sink URI for a target. Each changefeed gets its own topic, prefix or database. */
@@ -165,15 +173,15 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResu
   const { azs: zones, recovery, changefeeds } = scenario.cluster;
   const isTwoWay = changefeeds.some(({ bdrMode }) => bdrMode === true);
   const next = { ...scenario, workload: scenario.workload.filter((spec) => isTwoWay || runsUpstream(spec)) };
-  if (!needs(scenario)) return needs(before) ? withCluster(next, { recovery: null }) : next;
+  if (!needs(scenario)) return needs(before) ? withClusterChanges(next, { recovery: null }) : next;
   if (recovery !== null) return next;
   const hasSite = zones.some(({ id }) => id === RECOVERY_ZONE.id);
   if (!hasSite && zones.length >= LIMITS.azs) return 'limit';
-  const added = withCluster(next, {
+  const added = withClusterChanges(next, {
     azs: hasSite ? zones : [...zones, RECOVERY_ZONE],
     recovery: { stores: 1, replicas: 1, az: RECOVERY_ZONE.id },
   });
-  return hasSite || !hasCityNames(scenario) ? added : moveToCity(added, RECOVERY_ZONE.id, null);
+  return hasSite || !hasCityNames(scenario) ? added : moveZoneToCity(added, RECOVERY_ZONE.id, null);
 }
 
 function withChangefeed(
@@ -186,7 +194,7 @@ function withChangefeed(
   const changefeed = change(must(changefeeds[index], `changefeed ${id}`));
   return typeof changefeed === 'string'
     ? changefeed
-    : withCluster(scenario, { changefeeds: changefeeds.with(index, changefeed) });
+    : withClusterChanges(scenario, { changefeeds: changefeeds.with(index, changefeed) });
 }
 
 function writesOnlyRows({ workload }: ScenarioDoc): boolean {

@@ -5,9 +5,9 @@ import { sortCommands } from '../document/commands.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { failureActionsOf, failuresOf, isDisaster } from '../layouts/failures.ts';
+import { failureActionsOf, possibleFailuresOf, losesUpstreamCluster } from '../layouts/failures.ts';
 import { withDistances, upstreamZones } from './distances.ts';
-import { type EditResult, withCluster } from './refusal.ts';
+import { type EditResult, withClusterChanges } from './refusal.ts';
 
 /** The round trip to a newly added city: the same as between the first two cities of the preset layouts. */
 const NEW_CITY_US = 30 * US_PER_MS;
@@ -26,7 +26,7 @@ export function withCityNames(scenario: ScenarioDoc): ScenarioDoc {
 }
 
 /** Returns the named cities that have a zone in `zones`, each with only those zones. */
-export function citiesAmong(scenario: ScenarioDoc, zones: readonly { id: ZoneId }[]): readonly City[] {
+export function citiesOfZones(scenario: ScenarioDoc, zones: readonly { id: ZoneId }[]): readonly City[] {
   if (!hasCityNames(scenario)) return [];
   return citiesOf(withCityNames(scenario))
     .map((city) => ({ ...city, zones: city.zones.filter((zone) => zones.some(({ id }) => id === zone)) }))
@@ -35,11 +35,11 @@ export function citiesAmong(scenario: ScenarioDoc, zones: readonly { id: ZoneId 
 
 /** Returns the cities of the upstream cluster. */
 export function upstreamCities(scenario: ScenarioDoc): readonly City[] {
-  return citiesAmong(scenario, upstreamZones(scenario.cluster));
+  return citiesOfZones(scenario, upstreamZones(scenario.cluster));
 }
 
 export function cityOfZone(scenario: ScenarioDoc, zone: ZoneId): string | undefined {
-  return citiesAmong(scenario, [{ id: zone }])[0]?.id;
+  return citiesOfZones(scenario, [{ id: zone }])[0]?.id;
 }
 
 export function unusedCityName({ cluster }: ScenarioDoc): string {
@@ -48,13 +48,13 @@ export function unusedCityName({ cluster }: ScenarioDoc): string {
 }
 
 /** Moves a zone to a city, or to a new one if `city` is null. The zone takes over the distances of that city's first zone. */
-export function moveToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | null): ScenarioDoc {
+export function moveZoneToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | null): ScenarioDoc {
   const named = withCityNames(scenario);
   const id = city ?? unusedCityName(named);
   const moved = withCity(named, [zone], id);
   const neighbours = zonesIn(named, id).filter((each) => each !== zone);
   const [first] = neighbours;
-  if (first === undefined) return moveCity(moved, id, NEW_CITY_US);
+  if (first === undefined) return setCityDistance(moved, id, NEW_CITY_US);
   return withDistances(moved, (a, b) => {
     if (a !== zone && b !== zone) return roundTripUs(scenario, a, b);
     const other = a === zone ? b : a;
@@ -68,7 +68,7 @@ export function moveToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | n
  * Sets a city's round trip to the clients to `us`. Its round trip to any other place becomes the greater of the two places' round trips to
  * the clients.
  */
-export function moveCity(scenario: ScenarioDoc, city: string, us: number): ScenarioDoc {
+export function setCityDistance(scenario: ScenarioDoc, city: string, us: number): ScenarioDoc {
   const named = withCityNames(scenario);
   const { clientAz: clientZone } = named.cluster;
   const inside = zonesIn(named, city);
@@ -81,16 +81,16 @@ export function moveCity(scenario: ScenarioDoc, city: string, us: number): Scena
 }
 
 /** Adds the commands with which the Layouts tool simulates losing a city. As there, clients in that city move to the nearest remaining zone. */
-export function loseCity(scenario: ScenarioDoc, city: string, at: SimTime): EditResult {
-  const failure = failuresOf(withCityNames(scenario)).find(({ id }) => id === `city:${city}`);
+export function addCityFailure(scenario: ScenarioDoc, city: string, at: SimTime): EditResult {
+  const failure = possibleFailuresOf(withCityNames(scenario)).find(({ id }) => id === `city:${city}`);
   if (failure === undefined) return scenario;
   const added = failureActionsOf(scenario, failure, { stores: [] }).map((action) => ({ at, ...action }));
   const commands = sortCommands([...scenario.commands, ...added]);
   if (commands.length > LIMITS.commands) return 'limit';
   // A disaster does not stop the clients, so they stay where they are.
-  return withCluster(
+  return withClusterChanges(
     { ...scenario, commands },
-    isDisaster(scenario, failure) ? {} : { clientAz: failure.from },
+    losesUpstreamCluster(scenario, failure) ? {} : { clientAz: failure.from },
   );
 }
 
@@ -99,7 +99,7 @@ function zonesIn({ cluster }: ScenarioDoc, city: string | undefined): readonly Z
 }
 
 function withCity(scenario: ScenarioDoc, zones: readonly ZoneId[], city: string): ScenarioDoc {
-  return withCluster(scenario, {
+  return withClusterChanges(scenario, {
     azs: scenario.cluster.azs.map((zone) => (zones.includes(zone.id) ? { ...zone, city } : zone)),
   });
 }

@@ -1,4 +1,4 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { meetsConstraints } from '../../model/placement/labels.ts';
 import { type PlacementRule, replicaCountOf } from '../../model/placement/rules.ts';
 import { storesWithCities } from '../document/cities.ts';
@@ -6,12 +6,12 @@ import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { withZoneLabel } from '../document/placement.ts';
-import { rule as cityRule } from '../layouts/presets.ts';
+import { cityPlacementRule as cityRule } from '../layouts/presets.ts';
 import { cityOfZone, upstreamCities, withCityNames } from './cities.ts';
-import { withFields, type EditResult, withCluster } from './refusal.ts';
+import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
 
 /** Replica placement by city, as the scenario editor shows it: the replicas in each city, and where leaders go. */
-export interface CityPlan {
+export interface CityPlacement {
   /** The number of voters in each city of the upstream cluster, in the order of the cities. */
   readonly replicas: readonly { readonly city: string; readonly count: number }[];
   /** The city that should have the leaders; null for any city. */
@@ -22,7 +22,7 @@ export interface CityPlan {
  * Returns a scenario's placement by city; without rules, the default spread over zones. Null with fewer than two cities, or if the document
  * has custom placement rules.
  */
-export function cityPlanOf(scenario: ScenarioDoc): CityPlan | null {
+export function cityPlacementOf(scenario: ScenarioDoc): CityPlacement | null {
   const { placement, leaderAz: leaderZone } = scenario.cluster;
   const cities = upstreamCities(scenario);
   if (cities.length < 2) return null;
@@ -43,11 +43,11 @@ export function cityPlanOf(scenario: ScenarioDoc): CityPlan | null {
     ),
   }));
   const plans = [null, ...cities.map(({ id }) => id)].map((leaders) => ({ replicas, leaders }));
-  return plans.find((plan) => samePlain(placement, { rules: rulesOf(scenario, plan) })) ?? null;
+  return plans.find((plan) => isDeepEqual(placement, { rules: rulesOf(scenario, plan) })) ?? null;
 }
 
 export function setCityReplicas(scenario: ScenarioDoc, city: string, count: number): EditResult {
-  const plan = cityPlanOf(scenario);
+  const plan = cityPlacementOf(scenario);
   if (plan === null) return 'rules-decide';
   const replicas = plan.replicas.map((each) => (each.city === city ? { city, count } : each));
   if (count < 0 || totalOf(replicas) < 1 || totalOf(replicas) > LIMITS.replicas) return 'limit';
@@ -55,7 +55,7 @@ export function setCityReplicas(scenario: ScenarioDoc, city: string, count: numb
 }
 
 export function setLeaderCity(scenario: ScenarioDoc, leaders: string | null): EditResult {
-  const plan = cityPlanOf(scenario);
+  const plan = cityPlacementOf(scenario);
   if (plan === null) return 'rules-decide';
   if (leaders !== null && countIn(plan, leaders) === 0) return 'no-replica-there';
   return withPlan(scenario, { ...plan, leaders });
@@ -69,20 +69,20 @@ export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResu
   const { cluster } = before;
   if (after.cluster === cluster || after.cluster.placement !== cluster.placement) return after;
   const cities = upstreamCities(after).map(({ id }) => id);
-  const plan = cluster.placement === undefined ? null : cityPlanOf(before);
+  const plan = cluster.placement === undefined ? null : cityPlacementOf(before);
   if (plan === null) {
     const isFirst = cluster.placement === undefined && upstreamCities(before).length < 2;
     // Only cities with stores count: clients that move to the downstream cluster's city add none.
     const first =
-      isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? cityPlanOf(after) : null;
+      isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? cityPlacementOf(after) : null;
     return first === null ? after : withPlan(after, first);
   }
-  const hasOwnPriorities = !samePlain(cluster.pd.priorities ?? null, prioritiesOf(before, plan) ?? null);
+  const hasOwnPriorities = !isDeepEqual(cluster.pd.priorities ?? null, prioritiesOf(before, plan) ?? null);
   const withPd = (next: ScenarioDoc) =>
-    hasOwnPriorities ? withCluster(next, { pd: after.cluster.pd }) : next;
+    hasOwnPriorities ? withClusterChanges(next, { pd: after.cluster.pd }) : next;
   if (cities.length < 2) {
-    const pd = withFields(after.cluster.pd, { priorities: undefined });
-    return withPd(withCluster(after, { placement: undefined, replicas: totalOf(plan.replicas), pd }));
+    const pd = withFieldChanges(after.cluster.pd, { priorities: undefined });
+    return withPd(withClusterChanges(after, { placement: undefined, replicas: totalOf(plan.replicas), pd }));
   }
   const replicas = cities.map((city) => ({
     city,
@@ -95,19 +95,19 @@ export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResu
   if (missing() > 0) return 'too-few-stores';
   const next = withPd(withPlan(after, { ...plan, replicas }));
   // An imported cluster keeps its Regions as long as the placement rules are unchanged.
-  return samePlain(next.cluster.placement, cluster.placement)
-    ? withCluster(next, { regions: after.cluster.regions })
+  return isDeepEqual(next.cluster.placement, cluster.placement)
+    ? withClusterChanges(next, { regions: after.cluster.regions })
     : next;
 }
 
-function withPlan(scenario: ScenarioDoc, wanted: CityPlan): ScenarioDoc {
+function withPlan(scenario: ScenarioDoc, wanted: CityPlacement): ScenarioDoc {
   const plan = { ...wanted, leaders: countIn(wanted, wanted.leaders) > 0 ? wanted.leaders : null };
   // An imported cluster also has the number of replicas in PD's `maxReplicas`, so that is reset.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
-  return withCluster(withCityNames({ ...scenario, config }), {
+  return withClusterChanges(withCityNames({ ...scenario, config }), {
     placement: { rules: rulesOf(scenario, plan) },
     replicas: totalOf(plan.replicas),
-    pd: withFields(scenario.cluster.pd, { priorities: prioritiesOf(scenario, plan) }),
+    pd: withFieldChanges(scenario.cluster.pd, { priorities: prioritiesOf(scenario, plan) }),
     leaderAz: undefined,
     regions: undefined,
   });
@@ -117,7 +117,7 @@ function withPlan(scenario: ScenarioDoc, wanted: CityPlan): ScenarioDoc {
  * Returns the placement rules for replica counts by city, as in the preset layouts. If the leaders' city has a majority, only it may lead,
  * since nothing runs without it. Otherwise the nearest city may lead too.
  */
-function rulesOf(scenario: ScenarioDoc, plan: CityPlan): readonly PlacementRule[] {
+function rulesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly PlacementRule[] {
   const { leaders } = plan;
   const [here, total] = [countIn(plan, leaders), totalOf(plan.replicas)];
   const leadsAlone = 2 * here > total && here < total;
@@ -137,7 +137,7 @@ function rulesOf(scenario: ScenarioDoc, plan: CityPlan): readonly PlacementRule[
  * Returns the leader priorities of PD's members, highest in the city that should have the Region leaders. Only an etcd inside PD has
  * priorities.
  */
-function prioritiesOf(scenario: ScenarioDoc, plan: CityPlan): readonly number[] | undefined {
+function prioritiesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly number[] | undefined {
   const { pd, etcd } = scenario.cluster;
   if (plan.leaders === null || etcd !== null) return undefined;
   const preferred = [deputyOf(scenario, plan), plan.leaders];
@@ -145,7 +145,7 @@ function prioritiesOf(scenario: ScenarioDoc, plan: CityPlan): readonly number[] 
 }
 
 /** Returns the city with replicas that is nearest to the leaders' city. */
-function deputyOf(scenario: ScenarioDoc, plan: CityPlan): string | undefined {
+function deputyOf(scenario: ScenarioDoc, plan: CityPlacement): string | undefined {
   const cities = upstreamCities(scenario);
   const home = cities.find(({ id }) => id === plan.leaders)?.zones[0] ?? '';
   return cities
@@ -174,10 +174,10 @@ function roomIn(scenario: ScenarioDoc, city: string): number {
   return votingStores(scenario).filter(({ labels }) => labels['city'] === city).length;
 }
 
-function countIn({ replicas }: CityPlan, city: string | null): number {
+function countIn({ replicas }: CityPlacement, city: string | null): number {
   return replicas.find((each) => each.city === city)?.count ?? 0;
 }
 
-function totalOf(replicas: CityPlan['replicas']): number {
+function totalOf(replicas: CityPlacement['replicas']): number {
   return replicas.reduce((sum, { count }) => sum + count, 0);
 }

@@ -1,8 +1,8 @@
 import type { ZoneId } from '../../model/ids.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
-import { readersOf } from '../workloads/traits.ts';
-import { withCluster } from './refusal.ts';
+import { readWorkloadsOf } from '../workloads/traits.ts';
+import { withClusterChanges } from './refusal.ts';
 
 /** The zone in which the built-in scenarios place the downstream cluster. */
 export const RECOVERY_ZONE = { id: 'dr', name: 'Recovery site' } as const;
@@ -36,7 +36,7 @@ export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
     (zone) =>
       own.includes(zone) ||
       zone.id === scenario.cluster.recovery?.az ||
-      readersOf(scenario).some((reader) => reader.az === zone.id),
+      readWorkloadsOf(scenario).some((reader) => reader.az === zone.id),
   );
 }
 
@@ -49,7 +49,7 @@ export function withDistances(
   const distances = ids
     .flatMap((a, i) => ids.slice(i + 1).map((b) => ({ between: [a, b], roundTripUs: distance(a, b) })))
     .filter((pair) => pair.roundTripUs !== 2 * scenario.config.net.crossAzUs);
-  return withCluster(scenario, { distances: distances.length === 0 ? undefined : distances });
+  return withClusterChanges(scenario, { distances: distances.length === 0 ? undefined : distances });
 }
 
 export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: number): ScenarioDoc {
@@ -62,7 +62,7 @@ export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: 
  * Sets a zone's round trip to the clients to `us`. Its round trip to another zone becomes the greater of the two zones' round trips to the
  * clients, so no detour through a third zone is shorter than the direct link.
  */
-export function moveZone(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
+export function setZoneDistance(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
   const { clientAz: clientZone } = scenario.cluster;
   const own = upstreamZones(scenario.cluster).map(({ id }) => id);
   return withDistances(scenario, (a, b) => {

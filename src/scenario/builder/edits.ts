@@ -5,25 +5,31 @@ import type { SimTime } from '../../model/time.ts';
 import { sortCommands } from '../document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { parseEdited } from '../document/parse.ts';
-import { toSparse } from '../document/sparse.ts';
-import { loseCity, moveCity, moveToCity } from './cities.ts';
-import { cityPlanOf, setCityReplicas, setLeaderCity, syncCityRules } from './city-rules.ts';
-import { moveZone, setDistance } from './distances.ts';
+import { parseEditedScenario } from '../document/parse.ts';
+import { omitDefaults } from '../document/sparse.ts';
+import { addCityFailure, setCityDistance, moveZoneToCity } from './cities.ts';
+import { cityPlacementOf, setCityReplicas, setLeaderCity, syncCityRules } from './city-rules.ts';
+import { setZoneDistance, setDistance } from './distances.ts';
 import {
   addChangefeed,
   removeChangefeed,
   setRedo,
-  setSpans,
+  setSpanCount,
   setSyncpoints,
-  setTableChosen,
+  setTableReplicated,
   setTarget,
   type Target,
 } from './changefeeds.ts';
-import { type Load, setLoad, setReads, setRegions, setThreads } from './load.ts';
+import {
+  type WorkloadPreset,
+  setWorkloadPreset,
+  setReadPercent,
+  setRegionCount,
+  setThreads,
+} from './load.ts';
 import { addReader, moveReader, removeReader, setReadPolicy } from './readers.ts';
-import { type EditResult, type EditRefusal, withCluster } from './refusal.ts';
-import { withCommands } from './renaming.ts';
+import { type EditResult, type EditRefusal, withClusterChanges } from './refusal.ts';
+import { replaceCommands } from './renaming.ts';
 import {
   addCity,
   addServer,
@@ -52,7 +58,7 @@ export type Edit =
   | { readonly do: 'moveZone'; readonly zone: ZoneId; readonly us: number }
   | { readonly do: 'distance'; readonly between: readonly ZoneId[]; readonly us: number }
   | { readonly do: 'targetDistance' | 'length'; readonly us: number }
-  | { readonly do: 'load'; readonly load: Load }
+  | { readonly do: 'load'; readonly load: WorkloadPreset }
   | { readonly do: 'removeReader'; readonly reader: string }
   | { readonly do: 'moveReader'; readonly reader: string; readonly zone: ZoneId }
   | { readonly do: 'readPolicy'; readonly reader: string; readonly change: Partial<ReadPolicy> }
@@ -72,7 +78,7 @@ export type Edit =
 export type EditError = { readonly refusal: EditRefusal } | { readonly line: string };
 
 /** Returns why the scenario editor would refuse an edit, or null. It is fast enough to call for every control that is drawn. */
-export function refusalOf(scenario: ScenarioDoc, edit: Edit): EditRefusal | null {
+export function editRefusalOf(scenario: ScenarioDoc, edit: Edit): EditRefusal | null {
   const next = edited(scenario, edit);
   return typeof next === 'string' ? next : null;
 }
@@ -81,7 +87,7 @@ export function refusalOf(scenario: ScenarioDoc, edit: Edit): EditRefusal | null
 export function applyEdit(scenario: ScenarioDoc, edit: Edit): Result<ScenarioDoc, EditError> {
   const next = edited(scenario, edit);
   if (typeof next === 'string') return fail({ refusal: next });
-  const read = parseEdited(toSparse(next));
+  const read = parseEditedScenario(omitDefaults(next));
   return read.ok ? ok(read.value) : fail({ line: read.error });
 }
 
@@ -98,9 +104,11 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
     case 'removeZone':
       return removeZone(scenario, edit.zone);
     case 'clients':
-      return withCluster(scenario, { clientAz: edit.zone });
+      return withClusterChanges(scenario, { clientAz: edit.zone });
     case 'leaders':
-      return edit.zone === null && scenario.cluster.placement !== undefined && cityPlanOf(scenario) !== null
+      return edit.zone === null &&
+        scenario.cluster.placement !== undefined &&
+        cityPlacementOf(scenario) !== null
         ? setLeaderCity(scenario, null)
         : setLeaderZone(scenario, edit.zone);
     case 'addServer':
@@ -108,23 +116,23 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
     case 'removeServer':
       return removeServer(scenario, edit.kind, edit.index);
     case 'regions':
-      return setRegions(scenario, edit.value);
+      return setRegionCount(scenario, edit.value);
     case 'replicas':
       return setReplicas(scenario, edit.value);
     case 'addCity':
       return addCity(scenario);
     case 'toCity':
-      return moveToCity(scenario, edit.zone, edit.city);
+      return moveZoneToCity(scenario, edit.zone, edit.city);
     case 'moveCity':
-      return moveCity(scenario, edit.city, edit.us);
+      return setCityDistance(scenario, edit.city, edit.us);
     case 'cityReplicas':
       return setCityReplicas(scenario, edit.city, edit.value);
     case 'leaderCity':
       return setLeaderCity(scenario, edit.city);
     case 'loseCity':
-      return loseCity(scenario, edit.city, edit.at);
+      return addCityFailure(scenario, edit.city, edit.at);
     case 'moveZone':
-      return moveZone(scenario, edit.zone, edit.us);
+      return setZoneDistance(scenario, edit.zone, edit.us);
     case 'distance':
       return setDistance(scenario, edit.between, edit.us);
     case 'targetDistance':
@@ -133,11 +141,11 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
         config: { ...config, net: { ...config.net, crossClusterUs: Math.floor(edit.us / 2) } },
       };
     case 'load':
-      return setLoad(scenario, edit.load);
+      return setWorkloadPreset(scenario, edit.load);
     case 'threads':
       return setThreads(scenario, edit.value);
     case 'reads':
-      return setReads(scenario, edit.value);
+      return setReadPercent(scenario, edit.value);
     case 'addReader':
       return addReader(scenario, edit.zone);
     case 'removeReader':
@@ -153,9 +161,9 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
     case 'target':
       return setTarget(scenario, edit.changefeed, edit.target);
     case 'spans':
-      return setSpans(scenario, edit.changefeed, edit.value);
+      return setSpanCount(scenario, edit.changefeed, edit.value);
     case 'table':
-      return setTableChosen(scenario, edit.changefeed, edit.table, edit.isOn);
+      return setTableReplicated(scenario, edit.changefeed, edit.table, edit.isOn);
     case 'redo':
       return setRedo(scenario, edit.changefeed, edit.isOn);
     case 'syncpoints':
@@ -174,7 +182,7 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
         ),
       };
     case 'removeCommand':
-      return withCommands(
+      return replaceCommands(
         scenario,
         commands.map((each, i) => (i === edit.index ? null : each)),
       );

@@ -3,19 +3,19 @@ import { US_PER_MS } from '../../model/time.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { keyAt } from '../library/many-regions.ts';
+import { keyAtFraction } from '../library/many-regions.ts';
 import { type BankWorkload, DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { readsProblem, type ReadsWorkload } from '../workloads/reads.ts';
-import { firstBank, readersOf, withoutReaders } from '../workloads/traits.ts';
+import { firstBank, readWorkloadsOf, nonReadWorkloadsOf } from '../workloads/traits.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { fitChangefeedsToWorkload } from './changefeeds.ts';
-import { withFields, type EditResult, withCluster } from './refusal.ts';
-import { withCommands } from './renaming.ts';
+import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
+import { replaceCommands } from './renaming.ts';
 
-export const LOADS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
-export type Load = (typeof LOADS)[number];
+export const WORKLOAD_PRESETS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
+export type WorkloadPreset = (typeof WORKLOAD_PRESETS)[number];
 
 /** Each thread's pause between operations. The scenario editor's workloads share it, so that they can be compared. */
 const THINK_US = 200 * US_PER_MS;
@@ -28,15 +28,17 @@ const TABLES = { journal: 1, audit: 3 } as const;
 const START_US = 600 * US_PER_MS;
 
 /** Returns which of the scenario editor's workloads a scenario has, ignoring `reads` workloads; null if it is none of them. */
-export function loadOf(scenario: ScenarioDoc): Load | null {
-  const workload = withoutReaders(scenario);
+export function workloadPresetOf(scenario: ScenarioDoc): WorkloadPreset | null {
+  const workload = nonReadWorkloadsOf(scenario);
   if (workload.map(({ id }) => id).join() === ['load', ...Object.keys(TABLES)].join()) return 'tables';
-  return workload.length > 1 ? null : (LOADS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
+  return workload.length > 1
+    ? null
+    : (WORKLOAD_PRESETS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
 }
 
 /** Returns the percentage of reads in the first workload; null if its kind fixes that. */
 export function readPercentOf(scenario: ScenarioDoc): number | null {
-  const [spec] = withoutReaders(scenario);
+  const [spec] = nonReadWorkloadsOf(scenario);
   if (spec?.kind === 'mixed') return spec.readPercent;
   return spec?.kind === 'bank' ? spec.sumPercent : null;
 }
@@ -52,11 +54,11 @@ export function bankLoad(threads: number): BankWorkload {
  * Replaces a scenario's workload, and adapts the Regions, changefeeds and read clients to its keys. The former workload's tables and schema
  * changes are removed.
  */
-export function setLoad(scenario: ScenarioDoc, load: Load): EditResult {
-  const threads = Math.min(withoutReaders(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
+export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): EditResult {
+  const threads = Math.min(nonReadWorkloadsOf(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
   const common = { id: 'load', threads, startAtUs: START_US };
   const bank = bankLoad(threads);
-  const workloads: Readonly<Record<Load, readonly WorkloadSpec[]>> = {
+  const workloads: Readonly<Record<WorkloadPreset, readonly WorkloadSpec[]>> = {
     none: [],
     mixed: [
       {
@@ -89,29 +91,29 @@ export function setLoad(scenario: ScenarioDoc, load: Load): EditResult {
     ],
   };
   const loaded = { ...scenario, workload: workloads[load] };
-  const readers = readersOf(scenario).map((reader) => fitted(reader, loaded));
+  const readers = readWorkloadsOf(scenario).map((reader) => fitted(reader, loaded));
   if (readers.length > 0 && firstBank(loaded) === undefined) return 'readers-need-bank';
   if (readers.some(({ id }) => loaded.workload.some((spec) => spec.id === id))) return 'reader-named-so';
   if (loaded.workload.length + readers.length > LIMITS.workloads) return 'limit';
-  const plain = withCommands(
+  const plain = replaceCommands(
     scenario,
     scenario.commands.map((command) => (command.do === 'ddl' || 'filter' in command ? null : command)),
   );
   const next = fitChangefeedsToWorkload({
-    ...withCluster(plain, {
+    ...withClusterChanges(plain, {
       tables: load === 'tables' ? Object.keys(TABLES).map((name) => ({ name })) : undefined,
     }),
     workload: [...loaded.workload, ...readers],
   });
   return typeof next === 'string' || load === 'none'
     ? next
-    : setRegions(next, scenario.cluster.splitKeys.length + 1);
+    : setRegionCount(next, scenario.cluster.splitKeys.length + 1);
 }
 
 /** Adapts a read client to a new bank workload: if the bank lacks its accounts, it reads any that the bank has. */
 function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
   if (readsProblem(reader, loaded) === null) return reader;
-  return withFields(reader, {
+  return withFieldChanges(reader, {
     firstAccount: undefined,
     accounts: undefined,
     keys: Math.min(reader.keys, ACCOUNTS),
@@ -120,12 +122,12 @@ function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
 
 /** Replaces the first workload that is not a `reads` workload. */
 function withFirst(scenario: ScenarioDoc, next: WorkloadSpec): ScenarioDoc {
-  const [first] = withoutReaders(scenario);
+  const [first] = nonReadWorkloadsOf(scenario);
   return { ...scenario, workload: scenario.workload.map((spec) => (spec === first ? next : spec)) };
 }
 
 export function setThreads(scenario: ScenarioDoc, threads: number): EditResult {
-  const [spec] = withoutReaders(scenario);
+  const [spec] = nonReadWorkloadsOf(scenario);
   if (spec === undefined) return 'no-load';
   if (threads < 1 || threads > LIMITS.threads) return 'limit';
   return withFirst(scenario, withThreads(spec, threads));
@@ -140,8 +142,8 @@ function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
   return { ...spec, threads };
 }
 
-export function setReads(scenario: ScenarioDoc, percent: number): EditResult {
-  const [spec] = withoutReaders(scenario);
+export function setReadPercent(scenario: ScenarioDoc, percent: number): EditResult {
+  const [spec] = nonReadWorkloadsOf(scenario);
   if (spec === undefined) return 'no-load';
   if (spec.kind === 'bank') return withFirst(scenario, { ...spec, sumPercent: percent });
   if (spec.kind !== 'mixed') return 'fixed-mix';
@@ -150,12 +152,12 @@ export function setReads(scenario: ScenarioDoc, percent: number): EditResult {
 }
 
 /** Splits the keys of the first workload evenly into `count` Regions. A bank gets at least one account for each Region. */
-export function setRegions(scenario: ScenarioDoc, count: number): EditResult {
+export function setRegionCount(scenario: ScenarioDoc, count: number): EditResult {
   if (count < 1 || count > LIMITS.regions) return 'limit';
-  const [first] = withoutReaders(scenario);
+  const [first] = nonReadWorkloadsOf(scenario);
   const spec = first?.kind === 'bank' ? { ...first, accounts: Math.max(first.accounts, count) } : first;
   const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
-  const next = withCluster(scenario, { splitKeys, regions: undefined });
+  const next = withClusterChanges(scenario, { splitKeys, regions: undefined });
   return spec === undefined ? next : withFirst(next, spec);
 }
 
@@ -164,5 +166,5 @@ function boundaryOf(spec: WorkloadSpec | undefined, index: number, count: number
     return `t1_r${(spec.firstAccount ?? 0) + Math.floor((index * spec.accounts) / count)}`;
   // YCSB's keys are `user` and a hash below 2^63, whose leading digits lie between 1000 and 9223.
   if (spec?.kind === 'ycsb') return `user${1_000 + Math.floor((index * 8_223) / count)}`;
-  return keyAt(index / count);
+  return keyAtFraction(index / count);
 }

@@ -4,16 +4,16 @@ import { FAST_TIMERS_CONFIG, withSlowStoreEviction } from '../document/defaults.
 import type { ScenarioDoc } from '../document/document.ts';
 import { PRESET_IDS, presetLayout } from '../layouts/presets.ts';
 import { libraryDoc } from '../library/index.ts';
-import { scenarioOf } from '../library/story.ts';
+import { scenarioFromParts } from '../library/story.ts';
 import { applyEdit, type Edit } from './edits.ts';
-import { withFields } from './refusal.ts';
+import { withFieldChanges } from './refusal.ts';
 
 export const PRESETS = ['empty', ...PRESET_IDS] as const;
 export type Preset = (typeof PRESETS)[number];
 
 const OWN_ID = 'my-scenario';
 
-const EMPTY: ScenarioDoc = scenarioOf({
+const EMPTY: ScenarioDoc = scenarioFromParts({
   id: OWN_ID,
   title: '',
   shows: '',
@@ -71,7 +71,7 @@ export function editableCopy(scenario: ScenarioDoc, title: string): ScenarioDoc 
   if (original === null)
     return scenario.rehearsal === undefined
       ? scenario
-      : withFields(scenario, { rehearsal: undefined, beats: [] });
+      : withFieldChanges(scenario, { rehearsal: undefined, beats: [] });
   const beats = scenario.beats.filter(
     ({ caption }) => !original.beats.some((beat) => beat.caption === caption),
   );

@@ -1,15 +1,15 @@
 import { must } from '../../base/assert.ts';
 import type { ZoneId } from '../../model/ids.ts';
-import { type ReadPolicy, readerProcess } from '../../model/reads.ts';
+import { type ReadPolicy, readClientProcess } from '../../model/reads.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { TIMER_SETTINGS, timersOf, timerValueIn } from '../document/timers.ts';
+import { TIMER_SETTINGS, timersInUseOf, timerValueIn } from '../document/timers.ts';
 import { DEFAULT_READS, type ReadsWorkload } from '../workloads/reads.ts';
-import { firstBank, hasReaders, readersOf } from '../workloads/traits.ts';
-import { bankLoad, loadOf, setLoad } from './load.ts';
+import { firstBank, hasReadWorkloads, readWorkloadsOf } from '../workloads/traits.ts';
+import { bankLoad, workloadPresetOf, setWorkloadPreset } from './load.ts';
 import type { EditResult, EditRefusal } from './refusal.ts';
-import { applyRenaming, withCommands } from './renaming.ts';
+import { applyRenaming, replaceCommands } from './renaming.ts';
 
 export function zoneOfReader({ cluster }: ScenarioDoc, reader: ReadsWorkload): ZoneId {
   return reader.az ?? cluster.clientAz;
@@ -27,12 +27,12 @@ export function addReader(scenario: ScenarioDoc, zone: ZoneId): EditResult {
 
 /** Removes a read client and the commands that name it. The bank workload stays. */
 export function removeReader(scenario: ScenarioDoc, id: string): EditResult {
-  const left = withCommands(
+  const left = replaceCommands(
     scenario,
     scenario.commands.map((each) => ('reader' in each && each.reader === id ? null : each)),
   );
   return {
-    ...applyRenaming(left, new Map([[readerProcess(id), null]])),
+    ...applyRenaming(left, new Map([[readClientProcess(id), null]])),
     workload: scenario.workload.filter((spec) => spec.id !== id),
   };
 }
@@ -52,7 +52,7 @@ export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial
 
 /** Adds a bank workload. It replaces a workload that the scenario editor can recreate, and runs alongside any other. */
 function withBank(scenario: ScenarioDoc): EditResult {
-  if (loadOf(scenario) !== null) return setLoad(scenario, 'bank');
+  if (workloadPresetOf(scenario) !== null) return setWorkloadPreset(scenario, 'bank');
   return { ...scenario, workload: [...scenario.workload, { ...bankLoad(1), id: freeId(scenario, 'bank-') }] };
 }
 
@@ -74,7 +74,7 @@ function withTimersOfReads(scenario: ScenarioDoc): ScenarioDoc {
   const areUnset = TIMER_SETTINGS.filter(({ group }) => group === 'reads').every(
     (setting) => timerValueIn(config, setting) === setting.real,
   );
-  return areUnset && !hasReaders(scenario) && timersOf(scenario).timers === 'watchable'
+  return areUnset && !hasReadWorkloads(scenario) && timersInUseOf(scenario).timers === 'watchable'
     ? { ...scenario, config: { ...config, reads: FAST_TIMERS_CONFIG.reads } }
     : scenario;
 }
@@ -85,7 +85,7 @@ function withReader(
   change: (reader: ReadsWorkload) => ReadsWorkload | EditRefusal,
 ): EditResult {
   const reader = must(
-    readersOf(scenario).find((each) => each.id === id),
+    readWorkloadsOf(scenario).find((each) => each.id === id),
     `reader ${id}`,
   );
   const next = change(reader);

@@ -30,12 +30,12 @@ type Changes<T> = {
   readonly [Field in keyof T]?: undefined extends T[Field] ? T[Field] | undefined : T[Field];
 };
 
-export function withFields<T extends object>(value: T, changes: Changes<T>): T {
+export function withFieldChanges<T extends object>(value: T, changes: Changes<T>): T {
   return Object.fromEntries(
     Object.entries({ ...value, ...changes }).filter(([, field]) => field !== undefined),
   ) as T;
 }
 
-export function withCluster(scenario: ScenarioDoc, changes: Changes<ClusterSpec>): ScenarioDoc {
-  return { ...scenario, cluster: withFields(scenario.cluster, changes) };
+export function withClusterChanges(scenario: ScenarioDoc, changes: Changes<ClusterSpec>): ScenarioDoc {
+  return { ...scenario, cluster: withFieldChanges(scenario.cluster, changes) };
 }

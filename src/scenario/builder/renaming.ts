@@ -17,14 +17,14 @@ export function renamingAfterRemoval(
 
 /** Applies a renaming to a scenario's commands, so that they still mean the same processes. Commands about a removed process are dropped. */
 export function applyRenaming(scenario: ScenarioDoc, names: Renaming): ScenarioDoc {
-  return withCommands(
+  return replaceCommands(
     scenario,
     scenario.commands.map((command) => renamedCommand(command, names)),
   );
 }
 
 /** Replaces a scenario's commands with `commands`, which has null for each dropped one. The `heal` of a dropped fault is dropped too. */
-export function withCommands(
+export function replaceCommands(
   scenario: ScenarioDoc,
   commands: readonly (ScenarioCommand | null)[],
 ): ScenarioDoc {

@@ -2,9 +2,9 @@ import { type ZoneId, captureProcess } from '../../model/ids.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { cityOfZone, unusedCityName, moveToCity, withCityNames } from './cities.ts';
+import { cityOfZone, unusedCityName, moveZoneToCity, withCityNames } from './cities.ts';
 import { withDistances, upstreamZones } from './distances.ts';
-import { withFields, type EditResult, withCluster } from './refusal.ts';
+import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
 import { renamingAfterRemoval, applyRenaming } from './renaming.ts';
 
 /** The kinds of servers that the scenario editor can add. A `learner` is a store that holds a learner of every Region. */
@@ -27,14 +27,14 @@ export function addZone(
   const id = `az-${number}`;
   const last = zones.findIndex((zone) => zone === upstreamZones(scenario.cluster).at(-1));
   const name = nextName(zones, zones[last]?.name ?? '', number, city);
-  const grown = withCluster(scenario, { azs: zones.toSpliced(last + 1, 0, { id, name }) });
+  const grown = withClusterChanges(scenario, { azs: zones.toSpliced(last + 1, 0, { id, name }) });
   const placed = withDistances(grown, (a, b) => {
     const other = a === id ? b : a;
     return (a === id || b === id) && other !== clientZone
       ? roundTripUs(scenario, clientZone, other)
       : roundTripUs(scenario, a, b);
   });
-  return addServer(city === undefined ? placed : moveToCity(placed, id, city), 'store', id);
+  return addServer(city === undefined ? placed : moveZoneToCity(placed, id, city), 'store', id);
 }
 
 /** Adds a city with one zone. */
@@ -65,14 +65,16 @@ export function removeZone(scenario: ScenarioDoc, zone: ZoneId): EditResult {
     (from) => removeStores(from, (i) => stores[i]?.az === zone),
     (from) =>
       isAll(captures.map((capture) => capture.az))
-        ? withCluster(from, { captures: captures.map(() => ({ az: home })) })
+        ? withClusterChanges(from, { captures: captures.map(() => ({ az: home })) })
         : removeCaptures(from, (i) => captures[i]?.az === zone),
     (from) =>
       isAll(members)
-        ? withCluster(from, { pd: { ...from.cluster.pd, az: home, otherAzs: members.slice(1).map(moved) } })
+        ? withClusterChanges(from, {
+            pd: { ...from.cluster.pd, az: home, otherAzs: members.slice(1).map(moved) },
+          })
         : removePdMembers(from, (i) => members[i] === zone),
     (from) =>
-      withCluster(applyRenaming(from, new Map([[`az:${zone}`, null]])), {
+      withClusterChanges(applyRenaming(from, new Map([[`az:${zone}`, null]])), {
         azs: zones.filter(({ id }) => id !== zone),
         etcd: etcd === null ? null : { az: moved(etcd.az) },
         clientAz: moved(clientZone),
@@ -94,12 +96,12 @@ export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId)
   if (kind === 'capture')
     return captures.length >= LIMITS.captures
       ? 'limit'
-      : withCluster(scenario, { captures: [...captures, { az: zone }] });
+      : withClusterChanges(scenario, { captures: [...captures, { az: zone }] });
   if (kind === 'pd')
     return pdZones(scenario.cluster).length >= LIMITS.pdMembers
       ? 'limit'
-      : withCluster(scenario, {
-          pd: withFields(pd, {
+      : withClusterChanges(scenario, {
+          pd: withFieldChanges(pd, {
             otherAzs: [...pd.otherAzs, zone],
             // The new member gets the priority of a member in the same zone, or else the lowest.
             priorities: pd.priorities && [
@@ -109,7 +111,7 @@ export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId)
           }),
         });
   if (stores.length >= LIMITS.stores) return 'limit';
-  return withCluster(scenario, {
+  return withClusterChanges(scenario, {
     stores: [...stores, kind === 'learner' ? { az: zone, learners: true } : { az: zone }],
   });
 }
@@ -131,7 +133,7 @@ export function setReplicas(scenario: ScenarioDoc, replicas: number): EditResult
   if (replicas > votingStores(scenario.cluster.stores).length) return 'too-few-stores';
   // An imported cluster has the number of replicas in PD's settings too, so that is reset.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
-  return withCluster({ ...scenario, config }, { replicas, regions: undefined });
+  return withClusterChanges({ ...scenario, config }, { replicas, regions: undefined });
 }
 
 /** Sets the zone that should have the leaders; null lets them be anywhere. */
@@ -139,7 +141,7 @@ export function setLeaderZone(scenario: ScenarioDoc, zone: ZoneId | null): EditR
   if (zone !== null && scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (zone !== null && !votingStores(scenario.cluster.stores).some((store) => store.az === zone))
     return 'no-voter-there';
-  return withCluster(scenario, { leaderAz: zone ?? undefined });
+  return withClusterChanges(scenario, { leaderAz: zone ?? undefined });
 }
 
 function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): EditResult {
@@ -149,7 +151,7 @@ function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boole
   const voting = votingStores(stores);
   if (voting.length < replicas) return 'too-few-stores';
   const names = renamingAfterRemoval(scenario.cluster.stores.length, isRemoved, (i) => `store-${i + 1}`);
-  return withCluster(applyRenaming(scenario, names), {
+  return withClusterChanges(applyRenaming(scenario, names), {
     stores,
     regions: undefined,
     leaderAz: voting.some(({ az: zone }) => zone === leaderZone) ? leaderZone : undefined,
@@ -160,7 +162,7 @@ function removeCaptures(scenario: ScenarioDoc, isRemoved: (index: number) => boo
   const { captures, changefeeds } = scenario.cluster;
   const left = captures.filter((_, i) => !isRemoved(i));
   if (left.length === 0 && changefeeds.length > 0) return 'last-capture';
-  return withCluster(
+  return withClusterChanges(
     applyRenaming(scenario, renamingAfterRemoval(captures.length, isRemoved, captureProcess)),
     {
       captures: left,
@@ -173,12 +175,12 @@ function removePdMembers(scenario: ScenarioDoc, isRemoved: (index: number) => bo
   const [zone, ...otherZones] = members.filter((_, i) => !isRemoved(i));
   if (zone === undefined) return 'last-pd';
   const priorities = scenario.cluster.pd.priorities?.filter((_, i) => !isRemoved(i));
-  return withCluster(
+  return withClusterChanges(
     applyRenaming(
       scenario,
       renamingAfterRemoval(members.length, isRemoved, (i) => `pd-${i + 1}`),
     ),
-    { pd: withFields(scenario.cluster.pd, { az: zone, otherAzs: otherZones, priorities }) },
+    { pd: withFieldChanges(scenario.cluster.pd, { az: zone, otherAzs: otherZones, priorities }) },
   );
 }
 

@@ -1,9 +1,9 @@
 import type { CaptionTimes } from '../../model/experiment.ts';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { settleTimeUs, isContinuation } from './continuation.ts';
-import type { Beat, ScenarioDoc } from './document.ts';
+import { settleTimeUs, isContinueRun } from './continuation.ts';
+import type { CaptionSpec, ScenarioDoc } from './document.ts';
 
 const ADDED = 'caption-';
 /**
@@ -13,11 +13,11 @@ const ADDED = 'caption-';
 const AWAITED_AFTERMATHS = 8;
 
 /** True if a user added this caption on the page. */
-export function isAddedCaption({ id }: Beat): boolean {
+export function isAddedCaption({ id }: CaptionSpec): boolean {
   return id.startsWith(ADDED);
 }
 
-export function newCaptionId(beats: readonly Beat[]): string {
+export function newCaptionId(beats: readonly CaptionSpec[]): string {
   const ids = new Set(beats.map(({ id }) => id));
   let number = beats.length + 1;
   while (ids.has(`${ADDED}${number}`)) number++;
@@ -25,7 +25,7 @@ export function newCaptionId(beats: readonly Beat[]): string {
 }
 
 /** The pattern of the trace events that a caption waits for. */
-export type EventPattern = Omit<Extract<Beat['on'], { kind: unknown }>, 'nth'>;
+export type EventPattern = Omit<Extract<CaptionSpec['on'], { kind: unknown }>, 'nth'>;
 
 /**
  * True if a record matches a caption's pattern. This is stricter than the log's filters, which also show events that merely touch a Region
@@ -44,7 +44,7 @@ export function matchesPattern(
 }
 
 /** Returns the time at which a caption is shown; null while that is not known. */
-export function captionTimeOf({ id, on }: Beat, marks: readonly MarkRow[]): SimTime | null {
+export function captionTimeOf({ id, on }: CaptionSpec, marks: readonly TimeAxisMark[]): SimTime | null {
   return 'at' in on ? on.at : (marks.find(({ beat }) => beat === id)?.at ?? null);
 }
 
@@ -52,11 +52,11 @@ export function captionTimeOf({ id, on }: Beat, marks: readonly MarkRow[]): SimT
  * Returns the latest time at which the event that triggers a caption still pauses a lesson, given the captions' times so far. A run that a
  * user has acted in lasts an hour, so an event is awaited only for a while after the last command or caption.
  */
-export function captionHorizon(
+export function latestCaptionTime(
   { commands, beats, config }: ScenarioDoc,
   moments: readonly (SimTime | null)[],
 ): SimTime {
-  if (!commands.some(isContinuation)) return Infinity;
+  if (!commands.some(isContinueRun)) return Infinity;
   const waitUs = AWAITED_AFTERMATHS * settleTimeUs(config);
   let last = Math.max(commands.at(-1)?.at ?? 0, ...beats.map((beat) => captionTimeOf(beat, []) ?? 0));
   for (const at of moments.map((each) => each ?? 0).sort((a, b) => a - b))
@@ -65,11 +65,11 @@ export function captionHorizon(
 }
 
 /**
- * Discards the caption times after `captionHorizon` once the search has reached it, so that where a lesson pauses depends on the scenario
+ * Discards the caption times after `latestCaptionTime` once the search has reached it, so that where a lesson pauses depends on the scenario
  * alone.
  */
 export function clipCaptionTimes(run: ScenarioDoc, times: CaptionTimes): CaptionTimes {
-  const horizon = captionHorizon(run, times.at);
+  const horizon = latestCaptionTime(run, times.at);
   if (times.reached < horizon) return times;
   return { at: times.at.map((at) => (at !== null && at <= horizon ? at : null)), reached: Infinity };
 }

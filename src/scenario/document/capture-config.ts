@@ -1,9 +1,9 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { TIMERS_FACTOR } from '../../model/timers.ts';
+import { FAST_TIMERS_SPEEDUP } from '../../model/timers.ts';
 import type { ScenarioDoc } from './document.ts';
 import { usesRawKeys } from './raw-delays.ts';
-import { timersOf } from './timers.ts';
+import { timersInUseOf } from './timers.ts';
 
 /** TiCDC's minimum wait after a capture's lease has ended (tiflow: pkg/orchestrator/reactor_state.go, defaultCaptureRemoveTTL). */
 const REMOVE_TTL_MIN_US = 5 * US_PER_S;
@@ -13,7 +13,7 @@ export function captureConfig(scenario: ScenarioDoc): SystemConfig {
   const { config } = scenario;
   const { ticdc } = config;
   if (ticdc.captureRemoveTtlUs !== 0 || usesRawKeys(scenario)) return config;
-  const factor = timersOf(scenario).timers === 'real' ? 1 : TIMERS_FACTOR;
+  const factor = timersInUseOf(scenario).timers === 'real' ? 1 : FAST_TIMERS_SPEEDUP;
   const captureRemoveTtlUs = Math.ceil(Math.max(ticdc.sessionTtlUs / 2, REMOVE_TTL_MIN_US) / factor);
   return { ...config, ticdc: { ...ticdc, captureRemoveTtlUs } };
 }

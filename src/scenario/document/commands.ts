@@ -10,7 +10,7 @@ export function sortCommands(commands: readonly ScenarioCommand[]): ScenarioComm
  * Returns the first time at which two sorted lists of commands differ; Infinity if they are the same. Until then the two runs are
  * identical.
  */
-export function firstDifference(a: readonly ScenarioCommand[], b: readonly ScenarioCommand[]): SimTime {
+export function firstDifferingTime(a: readonly ScenarioCommand[], b: readonly ScenarioCommand[]): SimTime {
   const length = Math.max(a.length, b.length);
   for (let i = 0; i < length; i++) {
     const left = a[i];
@@ -25,7 +25,9 @@ export function sameCommand(a: ScenarioCommand, b: ScenarioCommand): boolean {
   return a === b || canonical(a) === canonical(b);
 }
 
-export function isNotIn(commands: readonly ScenarioCommand[]): (command: ScenarioCommand) => boolean {
+export function commandAbsentFrom(
+  commands: readonly ScenarioCommand[],
+): (command: ScenarioCommand) => boolean {
   const byMoment = new Map<SimTime, ScenarioCommand[]>();
   for (const command of commands) byMoment.set(command.at, [...(byMoment.get(command.at) ?? []), command]);
   return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
@@ -38,15 +40,15 @@ export interface OriginalScenario extends ScenarioDoc {
 }
 
 /** Returns a predicate for whether a user added a command to the `original` scenario. It is always false if the original is unknown. */
-export function isAddedTo(original: OriginalScenario | null): (command: ScenarioCommand) => boolean {
-  return original === null ? () => false : isNotIn(original.script ?? original.commands);
+export function userAddedPredicate(original: OriginalScenario | null): (command: ScenarioCommand) => boolean {
+  return original === null ? () => false : commandAbsentFrom(original.script ?? original.commands);
 }
 
 export function addedCommandIndexes(
   commands: readonly ScenarioCommand[],
   original: OriginalScenario,
 ): number[] {
-  const isAdded = isAddedTo(original);
+  const isAdded = userAddedPredicate(original);
   return commands.flatMap((command, index) => (isAdded(command) ? [index] : []));
 }
 

@@ -12,34 +12,37 @@ import { LIMITS } from './limits.ts';
 const AFTERMATH_ELECTIONS = 4;
 const AFTERMATH_MIN_US = 8 * US_PER_S;
 
-export function isContinuation(command: { readonly do: string } | undefined): boolean {
+export function isContinueRun(command: { readonly do: string } | undefined): boolean {
   return command?.do === 'continueRun';
 }
 
 /** Returns the time of the first `continueRun` command; Infinity if there is none. */
 export function continuedAt(commands: readonly ScenarioCommand[]): SimTime {
-  return commands.find(isContinuation)?.at ?? Infinity;
+  return commands.find(isContinueRun)?.at ?? Infinity;
 }
 
 /**
  * True if the run must not count as finished (drained) while this command is pending. A run finishes before a plain `continueRun` just as
  * it did without one, so that its past stays the same.
  */
-export function keepsFromDraining(command: ScenarioCommand): boolean {
+export function keepsRunFromFinishing(command: ScenarioCommand): boolean {
   return command.do !== 'continueRun' || command.script !== undefined;
 }
 
 /** Returns the end time of a run on the page. A run with `continueRun` lasts as long as allowed, since the user ends it by leaving. */
-export function interactiveEndOf({ commands, untilUs }: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
-  return commands.some(isContinuation) ? LIMITS.untilUs : untilUs;
+export function interactiveEndTime({
+  commands,
+  untilUs,
+}: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
+  return commands.some(isContinueRun) ? LIMITS.untilUs : untilUs;
 }
 
 /**
  * Returns the end time of a run on the command line. A run with `continueRun` ends soon after its last command or `moment`, whichever is
  * later.
  */
-export function headlessEndOf({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
-  if (!commands.some(isContinuation)) return untilUs;
+export function headlessEndTime({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
+  if (!commands.some(isContinueRun)) return untilUs;
 
   return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + settleTimeUs(config));
 }
@@ -49,7 +52,7 @@ export function headlessEndOf({ commands, untilUs, config }: ScenarioDoc, moment
  * other run.
  */
 export function linkTimeForEnd({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
-  return commands.some(isContinuation) ? Math.max(0, untilUs - settleTimeUs(config)) : null;
+  return commands.some(isContinueRun) ? Math.max(0, untilUs - settleTimeUs(config)) : null;
 }
 
 export function settleTimeUs({ raft }: ScenarioDoc['config']): number {

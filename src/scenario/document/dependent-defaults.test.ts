@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 import { parseScenario } from './parse.ts';
-import { toSparse } from './sparse.ts';
+import { omitDefaults } from './sparse.ts';
 
 test.each([
   [{ keepaliveTimeoutUs: 1_300_000 }, FAST_TIMERS_CONFIG.net],
@@ -11,7 +11,7 @@ test.each([
   const written = { v: 1, id: 'old', config: { net } };
   const parsed = parseScenario(written);
   expect(parsed.ok && parsed.value.config.net).toEqual({ ...others, ...net });
-  expect(parsed.ok && toSparse(parsed.value)).toEqual(written);
+  expect(parsed.ok && omitDefaults(parsed.value)).toEqual(written);
 });
 
 test.each([
@@ -22,5 +22,5 @@ test.each([
   const written = { v: 1, id: 'old', config: { pd } };
   const parsed = parseScenario(written);
   expect(parsed.ok && parsed.value.config.pd.scheduleIntervalUs).toBe(us);
-  expect(parsed.ok && toSparse(parsed.value)).toEqual(written);
+  expect(parsed.ok && omitDefaults(parsed.value)).toEqual(written);
 });

@@ -7,7 +7,7 @@ import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
  */
 
 /** Returns the default handshake timers: the fast ones if the keepalive is fast, otherwise those of production. */
-export function defaultHandshakes({ keepaliveTimeoutUs }: NetConfig): Partial<NetConfig> {
+export function defaultHandshakeTimers({ keepaliveTimeoutUs }: NetConfig): Partial<NetConfig> {
   const isFast = keepaliveTimeoutUs <= FAST_TIMERS_CONFIG.net.keepaliveTimeoutUs;
   const { connectTimeoutUs, captureConnectTimeoutUs, connectRetryUs } = (
     isFast ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG
@@ -25,10 +25,10 @@ function defaultPace({ storeDisconnectedUs }: PdConfig): Partial<PdConfig> {
 }
 
 /** Returns the default settings for a document with this configuration, which are those that it may omit. */
-export function defaultsFor({ net, pd }: SystemConfig): SystemConfig {
+export function defaultConfigFor({ net, pd }: SystemConfig): SystemConfig {
   return {
     ...DEFAULT_CONFIG,
-    net: { ...DEFAULT_CONFIG.net, ...defaultHandshakes(net) },
+    net: { ...DEFAULT_CONFIG.net, ...defaultHandshakeTimers(net) },
     pd: { ...DEFAULT_CONFIG.pd, ...defaultPace(pd) },
   };
 }
@@ -43,7 +43,7 @@ export function withDependentDefaults(config: SystemConfig, written: unknown): S
     Object.fromEntries(Object.entries(defaults).filter(([name]) => !(name in group)));
   return {
     ...config,
-    net: { ...config.net, ...missingIn(net, defaultHandshakes(config.net)) },
+    net: { ...config.net, ...missingIn(net, defaultHandshakeTimers(config.net)) },
     pd: { ...config.pd, ...missingIn(pd, defaultPace(config.pd)) },
   };
 }

@@ -27,7 +27,7 @@ export function configDeviationsOf(config: SystemConfig): ConfigDeviations {
     });
   });
   const factors = departures
-    .filter(isDuration)
+    .filter(isDurationSetting)
     .flatMap(({ real, here }) =>
       typeof real === 'number' && typeof here === 'number' && here > 0 && real > here ? [real / here] : [],
     )
@@ -35,13 +35,13 @@ export function configDeviationsOf(config: SystemConfig): ConfigDeviations {
   return {
     factor: factors[Math.floor(factors.length / 2)] ?? 1,
     departures: [
-      ...departures.filter(isDuration),
-      ...departures.filter((departure) => !isDuration(departure)),
+      ...departures.filter(isDurationSetting),
+      ...departures.filter((departure) => !isDurationSetting(departure)),
     ],
   };
 }
 
-export function isDuration({ path }: SettingDeviation): boolean {
+export function isDurationSetting({ path }: SettingDeviation): boolean {
   return path.endsWith('Us');
 }
 

@@ -13,7 +13,7 @@ export function roundTripUs({ cluster, config }: ScenarioDoc, a: ZoneId, b: Zone
 }
 
 /** Returns the longest round trip in `cluster.distances`; 0 without any. */
-export function farthestUs({ cluster }: ScenarioDoc): number {
+export function longestRoundTripUs({ cluster }: ScenarioDoc): number {
   return Math.max(0, ...(cluster.distances ?? []).map((distance) => distance.roundTripUs));
 }
 
@@ -24,6 +24,6 @@ export function farthestUs({ cluster }: ScenarioDoc): number {
 export function waitThresholdUs(scenario: ScenarioDoc): number {
   return (
     scenario.waitsUs ??
-    WAIT_THRESHOLD_US + farthestUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8)
+    WAIT_THRESHOLD_US + longestRoundTripUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8)
   );
 }

@@ -1,16 +1,16 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { firstDifference, sortCommands } from './commands.ts';
+import { firstDifferingTime, sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /** The first moment at which the runs of two scenarios can differ; Infinity if they never do. */
 export function firstDivergenceOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
   const rest = (scenario: ScenarioDoc) => ({ ...scenario, commands: [], id: '', title: '' });
-  return samePlain(rest(a), rest(b))
-    ? firstDifference(sortCommands(a.commands), sortCommands(b.commands))
+  return isDeepEqual(rest(a), rest(b))
+    ? firstDifferingTime(sortCommands(a.commands), sortCommands(b.commands))
     : 0;
 }
 
@@ -18,7 +18,7 @@ export function firstDivergenceOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
  * True if a run ends before the difference between two scenarios can have an effect. False for a run with no work left, since nothing more
  * would happen.
  */
-export function endsTooSoon(a: ScenarioDoc, b: ScenarioDoc, { atMs, atRest }: Outcome): boolean {
+export function endsBeforeChangeShows(a: ScenarioDoc, b: ScenarioDoc, { atMs, atRest }: Outcome): boolean {
   const from = firstDivergenceOf(a, b);
   return !atRest && from !== Infinity && atMs * US_PER_MS - from < MIN_OBSERVATION_US;
 }

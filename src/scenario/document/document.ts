@@ -46,9 +46,9 @@ export interface ScenarioDoc {
    */
   readonly commands: readonly ScenarioCommand[];
   /** Splits, merges or leader transfers that are repeated while writes are in flight, as in the story `rawkv-case-3-1-split`. */
-  readonly churn: readonly ChurnSpec[];
+  readonly churn: readonly RegionChurnSpec[];
   /** Captions that the page shows during the run. */
-  readonly beats: readonly Beat[];
+  readonly beats: readonly CaptionSpec[];
   /** Marks the run as the rehearsal of a plan for a real cluster: it counts PD's moves, and ends when they are done. */
   readonly rehearsal?: RehearsalSpec;
   /** A write that takes longer counts as a time without service. Absent: 50 ms more than the distances explain. */
@@ -67,7 +67,7 @@ export interface ClusterSpec {
   /** The availability zones. */
   readonly azs: readonly ZoneSpec[];
   /** Pairs of zones that are not `config.net.crossAzUs` apart. */
-  readonly distances?: readonly Distance[];
+  readonly distances?: readonly ZoneDistance[];
   /** The upstream TiKV stores. Their ids are 1, 2, 3 and so on, in this order. */
   readonly stores: readonly StoreSpec[];
   /** The user keys between the initial Regions, in ascending order: n keys make n + 1 Regions. */
@@ -148,7 +148,7 @@ export interface ZoneSpec {
   readonly city?: string;
 }
 
-export interface Distance {
+export interface ZoneDistance {
   /** The ids of two zones, in any order. */
   readonly between: readonly string[];
   /** The round trip between the two zones, as ping reports it. A message takes half of it. */
@@ -251,7 +251,7 @@ export type { WorkloadSpec };
 
 export type ScenarioCommand = { readonly at: number } & Action;
 
-export interface ChurnSpec {
+export interface RegionChurnSpec {
   /** What is repeated: a split, a merge or a leader transfer. The Region is chosen at random. */
   readonly do: 'split' | 'merge' | 'transfer';
   /** When the repetitions begin. */
@@ -263,7 +263,7 @@ export interface ChurnSpec {
 }
 
 /** A caption that is shown at a time, or when an event of the trace happens. */
-export interface Beat {
+export interface CaptionSpec {
   /** The caption's name. */
   readonly id: string;
   /** The text that is shown. */

@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /** True if the scenario was imported from a real cluster. */
-export function isImported(scenario: ScenarioDoc | null): boolean {
+export function isImportedScenario(scenario: ScenarioDoc | null): boolean {
   return scenario?.cluster.regions?.[0]?.realId !== undefined;
 }
 
@@ -12,7 +12,7 @@ export function realRegionCountOf({ cluster }: ScenarioDoc, region: RegionId): n
 }
 
 /** The real replicas and leaders of each store before the run begins. */
-export function storesAtStart({
+export function initialStoreCounts({
   cluster,
 }: ScenarioDoc): { id: StoreId; replicas: number; leaders: number }[] {
   const stores = cluster.stores.map((_, i) => ({ id: i + 1, replicas: 0, leaders: 0 }));

@@ -49,7 +49,7 @@ export function parseScenario(json: unknown): ParsedScenario {
  * Like {@link parseScenario}, for a document that has just been edited. A secret is refused instead of dropped, since its author can remove
  * it.
  */
-export function parseEdited(json: unknown): Result<ScenarioDoc> {
+export function parseEditedScenario(json: unknown): Result<ScenarioDoc> {
   const parsed = parseScenario(json);
   return parsed.droppedSecrets === undefined
     ? parsed

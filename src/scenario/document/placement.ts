@@ -1,6 +1,6 @@
 import { encodeRawKey } from '../../model/key.ts';
 import type { Labelled } from '../../model/placement/labels.ts';
-import type { Isolation, RuleList } from '../../model/placement/rules.ts';
+import type { Isolation, RulesByKeyRange } from '../../model/placement/rules.ts';
 import { buildRuleList, defaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
 import type { ClusterSpec, StoreSpec } from './document.ts';
 
@@ -16,7 +16,7 @@ export function isolationOf({ placement = {} }: ClusterSpec): Isolation {
 }
 
 /** Returns the initial placement rules, over encoded keys; null if the document says nothing about placement. */
-export function initialPlacementRules(cluster: ClusterSpec): RuleList | null {
+export function initialPlacementRules(cluster: ClusterSpec): RulesByKeyRange | null {
   const { placement, leaderAz: leaderZone, replicas, stores } = cluster;
   if (placement?.rules !== undefined) {
     const encoded = (key = ''): string => (key === '' ? '' : encodeRawKey(key));

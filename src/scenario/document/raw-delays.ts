@@ -1,4 +1,4 @@
-import type { RawDelays } from '../../model/config.ts';
+import type { RawKvDelays } from '../../model/config.ts';
 import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { TICDC } from '../../model/settings/ticdc.ts';
@@ -9,7 +9,7 @@ import type { ScenarioDoc } from './document.ts';
  * Returns which of RawKV's two sources of changefeed lag, cached timestamps and the safe interval, apply to a scenario
  * (docs/protocols/timestamps.md#extra-lag-of-rawkv). Commands are ignored, because adding one to a run must not change its past.
  */
-export function rawDelaysOf(scenario: ScenarioDoc): RawDelays {
+export function rawDelaysOf(scenario: ScenarioDoc): RawKvDelays {
   const hasRawKeys = usesRawKeys(scenario);
   const { causalTs, cdc, ticdc } = scenario.config;
   const wantsCache =

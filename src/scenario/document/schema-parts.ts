@@ -16,7 +16,7 @@ import { didYouMean } from '../nearest.ts';
  * JSON Schema keywords, as far as they can, and must allow everything that `read` does.
  */
 /* @__NO_SIDE_EFFECTS__ */
-export function scalar<T extends string | number | boolean>(
+export function scalarSchema<T extends string | number | boolean>(
   expected: string,
   read: (input: unknown) => T | undefined,
   json: Readonly<Record<string, unknown>> = {},
@@ -34,8 +34,8 @@ export function scalar<T extends string | number | boolean>(
 }
 
 /* @__NO_SIDE_EFFECTS__ */
-export function whole(min: number, max: number) {
-  return scalar(
+export function integerSchema(min: number, max: number) {
+  return scalarSchema(
     `a whole number from ${min} to ${max}`,
     (input) =>
       typeof input === 'number' &&
@@ -52,7 +52,7 @@ export function whole(min: number, max: number) {
 /** The schema of a number from `min` to `max`, which may be a fraction. */
 /* @__NO_SIDE_EFFECTS__ */
 export function decimal(min: number, max: number) {
-  return scalar(
+  return scalarSchema(
     `a number from ${min} to ${max}`,
     // Adding 0 turns -0 into 0, as a link would.
     (input) => (typeof input === 'number' && input >= min && input <= max ? input + 0 : undefined),
@@ -67,7 +67,7 @@ const DURATION_PATTERN =
 /** The schema of a time: whole µs, or a duration with a unit such as `300ms`. */
 /* @__NO_SIDE_EFFECTS__ */
 export function time(min = 0, max: number = LIMITS.untilUs) {
-  return scalar(
+  return scalarSchema(
     `µs from ${min} to ${max} or a duration such as "300ms"`,
     (input) => {
       const us = typeof input === 'string' && /[a-zµ]\s*$/.test(input) ? parseDuration(input) : input;
@@ -83,13 +83,17 @@ export function time(min = 0, max: number = LIMITS.untilUs) {
   );
 }
 
-export const flag = scalar('true or false', (input) => (typeof input === 'boolean' ? input : undefined), {
-  type: 'boolean',
-});
+export const flag = scalarSchema(
+  'true or false',
+  (input) => (typeof input === 'boolean' ? input : undefined),
+  {
+    type: 'boolean',
+  },
+);
 
 /* @__NO_SIDE_EFFECTS__ */
 export function text(max: number = LIMITS.textChars) {
-  return scalar(
+  return scalarSchema(
     `text of at most ${max} characters`,
     (input) => (typeof input === 'string' && input.length <= max ? input : undefined),
     { type: 'string', maxLength: max },
@@ -98,8 +102,8 @@ export function text(max: number = LIMITS.textChars) {
 
 /** The schema of a text that matches `pattern`, which must have no flags. */
 /* @__NO_SIDE_EFFECTS__ */
-export function matching(expected: string, pattern: RegExp, max: number) {
-  return scalar(
+export function patternSchema(expected: string, pattern: RegExp, max: number) {
+  return scalarSchema(
     expected,
     (input) => (typeof input === 'string' && input.length <= max && pattern.test(input) ? input : undefined),
     { type: 'string', pattern: pattern.source, maxLength: max },
@@ -107,52 +111,54 @@ export function matching(expected: string, pattern: RegExp, max: number) {
 }
 
 /** The schema of the id of a process, zone, changefeed or caption. Such an id is safe in a link, in a selection and in action text. */
-export const name = matching(
+export const name = patternSchema(
   `a name of a-z, 0-9, - and _ (at most ${LIMITS.nameChars} characters)`,
   /^[A-Za-z0-9][A-Za-z0-9_-]*$/,
   LIMITS.nameChars,
 );
 
 /** The schema of a table or column name, which is also used as a folder name. */
-export const sqlName = matching(
+export const sqlName = patternSchema(
   'a name of a-z, 0-9 and _ that begins with a letter (at most 32 characters)',
   /^[a-z][a-z0-9_]*$/,
   32,
 );
 
 /** The schema of a user key, which is printable ASCII (model/key.ts). */
-export const key = matching(
+export const key = patternSchema(
   `a key of 1 to ${LIMITS.nameChars} printable ASCII characters`,
   /^[\x20-\x7e]+$/,
   LIMITS.nameChars,
 );
 
 /** The schema of a key typed at the console. It also accepts keys that the store will refuse, so that the refusal can be seen. */
-export const typedKey = matching(
+export const typedKeySchema = patternSchema(
   `a key of at most ${LIMITS.typedKeyChars} printable ASCII characters`,
   /^[\x20-\x7e]*$/,
   LIMITS.typedKeyChars,
 );
 
 /** The schema of a range boundary: a key, or '' for the end of the key space. */
-export const boundary = matching(
+export const keyBoundarySchema = patternSchema(
   `a key of at most ${LIMITS.nameChars} printable ASCII characters, or ""`,
   /^[\x20-\x7e]*$/,
   LIMITS.nameChars,
 );
 
 /** The schema of a Region or store id. */
-export const numberId = whole(1, 1_000_000_000);
+export const numericIdSchema = integerSchema(1, 1_000_000_000);
 
 /** The schema that accepts only one literal value, such as a version. */
 /* @__NO_SIDE_EFFECTS__ */
-export function exactly<T extends string | number>(value: T) {
-  return scalar<T>(JSON.stringify(value), (input) => (input === value ? value : undefined), { const: value });
+export function literalSchema<T extends string | number>(value: T) {
+  return scalarSchema<T>(JSON.stringify(value), (input) => (input === value ? value : undefined), {
+    const: value,
+  });
 }
 
 /* @__NO_SIDE_EFFECTS__ */
 export function oneOf<const T extends string>(values: readonly T[]) {
-  return scalar<T>(`one of ${values.join(', ')}`, (input) => values.find((value) => value === input), {
+  return scalarSchema<T>(`one of ${values.join(', ')}`, (input) => values.find((value) => value === input), {
     enum: values,
   });
 }
@@ -228,11 +234,11 @@ function alternatives(expected: string | null): string {
 
 const SHAPES: Readonly<Record<string, string>> = { Array: 'a list', Object: 'an object' };
 
-export const percent = whole(0, 100);
+export const percent = integerSchema(0, 100);
 
 /** The schema of an object with these fields and no others. */
 /* @__NO_SIDE_EFFECTS__ */
-export function section<E extends v.ObjectEntries>(entries: E) {
+export function strictObjectSchema<E extends v.ObjectEntries>(entries: E) {
   return v.strictObject(entries);
 }
 

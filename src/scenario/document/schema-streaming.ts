@@ -7,18 +7,28 @@ import {
   STREAM_LIMITS as MAX,
 } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { flag, list, name, oneOf, withDefault, section, text, time, whole } from './schema-parts.ts';
+import {
+  flag,
+  list,
+  name,
+  oneOf,
+  withDefault,
+  strictObjectSchema,
+  text,
+  time,
+  integerSchema,
+} from './schema-parts.ts';
 
-const count = whole(1, MAX.count);
+const count = integerSchema(1, MAX.count);
 
-const view = section({
+const view = strictObjectSchema({
   name: text(),
   sql: text(),
-  node: withDefault(whole(1, MAX.nodes), DEFAULT_VIEW.node),
+  node: withDefault(integerSchema(1, MAX.nodes), DEFAULT_VIEW.node),
   rowUs: withDefault(time(1, MAX.rowUs), DEFAULT_VIEW.rowUs),
 });
 
-const cluster = section({
+const cluster = strictObjectSchema({
   id: name,
   changefeed: name,
   scope: withDefault(oneOf(COMMIT_SCOPES), DEFAULTS.scope),
@@ -29,8 +39,8 @@ const cluster = section({
   ),
   checkpointFrequency: withDefault(count, DEFAULTS.checkpointFrequency),
   inFlightBarriers: withDefault(count, DEFAULTS.inFlightBarriers),
-  maxLagEpochs: withDefault(whole(0, MAX.count), DEFAULTS.maxLagEpochs),
-  computeNodes: withDefault(whole(1, MAX.nodes), DEFAULTS.computeNodes),
+  maxLagEpochs: withDefault(integerSchema(0, MAX.count), DEFAULTS.maxLagEpochs),
+  computeNodes: withDefault(integerSchema(1, MAX.nodes), DEFAULTS.computeNodes),
   nodeTimeoutUs: withDefault(time(2 * NODE_HEARTBEAT_US), DEFAULTS.nodeTimeoutUs),
   barrierRpc: withDefault(oneOf(BARRIER_RPCS), DEFAULTS.barrierRpc),
   channelRows: withDefault(count, DEFAULTS.channelRows),

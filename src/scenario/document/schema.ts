@@ -13,40 +13,40 @@ import { DEFAULT_CHANGEFEED, DEFAULT_CHURN, DEFAULT_CLUSTER, DEFAULT_RUN } from 
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import {
-  boundary,
+  keyBoundarySchema,
   decimal,
-  exactly,
+  literalSchema,
   filterRules,
   flag,
   key,
   list,
   name,
-  numberId,
+  numericIdSchema,
   oneOf,
   withDefault,
-  scalar,
-  section,
+  scalarSchema,
+  strictObjectSchema,
   sqlName,
   text,
   time,
-  whole,
+  integerSchema,
 } from './schema-parts.ts';
 import { isTraceKind, TRACE_KINDS } from './trace-kinds.ts';
 import { RULE_IDS } from '../rules/index.ts';
 import { workloadSchema } from '../workloads/index.ts';
 import { streamingSchema } from './schema-streaming.ts';
-import { SELECTION } from '../link/viewpoint.ts';
+import { SELECTION_PATTERN } from '../link/viewpoint.ts';
 
 /** The schema of a sparse document, which has only what differs from the defaults. Parsing fills in the rest. */
 
 /** The schema of an interval of at least 1 ms. A shorter one would flood the event queue and starve everything else. */
 const rhythm = time(US_PER_MS);
-const count = whole(1, 1_000_000);
+const count = integerSchema(1, 1_000_000);
 
-const config = section(
+const config = strictObjectSchema(
   mapValues(SETTINGS, (settings) =>
     v.optional(
-      section(
+      strictObjectSchema(
         mapValues<Setting<unknown>, v.GenericSchema>(settings, (each) =>
           withDefault(shapeOf(each.kind), each.real),
         ),
@@ -61,7 +61,7 @@ function shapeOf(kind: SettingKind): v.GenericSchema {
     case 'time':
       return time(kind.min, kind.max);
     case 'whole':
-      return whole(kind.min, kind.max);
+      return integerSchema(kind.min, kind.max);
     case 'flag':
       return flag;
     case 'one':
@@ -75,50 +75,50 @@ function mapValues<A, B>(record: Readonly<Record<string, A>>, change: (value: A)
   return Object.fromEntries(Object.entries(record).map(([field, value]) => [field, change(value)]));
 }
 
-const az = section({ az: name });
-const amount = whole(0, Number.MAX_SAFE_INTEGER);
-const disk = section({
-  capacityMib: whole(1, LIMITS.diskMib),
-  otherMib: v.exactOptional(whole(0, LIMITS.diskMib)),
+const az = strictObjectSchema({ az: name });
+const amount = integerSchema(0, Number.MAX_SAFE_INTEGER);
+const disk = strictObjectSchema({
+  capacityMib: integerSchema(1, LIMITS.diskMib),
+  otherMib: v.exactOptional(integerSchema(0, LIMITS.diskMib)),
   ratio: v.exactOptional(decimal(0, 1_000_000)),
 });
 const perMinute = v.exactOptional(decimal(LIMITS.storeLimit.min, LIMITS.storeLimit.max));
-const store = section({
+const store = strictObjectSchema({
   az: name,
   labels: v.exactOptional(labelsSchema),
   learners: v.exactOptional(flag),
   disk: v.exactOptional(disk),
   regionWeight: v.exactOptional(decimal(0, 1_000_000)),
-  limits: v.exactOptional(section({ addPeer: perMinute, removePeer: perMinute })),
+  limits: v.exactOptional(strictObjectSchema({ addPeer: perMinute, removePeer: perMinute })),
   down: v.exactOptional(flag),
   offline: v.exactOptional(flag),
   rawResolvedTs: v.exactOptional(oneOf(RAW_RESOLVED_TS)),
   realId: v.exactOptional(amount),
 });
-const storeIds = (min: number) => list(whole(1, LIMITS.stores), LIMITS.replicas, min);
-const region = section({
+const storeIds = (min: number) => list(integerSchema(1, LIMITS.stores), LIMITS.replicas, min);
+const region = strictObjectSchema({
   voters: storeIds(1),
   learners: v.exactOptional(storeIds(0)),
   pending: v.exactOptional(storeIds(0)),
-  leader: withDefault(whole(0, LIMITS.stores), 0),
-  mib: withDefault(whole(0, LIMITS.regionMib), 0),
+  leader: withDefault(integerSchema(0, LIMITS.stores), 0),
+  mib: withDefault(integerSchema(0, LIMITS.regionMib), 0),
   keys: withDefault(amount, 0),
   realId: v.exactOptional(amount),
-  standsFor: v.exactOptional(numberId),
+  standsFor: v.exactOptional(numericIdSchema),
 });
 
-const redo = section({
+const redo = strictObjectSchema({
   flushUs: withDefault(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
   metaFlushUs: withDefault(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
-  fileBytesMax: withDefault(whole(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
+  fileBytesMax: withDefault(integerSchema(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
 });
 
-const changefeed = section({
+const changefeed = strictObjectSchema({
   id: name,
   atUs: withDefault(time(), DEFAULT_CHANGEFEED.atUs),
-  startKey: withDefault(boundary, DEFAULT_CHANGEFEED.startKey),
-  endKey: withDefault(boundary, DEFAULT_CHANGEFEED.endKey),
-  spans: withDefault(whole(1, LIMITS.spans), DEFAULT_CHANGEFEED.spans),
+  startKey: withDefault(keyBoundarySchema, DEFAULT_CHANGEFEED.startKey),
+  endKey: withDefault(keyBoundarySchema, DEFAULT_CHANGEFEED.endKey),
+  spans: withDefault(integerSchema(1, LIMITS.spans), DEFAULT_CHANGEFEED.spans),
   after: v.exactOptional(oneOf(['first-puts', 'workload'])),
   filter: v.exactOptional(filterRules),
   sink: v.exactOptional(text()),
@@ -131,43 +131,43 @@ const changefeed = section({
   redo: v.exactOptional(redo),
 });
 
-const distance = section({
+const distance = strictObjectSchema({
   between: list(name, 2, 2),
   roundTripUs: time(2, LIMITS.roundTripUs),
 });
 
-const zone = section({ id: name, name: text(LIMITS.nameChars), city: v.exactOptional(name) });
+const zone = strictObjectSchema({ id: name, name: text(LIMITS.nameChars), city: v.exactOptional(name) });
 
-const pd = section({
+const pd = strictObjectSchema({
   az: withDefault(name, DEFAULT_CLUSTER.pd.az),
   otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []),
-  priorities: v.exactOptional(list(whole(0, 1_000), LIMITS.pdMembers)),
+  priorities: v.exactOptional(list(integerSchema(0, 1_000), LIMITS.pdMembers)),
 });
 
-const recovery = section({
-  stores: withDefault(whole(1, LIMITS.stores), 1),
-  replicas: withDefault(whole(1, LIMITS.replicas), 1),
+const recovery = strictObjectSchema({
+  stores: withDefault(integerSchema(1, LIMITS.stores), 1),
+  replicas: withDefault(integerSchema(1, LIMITS.replicas), 1),
   az: name,
   splitKeys: v.exactOptional(list(key, LIMITS.spans)),
   gcLifeTimeUs: v.exactOptional(time(US_PER_S)),
 });
 
-const table = section({ name: sqlName, rows: v.exactOptional(whole(0, 1_000_000_000)) });
+const table = strictObjectSchema({ name: sqlName, rows: v.exactOptional(integerSchema(0, 1_000_000_000)) });
 
-const cluster = section({
+const cluster = strictObjectSchema({
   azs: v.optional(list(zone, LIMITS.azs, 1), () => [...DEFAULT_CLUSTER.azs]),
   distances: v.exactOptional(list(distance, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
   stores: v.optional(list(store, LIMITS.stores, 1), () => [...DEFAULT_CLUSTER.stores]),
   splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...DEFAULT_CLUSTER.splitKeys]),
   regions: v.exactOptional(list(region, LIMITS.regions, 1)),
-  replicas: withDefault(whole(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
+  replicas: withDefault(integerSchema(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
   leaderAz: v.exactOptional(name),
   placement: v.exactOptional(placementSchema),
   pd: v.optional(pd, () => ({ az: DEFAULT_CLUSTER.pd.az, otherAzs: [...DEFAULT_CLUSTER.pd.otherAzs] })),
   etcd: v.optional(v.nullable(az), () => DEFAULT_CLUSTER.etcd),
   captures: v.optional(list(az, LIMITS.captures), () => [...DEFAULT_CLUSTER.captures]),
   clientAz: withDefault(name, DEFAULT_CLUSTER.clientAz),
-  clients: withDefault(whole(1, 8), DEFAULT_CLUSTER.clients),
+  clients: withDefault(integerSchema(1, 8), DEFAULT_CLUSTER.clients),
   recovery: v.optional(v.nullable(recovery), DEFAULT_CLUSTER.recovery),
   changefeeds: v.optional(list(changefeed, LIMITS.changefeeds), () => []),
   streaming: v.exactOptional(streamingSchema),
@@ -182,36 +182,36 @@ const command = v.variant(
   ),
 ) as v.GenericSchema<unknown, ScenarioCommand>;
 
-const churn = section({
+const churn = strictObjectSchema({
   do: oneOf(['split', 'merge', 'transfer']),
   startAtUs: withDefault(time(), DEFAULT_CHURN.startAtUs),
   everyUs: withDefault(rhythm, DEFAULT_CHURN.everyUs),
-  count: withDefault(whole(1, LIMITS.churnCount), DEFAULT_CHURN.count),
+  count: withDefault(integerSchema(1, LIMITS.churnCount), DEFAULT_CHURN.count),
 });
 
-const traceKind = scalar(
+const traceKind = scalarSchema(
   'the kind of a trace event, such as raft.role-changed',
   (input) => (typeof input === 'string' && isTraceKind(input) ? input : undefined),
   { enum: TRACE_KINDS },
 );
 
-const reference = scalar(
+const reference = scalarSchema(
   'a reference such as store:2 or region:3',
-  (input) => (typeof input === 'string' && SELECTION.test(input) ? input : undefined),
-  { type: 'string', pattern: SELECTION.source },
+  (input) => (typeof input === 'string' && SELECTION_PATTERN.test(input) ? input : undefined),
+  { type: 'string', pattern: SELECTION_PATTERN.source },
 );
 
 const beatRole = oneOf(['leader']);
 
-const beat = section({
+const beat = strictObjectSchema({
   id: name,
   caption: text(),
   on: v.union([
-    section({ at: time() }),
-    section({
+    strictObjectSchema({ at: time() }),
+    strictObjectSchema({
       kind: traceKind,
       nth: withDefault(count, 1),
-      region: v.exactOptional(numberId),
+      region: v.exactOptional(numericIdSchema),
       process: v.exactOptional(name),
       role: v.exactOptional(beatRole),
     }),
@@ -221,7 +221,7 @@ const beat = section({
   tryNext: v.exactOptional(text()),
 });
 
-const rate = scalar(
+const rate = scalarSchema(
   `simulated seconds per second, above 0 and at most ${LIMITS.rate}`,
   (input) => (typeof input === 'number' && input > 0 && input <= LIMITS.rate ? input : undefined),
   { type: 'number', exclusiveMinimum: 0, maximum: LIMITS.rate },
@@ -230,25 +230,28 @@ const rate = scalar(
 /** The schema of a list of rule ids. It accepts any text, because `validate` refuses an unknown id and suggests the nearest known one. */
 const ruleIds = list(v.pipe(v.unknown(), v.metadata({ enum: RULE_IDS }), text(LIMITS.nameChars)), 200);
 
-const limits = section(
+const limits = strictObjectSchema(
   Object.fromEntries(
-    LIMIT_IDS.map((id) => [id, v.exactOptional(whole(SERVER_LIMITS[id].least, SERVER_LIMITS[id].usual))]),
+    LIMIT_IDS.map((id) => [
+      id,
+      v.exactOptional(integerSchema(SERVER_LIMITS[id].least, SERVER_LIMITS[id].usual)),
+    ]),
   ),
 );
 
-export const SCENARIO_SCHEMA = section({
+export const SCENARIO_SCHEMA = strictObjectSchema({
   /** The URL of the JSON Schema, for editors. It is not part of the run, so parsing drops it. */
   $schema: v.exactOptional(text()),
-  v: exactly(1),
+  v: literalSchema(1),
   id: name,
   basedOn: v.exactOptional(name),
   title: withDefault(text(LIMITS.nameChars), DEFAULT_RUN.title),
   shows: withDefault(text(), DEFAULT_RUN.shows),
-  seed: withDefault(whole(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
+  seed: withDefault(integerSchema(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
   cluster: v.optional(cluster, {}),
   config: v.optional(config, {}),
   rules: v.optional(
-    section({
+    strictObjectSchema({
       off: v.optional(ruleIds, () => []),
       on: v.exactOptional(ruleIds),
     }),
@@ -259,7 +262,9 @@ export const SCENARIO_SCHEMA = section({
   commands: v.optional(list(command, LIMITS.commands), () => []),
   churn: v.optional(list(churn, LIMITS.churn), () => []),
   beats: v.optional(list(beat, LIMITS.beats), () => []),
-  rehearsal: v.exactOptional(section({ speedup: count, replicas: amount, dropped: amount, leastS: amount })),
+  rehearsal: v.exactOptional(
+    strictObjectSchema({ speedup: count, replicas: amount, dropped: amount, leastS: amount }),
+  ),
   waitsUs: v.exactOptional(time(1)),
   untilUs: withDefault(time(1), DEFAULT_RUN.untilUs),
   stopWhenDrained: withDefault(flag, DEFAULT_RUN.stopWhenDrained),

@@ -2,19 +2,19 @@ import { describe, expect, test } from 'vitest';
 import type { ScenarioDoc } from './document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { parseScenario } from './parse.ts';
-import { setPaths } from './set.ts';
-import { toSparse } from './sparse.ts';
+import { setScenarioFields } from './set.ts';
+import { omitDefaults } from './sparse.ts';
 
 const scenario = libraryDoc('rawkv-case-1') as ScenarioDoc;
 
 function after(assignment: string): ScenarioDoc {
-  const result = setPaths(scenario, [assignment]);
+  const result = setScenarioFields(scenario, [assignment]);
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
 
 function errorOf(assignment: string, start = scenario): string {
-  const result = setPaths(start, [assignment]);
+  const result = setScenarioFields(start, [assignment]);
   return result.ok ? 'it was accepted' : result.error;
 }
 
@@ -44,16 +44,16 @@ describe('setting a field', () => {
 
   test('of several fields needs to make sense only in the end', () => {
     const faster = ['config.raft.tickUs=50ms', 'config.raft.leaderLeaseUs=450ms'];
-    expect(setPaths(scenario, [faster[0] ?? '']).ok).toBe(false);
-    expect(setPaths(scenario, faster)).toMatchObject({
+    expect(setScenarioFields(scenario, [faster[0] ?? '']).ok).toBe(false);
+    expect(setScenarioFields(scenario, faster)).toMatchObject({
       ok: true,
       value: { config: { raft: { tickUs: 50_000, leaderLeaseUs: 450_000 } } },
     });
-    expect(setPaths(scenario, ['untilUs=2s', 'untilUs=3000000'])).toMatchObject({
+    expect(setScenarioFields(scenario, ['untilUs=2s', 'untilUs=3000000'])).toMatchObject({
       ok: true,
       value: { untilUs: 3_000_000 },
     });
-    expect(setPaths(scenario, ['untilUs=2s', 'untill=1'])).toMatchObject({
+    expect(setScenarioFields(scenario, ['untilUs=2s', 'untill=1'])).toMatchObject({
       ok: false,
       error: 'untill=1: untill: there is no such field (did you mean untilUs?)',
     });
@@ -100,7 +100,7 @@ describe('a setting that makes no sense gets one line', () => {
 });
 
 test('a document without tables can be given some', () => {
-  const set = setPaths(scenario, ['cluster.tables=[{"name":"journal"}]', 'cluster.tables.rows=5']);
+  const set = setScenarioFields(scenario, ['cluster.tables=[{"name":"journal"}]', 'cluster.tables.rows=5']);
   expect(set.ok && set.value.cluster.tables).toEqual([{ name: 'journal', rows: 5 }]);
 });
 
@@ -110,7 +110,7 @@ test('every optional field can be set on a document that lacks it', () => {
     .find(({ cluster }) => cluster.streaming !== undefined) as ScenarioDoc;
   const { streaming: clusters, ...cluster } = streaming.cluster;
   const without = { ...streaming, cluster };
-  expect(setPaths(without, [`cluster.streaming=${JSON.stringify(clusters)}`])).toEqual({
+  expect(setScenarioFields(without, [`cluster.streaming=${JSON.stringify(clusters)}`])).toEqual({
     ok: true,
     value: streaming,
   });
@@ -121,7 +121,7 @@ test('every optional field can be set on a document that lacks it', () => {
   expect(after('cluster.stores.0.realId=7').cluster.stores[0]?.realId).toBe(7);
   expect(after('cluster.changefeeds.splitKeys=g,m').cluster.changefeeds[0]?.splitKeys).toEqual(['g', 'm']);
   const bare = parseScenario({ v: 1, id: 'x' });
-  expect(bare.ok && setPaths(bare.value, ['cluster.recovery.az=az-1'])).toHaveProperty(
+  expect(bare.ok && setScenarioFields(bare.value, ['cluster.recovery.az=az-1'])).toHaveProperty(
     'value.cluster.recovery.stores',
     1,
   );
@@ -129,14 +129,14 @@ test('every optional field can be set on a document that lacks it', () => {
 
 describe('setting a limit', () => {
   test('takes its id with the dot, and keeps the others', () => {
-    const both = setPaths(scenario, ['limits.cdc.scan-chunk=2', 'limits.cdc.scan-channel=1']);
+    const both = setScenarioFields(scenario, ['limits.cdc.scan-chunk=2', 'limits.cdc.scan-channel=1']);
     expect(both.ok && both.value.limits).toEqual({ 'cdc.scan-chunk': 2, 'cdc.scan-channel': 1 });
     expect(scenario).not.toHaveProperty('limits');
   });
 
   test('survives being written down and read again', () => {
     const lowered = after('limits.cdc.scan-chunk=2');
-    expect(parseScenario(toSparse(lowered))).toEqual({ ok: true, value: lowered });
+    expect(parseScenario(omitDefaults(lowered))).toEqual({ ok: true, value: lowered });
   });
 
   test.each([

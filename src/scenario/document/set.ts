@@ -5,7 +5,7 @@ import { DEFAULT_SINK } from '../../model/sink-uri.ts';
 import { parseSize } from '../../model/size.ts';
 import type { ScenarioDoc } from './document.ts';
 import { didYouMean } from '../nearest.ts';
-import { parseEdited } from './parse.ts';
+import { parseEditedScenario } from './parse.ts';
 import { pathText } from './path-text.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import type { Json } from './sparse.ts';
@@ -31,13 +31,16 @@ interface Shape {
  * entry, so `workload.threads=400` sets the first workload's. A missing field is added. Only the final result is validated, like any
  * document.
  */
-export function setPaths(scenario: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
+export function setScenarioFields(
+  scenario: ScenarioDoc,
+  assignments: readonly string[],
+): Result<ScenarioDoc> {
   const root = cloneAsJson(scenario) as MutableObject;
   for (const assignment of assignments) {
     const problem = assign(root, assignment);
     if (problem !== null) return assignments.length === 1 ? fail(problem) : fail(`${assignment}: ${problem}`);
   }
-  return parseEdited(root);
+  return parseEditedScenario(root);
 }
 
 /** Sets one field of `root`. Returns null on success, otherwise one line that says why it failed. */

@@ -1,11 +1,11 @@
 import type { Action } from '../../model/command.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { isRecordKey, JOB_TABLE, recordKey } from '../../model/record-key.ts';
+import { isRecordKey, DDL_JOB_TABLE_ID, recordKey } from '../../model/record-key.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { ignoredParameters, whySinkUriRefused } from '../../model/sink-advice.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { SimTime } from '../../model/time.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import { writesRawKeys, writesRows } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
@@ -85,8 +85,11 @@ function whyNotCarried(
     startKey: start === '' ? '' : encodeRawKey(start),
     endKey: end === '' ? '' : encodeRawKey(end),
   });
-  const first = recordKey(ACCOUNTS.id, 0);
-  const table = encoded(first, recordKey(cluster.tables === undefined ? ACCOUNTS.id + 1 : JOB_TABLE, 0));
+  const first = recordKey(ACCOUNTS_TABLE.id, 0);
+  const table = encoded(
+    first,
+    recordKey(cluster.tables === undefined ? ACCOUNTS_TABLE.id + 1 : DDL_JOB_TABLE_ID, 0),
+  );
   const advice = 'raw keys need tikv:// or kafka:// with protocol=open-protocol';
   if (!workload.some(writesRows) || !rangesOverlap(table, encoded(startKey, endKey)))
     return `this format carries only tables, and the changefeed has none; ${advice}`;

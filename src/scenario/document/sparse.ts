@@ -1,7 +1,7 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CHURN, DEFAULT_CLUSTER, DEFAULT_RUN } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
-import { defaultsFor } from './dependent-defaults.ts';
+import { defaultConfigFor } from './dependent-defaults.ts';
 import { workloadDefaults } from '../workloads/index.ts';
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 
@@ -9,7 +9,7 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 export type JsonObject = { readonly [name: string]: Json };
 
 /** Returns the document as it is saved, with only what differs from the defaults. `parseScenario` is the inverse. */
-export function toSparse(scenario: ScenarioDoc): JsonObject {
+export function omitDefaults(scenario: ScenarioDoc): JsonObject {
   const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = scenario;
   return {
     v,
@@ -29,7 +29,7 @@ export function toSparse(scenario: ScenarioDoc): JsonObject {
         })),
       ),
     }),
-    ...unlessEmpty('config', without(cloneAsJson(config), cloneAsJson(defaultsFor(config)))),
+    ...unlessEmpty('config', without(cloneAsJson(config), cloneAsJson(defaultConfigFor(config)))),
     ...unlessEmpty('rules', {
       ...listUnlessEmpty('off', rules.off),
       ...listUnlessEmpty('on', rules.on ?? []),
@@ -58,7 +58,7 @@ export function toSparse(scenario: ScenarioDoc): JsonObject {
 
 /** True if two scenarios are equal once their defaults are left out, and so give the same run. */
 export function sameScenario(a: ScenarioDoc, b: ScenarioDoc): boolean {
-  return samePlain(toSparse(a), toSparse(b));
+  return isDeepEqual(omitDefaults(a), omitDefaults(b));
 }
 
 /** Returns a deep copy of plain data, typed as JSON. */
@@ -76,7 +76,7 @@ function without(value: JsonObject, defaults: JsonObject): JsonObject {
     } else if (isObject(field) && isObject(standard)) {
       const differing = without(field, standard);
       if (Object.keys(differing).length > 0) kept.push([name, differing]);
-    } else if (!samePlain(field, standard)) {
+    } else if (!isDeepEqual(field, standard)) {
       kept.push([name, field]);
     }
   }

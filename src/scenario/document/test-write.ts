@@ -60,18 +60,22 @@ export function testWriteOf(operation: ScenarioCommand | undefined, commands: Co
   if (!takesTestWrite(operation)) return undefined;
   // After a failed merge, a matching write may belong to a second attempt.
   return commands.find(
-    (each): each is Put => isSentInto(operation, each) && operationOf(each, commands)?.at === operation.at,
+    (each): each is Put =>
+      isSentInto(operation, each) && operationOfTestWrite(each, commands)?.at === operation.at,
   );
 }
 
 /** Returns the split, merge or leader transfer that a put was timed to run into; undefined for any other command. */
-export function operationOf(write: ScenarioCommand | undefined, commands: Commands): Operation | undefined {
+export function operationOfTestWrite(
+  write: ScenarioCommand | undefined,
+  commands: Commands,
+): Operation | undefined {
   if (write?.do !== 'put' || !write.value.startsWith(VALUE_PREFIX)) return undefined;
   return commands.filter(takesTestWrite).findLast((each) => isSentInto(each, write));
 }
 
 export function isTestWrite(command: ScenarioCommand | undefined, commands: Commands): boolean {
-  return operationOf(command, commands) !== undefined;
+  return operationOfTestWrite(command, commands) !== undefined;
 }
 
 function isSentInto(operation: Operation, write: ScenarioCommand): boolean {

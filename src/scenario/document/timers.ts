@@ -1,10 +1,10 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting } from '../../model/settings/setting.ts';
-import type { Timers, TimersReport } from '../../model/timers.ts';
-import { hasPessimisticTxns, hasReaders } from '../workloads/traits.ts';
+import type { TimerPreset, TimersReport } from '../../model/timers.ts';
+import { hasPessimisticTxns, hasReadWorkloads } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
-import { isImported } from './imported.ts';
+import { isImportedScenario } from './imported.ts';
 
 export interface TimerSetting extends Setting<unknown> {
   readonly group: keyof SystemConfig;
@@ -22,7 +22,7 @@ export const TIMER_SETTINGS: readonly TimerSetting[] = Object.entries(SETTINGS).
 );
 
 export interface TimersInUse {
-  readonly timers: Timers;
+  readonly timers: TimerPreset;
   /** The timer settings that the scenario overrides, as paths for `--set` such as `config.raft.tickUs`. */
   readonly changes: readonly string[];
   /** True if the scenario can switch timers; false for an imported cluster, which keeps its own. */
@@ -30,24 +30,24 @@ export interface TimersInUse {
 }
 
 /** Returns whether a scenario is on production or fast timers: whichever set fewer of its settings differ from. */
-export function timersOf(scenario: ScenarioDoc): TimersInUse {
+export function timersInUseOf(scenario: ScenarioDoc): TimersInUse {
   // The settings of reads and pessimistic transactions count only if used, because an older document has none of them, whatever its timers.
   const used = TIMER_SETTINGS.filter(
     ({ group }) =>
-      (group !== 'reads' || hasReaders(scenario)) && (group !== 'txn' || hasPessimisticTxns(scenario)),
+      (group !== 'reads' || hasReadWorkloads(scenario)) && (group !== 'txn' || hasPessimisticTxns(scenario)),
   );
-  const differing = (timers: Timers) =>
+  const differing = (timers: TimerPreset) =>
     used.filter((setting) => timerValueIn(scenario.config, setting) !== setting[timers]);
   const timers = differing('watchable').length < differing('real').length ? 'watchable' : 'real';
   return {
     timers,
     changes: differing(timers).map(({ group, name }) => `config.${group}.${name}`),
-    canSwitch: !isImported(scenario),
+    canSwitch: !isImportedScenario(scenario),
   };
 }
 
 export function timersReport(scenario: ScenarioDoc): TimersReport {
-  const { timers, changes } = timersOf(scenario);
+  const { timers, changes } = timersInUseOf(scenario);
   return { name: timers === 'real' ? 'production' : 'fast', changes: changes.length };
 }
 

@@ -1,7 +1,7 @@
 import { encodeRawKey } from '../../model/key.ts';
-import { serverKind } from '../../model/servers.ts';
+import { serverTraitsOf } from '../../model/servers.ts';
 import type { ProcessKind } from '../../model/servers.ts';
-import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, sinkServerOf, sinkTraits } from '../../model/sink-uri.ts';
 import type { SinkSpec } from '../../model/sink-uri.ts';
 import type { ChangefeedSpec, ScenarioDoc } from './document.ts';
 import type { Path } from './path-text.ts';
@@ -177,10 +177,10 @@ function validateChangefeeds(scenario: ScenarioDoc): string | null {
     if (!sink.ok) return `${pathText([...path, 'sink'])}: ${sink.error}`;
     const unfit = validateSinkOptions(changefeed, sink.value, scenario, path);
     if (unfit !== null) return unfit;
-    const server = serverOf(sink.value);
+    const server = sinkServerOf(sink.value);
     const known = server === null ? undefined : servers.get(server.id);
     if (server !== null && known !== undefined && known !== server.kind)
-      return `${pathText([...path, 'sink'])}: expected another server, since ${server.id} is the ${serverKind(known).name} of a changefeed before`;
+      return `${pathText([...path, 'sink'])}: expected another server, since ${server.id} is the ${serverTraitsOf(known).name} of a changefeed before`;
     if (server !== null) servers.set(server.id, server.kind);
     if (cluster.recovery === null && sink.value.kind === 'tikv')
       return `${pathText(path)}: expected a cluster to write to in cluster.recovery, got null`;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../library/index.ts';
-import { setPaths } from './set.ts';
+import { setScenarioFields } from './set.ts';
 
 function problem(assignment: string): string {
-  const set = setPaths(must(libraryDoc('ckpt-global-vs-partial'), 'story'), [assignment]);
+  const set = setScenarioFields(must(libraryDoc('ckpt-global-vs-partial'), 'story'), [assignment]);
   return set.ok ? '' : set.error;
 }
 

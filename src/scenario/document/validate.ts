@@ -7,7 +7,7 @@ import { didYouMean } from '../nearest.ts';
 import { RULE_IDS, RULES } from '../rules/index.ts';
 import { expectedError, firstDuplicate, pathText } from './path-text.ts';
 import { clusterProblemOf } from './validate-cluster.ts';
-import { workloadKeys, workloadProblem } from '../workloads/index.ts';
+import { workloadKeyCount, workloadProblem } from '../workloads/index.ts';
 import { runsUpstream } from '../workloads/traits.ts';
 import { resolveStreams } from './validate-streaming.ts';
 
@@ -113,7 +113,7 @@ function validateRun(scenario: ScenarioDoc): string | null {
     return expectedError(['workload', twice, 'id'], 'an id of its own', scenario.workload[twice]?.id);
   let keys = 0;
   for (const [i, entry] of scenario.workload.entries()) {
-    keys += workloadKeys(entry);
+    keys += workloadKeyCount(entry);
     if (keys > LIMITS.keysTotal)
       return expectedError(
         ['workload', i, 'keys'],

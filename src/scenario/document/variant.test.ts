@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../library/index.ts';
 import { ruleHolds } from '../rules/index.ts';
-import { formatChanges, NO_CHANGES, parseChanges, splitWords, withChanges } from './variant.ts';
+import { formatChanges, NO_CHANGES, parseChanges, splitWords, applyVariantChanges } from './variant.ts';
 
 const scenario = must(libraryDoc('first-light'), 'story');
 
@@ -35,7 +35,7 @@ describe('changes as text', () => {
 
 describe('withChanges', () => {
   it('switches rules, sets fields and adds commands in order', () => {
-    const changed = withChanges(scenario, {
+    const changed = applyVariantChanges(scenario, {
       set: ['workload.threads=3'],
       on: [],
       off: ['R-SORT'],
@@ -53,7 +53,7 @@ describe('withChanges', () => {
     [{ set: ['workload.threads=-1'] }, '--set workload.threads=-1: '],
     [{ do: ['at=1s explode'] }, '--do "at=1s explode": no action'],
   ])('names the change that cannot be: %j', (changes, start) => {
-    const failed = withChanges(scenario, { ...NO_CHANGES, ...changes });
+    const failed = applyVariantChanges(scenario, { ...NO_CHANGES, ...changes });
     expect(failed.ok ? '' : failed.error).toContain(start);
   });
 });

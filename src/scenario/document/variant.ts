@@ -1,15 +1,15 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
-import { parseTimed } from '../actions/parse-action.ts';
+import { parseTimedCommand } from '../actions/parse-action.ts';
 import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
-import { withRule } from '../rules/index.ts';
-import { setPaths } from './set.ts';
+import { withRuleSwitched } from '../rules/index.ts';
+import { setScenarioFields } from './set.ts';
 import { whySinkIsUnfit } from './sinks.ts';
-import { toSparse } from './sparse.ts';
+import { omitDefaults } from './sparse.ts';
 
 /**
  * The changes that make a variant of a scenario for comparison. The seed and the length stay the same, so that both runs get the same
@@ -30,10 +30,10 @@ const KINDS = ['set', 'on', 'off', 'do'] as const;
 export const NO_CHANGES: VariantChanges = { set: [], on: [], off: [], do: [] };
 
 /** The document with the changes; fails with one line that names the change. */
-export function withChanges(start: ScenarioDoc, changes: VariantChanges): Result<ScenarioDoc> {
+export function applyVariantChanges(start: ScenarioDoc, changes: VariantChanges): Result<ScenarioDoc> {
   let scenario = start;
   if (changes.set.length > 0) {
-    const set = setPaths(scenario, changes.set);
+    const set = setScenarioFields(scenario, changes.set);
     if (!set.ok)
       return fail(
         withoutSecretsInText(`--set ${changes.set.length === 1 ? `${changes.set[0]}: ` : ''}${set.error}`),
@@ -42,14 +42,16 @@ export function withChanges(start: ScenarioDoc, changes: VariantChanges): Result
   }
   for (const way of ['on', 'off'] as const) {
     for (const rule of changes[way]) {
-      const rules = rule.split(',').reduce((set, id) => withRule(set, id, way === 'on'), scenario.rules);
-      const checked = parseScenario(toSparse({ ...scenario, rules }));
+      const rules = rule
+        .split(',')
+        .reduce((set, id) => withRuleSwitched(set, id, way === 'on'), scenario.rules);
+      const checked = parseScenario(omitDefaults({ ...scenario, rules }));
       if (!checked.ok) return fail(`--${way} ${rule}: ${checked.error}`);
       scenario = checked.value;
     }
   }
   for (const text of changes.do) {
-    const command = parseTimed(text);
+    const command = parseTimedCommand(text);
     if (!command.ok) return fail(withoutSecretsInText(`--do ${JSON.stringify(text)}: ${command.error}`));
     const unfit = whySinkIsUnfit(command.value.action, command.value.at, scenario);
     if (unfit !== null) return fail(`--do ${JSON.stringify(text)}: ${unfit}`);

@@ -9,23 +9,23 @@ import { DEFAULT_CONFIG } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
-import { toSparse } from './sparse.ts';
-import { timersOf, timersReport } from './timers.ts';
+import { omitDefaults } from './sparse.ts';
+import { timersInUseOf, timersReport } from './timers.ts';
 import type { VariantChanges } from './variant.ts';
-import { NO_CHANGES, withChanges } from './variant.ts';
-import { momentWithTimers, withTimers } from './with-timers.ts';
+import { NO_CHANGES, applyVariantChanges } from './variant.ts';
+import { scaleTimeToTimers, withTimers } from './with-timers.ts';
 
 const storyOf = (id: string) => must(libraryDoc(id), id);
 const STORIES = libraryList().map(({ id }) => storyOf(id));
 const FIRST = storyOf('a-store-dies');
 
 function changed(scenario: ScenarioDoc, changes: Partial<VariantChanges>): ScenarioDoc {
-  const result = withChanges(scenario, { ...NO_CHANGES, ...changes });
+  const result = applyVariantChanges(scenario, { ...NO_CHANGES, ...changes });
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
 
-const reread = (scenario: ScenarioDoc) => parseScenario(toSparse(scenario));
+const reread = (scenario: ScenarioDoc) => parseScenario(omitDefaults(scenario));
 
 test('production timers bring the real settings and a script ten times as long', () => {
   const real = withTimers(FIRST, 'real');
@@ -33,15 +33,15 @@ test('production timers bring the real settings and a script ten times as long',
   expect(real.commands.map(({ at }) => at)).toEqual([37.5 * US_PER_S, 70 * US_PER_S]);
   expect(real).toMatchObject({ untilUs: 1_200 * US_PER_S, rate: 2.5, cluster: FIRST.cluster });
   expect(real.workload).toEqual([{ ...FIRST.workload[0], endAtUs: 1_100 * US_PER_S }]);
-  expect(momentWithTimers(FIRST, 'real', 4_600_000)).toBe(46 * US_PER_S);
-  expect(momentWithTimers(real, 'watchable', 46 * US_PER_S)).toBe(4_600_000);
+  expect(scaleTimeToTimers(FIRST, 'real', 4_600_000)).toBe(46 * US_PER_S);
+  expect(scaleTimeToTimers(real, 'watchable', 46 * US_PER_S)).toBe(4_600_000);
 });
 
 test('every story is a valid document on production timers, and comes back as it was', () => {
   for (const story of STORIES) {
     const real = withTimers(story, 'real');
-    expect(timersOf(story).timers, story.id).toBe('watchable');
-    expect(timersOf(real).timers, story.id).toBe('real');
+    expect(timersInUseOf(story).timers, story.id).toBe('watchable');
+    expect(timersInUseOf(real).timers, story.id).toBe('real');
     expect(reread(real), story.id).toEqual({ ok: true, value: real });
     expect(withTimers(real, 'watchable'), story.id).toStrictEqual(story);
   }
@@ -55,15 +55,15 @@ test('a link carries a stretched story', async () => {
 
 test('the timers that a scenario has change nothing', () => {
   expect(withTimers(FIRST, 'watchable')).toBe(FIRST);
-  expect(momentWithTimers(FIRST, 'watchable', 5)).toBe(5);
+  expect(scaleTimeToTimers(FIRST, 'watchable', 5)).toBe(5);
 });
 
 test('an imported cluster keeps its own timers', () => {
   const regions = [{ voters: [1, 2, 3], leader: 1, mib: 1, keys: 1, realId: 7 }];
   const imported = { ...FIRST, cluster: { ...FIRST.cluster, splitKeys: [], regions } };
-  expect(timersOf(imported).canSwitch).toBe(false);
+  expect(timersInUseOf(imported).canSwitch).toBe(false);
   expect(withTimers(imported, 'real')).toBe(imported);
-  expect(momentWithTimers(imported, 'real', 5)).toBe(5);
+  expect(scaleTimeToTimers(imported, 'real', 5)).toBe(5);
 });
 
 test('a store’s own limits are scaled as the limit of all stores is', () => {
@@ -81,7 +81,7 @@ test('a timer of the scenario’s own is stretched and counted, and a latency is
     pd: { storeLimitPerMinute: 60 },
     net: { crossAzUs: 20 * US_PER_MS },
   });
-  expect(timersOf(real).changes).toEqual(['config.raft.tickUs', 'config.pd.storeLimitPerMinute']);
+  expect(timersInUseOf(real).changes).toEqual(['config.raft.tickUs', 'config.pd.storeLimitPerMinute']);
   expect([FIRST, own, real].map((each) => timersText(timersReport(each)))).toEqual([
     'fast',
     'fast and 2 changes',

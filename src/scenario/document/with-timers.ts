@@ -2,19 +2,19 @@ import type { Param } from '../../model/actions/declaration.ts';
 import { ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { StoreLimits } from '../../model/placement/store-spec.ts';
-import { timeRangeOf } from '../../model/settings/pd-options.ts';
+import { pdOptionTimeBounds } from '../../model/settings/pd-options.ts';
 import type { SimTime } from '../../model/time.ts';
 import { parseDuration, parseSignedDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
-import type { Timers } from '../../model/timers.ts';
-import { TIMERS_FACTOR } from '../../model/timers.ts';
+import type { TimerPreset } from '../../model/timers.ts';
+import { FAST_TIMERS_SPEEDUP } from '../../model/timers.ts';
 import { TTL_MAX_S } from '../actions/shapes.ts';
 import { storyRowOf } from '../library/catalogue.ts';
 import { sortCommands } from './commands.ts';
 import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import type { TimerSetting } from './timers.ts';
-import { TIMER_SETTINGS, timersOf, timerValueIn } from './timers.ts';
-import { operationOf } from './test-write.ts';
+import { TIMER_SETTINGS, timersInUseOf, timerValueIn } from './timers.ts';
+import { operationOfTestWrite } from './test-write.ts';
 
 /**
  * Returns the same scenario on production or fast timers. No factor converts the results of a run, so it has to be run again.
@@ -22,7 +22,7 @@ import { operationOf } from './test-write.ts';
  * The script's times are scaled tenfold, so that they keep their order relative to the timeouts. Latencies, costs and the rate of the load
  * stay. A scenario that has these timers already, and an imported cluster, are returned unchanged.
  */
-export function withTimers(scenario: ScenarioDoc, timers: Timers): ScenarioDoc {
+export function withTimers(scenario: ScenarioDoc, timers: TimerPreset): ScenarioDoc {
   if (!switches(scenario, timers)) return scenario;
   const switched: ScenarioDoc = {
     ...scenario,
@@ -46,12 +46,12 @@ export function withTimers(scenario: ScenarioDoc, timers: Timers): ScenarioDoc {
 }
 
 /** Converts a time in `scenario`, such as the playhead, to the matching time in `withTimers(scenario, timers)`. */
-export function momentWithTimers(scenario: ScenarioDoc, timers: Timers, at: SimTime): SimTime {
+export function scaleTimeToTimers(scenario: ScenarioDoc, timers: TimerPreset, at: SimTime): SimTime {
   return switches(scenario, timers) ? scaled(at, timers) : at;
 }
 
-function switches(scenario: ScenarioDoc, timers: Timers): boolean {
-  const own = timersOf(scenario);
+function switches(scenario: ScenarioDoc, timers: TimerPreset): boolean {
+  const own = timersInUseOf(scenario);
   return own.canSwitch && own.timers !== timers;
 }
 
@@ -64,27 +64,32 @@ const RUN: Range = { min: 0, max: LIMITS.untilUs };
 const MILLISECOND_UP: Range = { min: US_PER_MS, max: LIMITS.untilUs };
 const SECOND_UP: Range = { min: US_PER_S, max: LIMITS.untilUs };
 
-function times(value: number, timers: Timers): number {
-  return timers === 'real' ? value * TIMERS_FACTOR : value / TIMERS_FACTOR;
+function times(value: number, timers: TimerPreset): number {
+  return timers === 'real' ? value * FAST_TIMERS_SPEEDUP : value / FAST_TIMERS_SPEEDUP;
 }
 
 /** Scales a duration for a switch between fast and production timers. A nonzero value never becomes 0, which often means "never". */
-function scaled(value: number, timers: Timers, { min, max }: Range = RUN): number {
+function scaled(value: number, timers: TimerPreset, { min, max }: Range = RUN): number {
   if (value === 0) return 0;
   return Math.min(max, Math.max(1, min, Math.round(times(value, timers))));
 }
 
 /** Scales the listed `fields` of `spec`, as far as it has them. */
-function withScaled<T extends object>(spec: T, fields: readonly string[], timers: Timers, range = RUN): T {
+function withScaled<T extends object>(
+  spec: T,
+  fields: readonly string[],
+  timers: TimerPreset,
+  range = RUN,
+): T {
   const changed = Object.entries(spec).flatMap(([field, value]: [string, unknown]) =>
     fields.includes(field) && typeof value === 'number' ? [[field, scaled(value, timers, range)]] : [],
   );
   return { ...spec, ...Object.fromEntries(changed) };
 }
 
-const opposite = (timers: Timers): Timers => (timers === 'real' ? 'watchable' : 'real');
+const opposite = (timers: TimerPreset): TimerPreset => (timers === 'real' ? 'watchable' : 'real');
 
-function configOn(config: SystemConfig, timers: Timers): SystemConfig {
+function configOn(config: SystemConfig, timers: TimerPreset): SystemConfig {
   let next = config;
   for (const setting of TIMER_SETTINGS) {
     const value = settingOn(setting, timerValueIn(config, setting), timers);
@@ -103,7 +108,7 @@ function configOn(config: SystemConfig, timers: Timers): SystemConfig {
  * Returns a setting's value on the other timers. A custom value was chosen relative to the script and the remaining timers, so it is scaled
  * with them.
  */
-function settingOn(setting: TimerSetting, value: unknown, timers: Timers): unknown {
+function settingOn(setting: TimerSetting, value: unknown, timers: TimerPreset): unknown {
   const { kind, real, watchable } = setting;
   if (value === setting[opposite(timers)]) return setting[timers];
   if (typeof value !== 'number' || !('min' in kind)) return value;
@@ -111,7 +116,7 @@ function settingOn(setting: TimerSetting, value: unknown, timers: Timers): unkno
   return scaled(value, isRate ? opposite(timers) : timers, kind);
 }
 
-function clusterOn(cluster: ClusterSpec, timers: Timers): ClusterSpec {
+function clusterOn(cluster: ClusterSpec, timers: TimerPreset): ClusterSpec {
   const { stores, changefeeds, recovery } = cluster;
   return {
     ...cluster,
@@ -124,7 +129,7 @@ function clusterOn(cluster: ClusterSpec, timers: Timers): ClusterSpec {
 }
 
 /** Scales store limits. They are rates, so they scale inversely, and may be fractions. */
-function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
+function limitsOn(limits: StoreLimits, timers: TimerPreset): StoreLimits {
   const { min, max } = LIMITS.storeLimit;
   const on = (limit: number): number => {
     const rate = Number(times(limit, opposite(timers)).toPrecision(12));
@@ -137,17 +142,17 @@ function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
  * Scales the times of commands. A put that probes a split or transfer keeps its delay after that operation, which takes no longer on other
  * timers.
  */
-function commandsOn(commands: readonly ScenarioCommand[], timers: Timers): ScenarioCommand[] {
+function commandsOn(commands: readonly ScenarioCommand[], timers: TimerPreset): ScenarioCommand[] {
   return sortCommands(
     commands.map((command) => {
-      const operation = operationOf(command, commands);
+      const operation = operationOfTestWrite(command, commands);
       if (operation === undefined) return commandOn(command, timers);
       return { ...command, at: Math.min(RUN.max, scaled(operation.at, timers) + command.at - operation.at) };
     }),
   );
 }
 
-function commandOn(command: ScenarioCommand, timers: Timers): ScenarioCommand {
+function commandOn(command: ScenarioCommand, timers: TimerPreset): ScenarioCommand {
   const at = scaled(command.at, timers);
   if (command.do === 'fault') return { ...command, at, with: faultParamsOn(command.with, timers) };
   if (command.do === 'pdConfig') return { ...command, at, value: pdOptionOn(command, timers) };
@@ -171,7 +176,7 @@ function rangeOf(param: Param): Range | null {
 type FaultParams = Readonly<Record<string, string | number>>;
 
 /** Scales a fault's durations, which are the parameters whose names end in `Us`. One may be text, and a clock's offset may be negative. */
-function faultParamsOn(params: FaultParams, timers: Timers): FaultParams {
+function faultParamsOn(params: FaultParams, timers: TimerPreset): FaultParams {
   const entries = Object.entries(params).map(([name, value]): [string, string | number] => {
     const us = typeof value === 'number' ? value : parseSignedDuration(value);
     if (!name.endsWith('Us') || us === null) return [name, value];
@@ -180,8 +185,11 @@ function faultParamsOn(params: FaultParams, timers: Timers): FaultParams {
   return Object.fromEntries(entries);
 }
 
-function pdOptionOn({ name, value }: Extract<ScenarioCommand, { do: 'pdConfig' }>, timers: Timers): string {
-  const range = timeRangeOf(name);
+function pdOptionOn(
+  { name, value }: Extract<ScenarioCommand, { do: 'pdConfig' }>,
+  timers: TimerPreset,
+): string {
+  const range = pdOptionTimeBounds(name);
   const us = parseDuration(value);
   return range === null || us === null ? value : `${scaled(us, timers, range) / US_PER_S}s`;
 }

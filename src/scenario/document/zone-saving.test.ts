@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CLUSTER } from './defaults.ts';
-import { zoneSaving } from './zone-saving.ts';
+import { crossZoneSavingShare } from './zone-saving.ts';
 
 const places = (...zones: readonly string[]) => zones.map((zone) => ({ az: zone }));
 const learners = (...zones: readonly string[]) => zones.map((zone) => ({ az: zone, learners: true }));
@@ -18,5 +18,5 @@ test.each([
     0.375,
   ],
 ])('%s', (_, cluster, saved) => {
-  expect(zoneSaving({ ...DEFAULT_CLUSTER, ...cluster })).toBeCloseTo(saved);
+  expect(crossZoneSavingShare({ ...DEFAULT_CLUSTER, ...cluster })).toBeCloseTo(saved);
 });

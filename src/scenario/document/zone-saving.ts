@@ -4,7 +4,7 @@ import type { ClusterSpec } from './document.ts';
  * Returns the share of cross-zone copies that sending one copy per zone saves: 1 − other zones ÷ replicas in them, averaged over the zones
  * that may lead. Regions spread their voters over the zones as evenly as the stores allow.
  */
-export function zoneSaving({ azs, stores, replicas }: ClusterSpec): number {
+export function crossZoneSavingShare({ azs, stores, replicas }: ClusterSpec): number {
   const zones = azs.map(({ id }) => {
     const here = stores.filter((store) => store.az === id);
     const learners = here.filter((store) => store.learners === true).length;

@@ -1,12 +1,12 @@
 import type {
-  CityReads,
+  CityReadLatencies,
   FailureRun,
   LayoutRun,
   SeedMinMax,
-  Remedy,
+  OperatorRemedy,
   HealthyRun,
 } from '../../model/layouts.ts';
-import { isStuck } from '../../model/outcome.ts';
+import { isDeliveryStuck } from '../../model/outcome.ts';
 import { citiesOf } from '../document/cities.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import type { LayoutFailure } from './failures.ts';
@@ -21,7 +21,7 @@ export interface FailureCell {
   readonly runs: readonly [FailureRun, ...FailureRun[]];
   readonly violated: readonly string[];
   /** What an operator must do, in the first seed that needs one; null if no seed does. */
-  readonly remedy: Remedy | null;
+  readonly remedy: OperatorRemedy | null;
   /** How many of the layout's `regions` stop. If any seed needs an operator, only such seeds count. */
   readonly stoppedRegions: SeedMinMax;
   readonly regions: number;
@@ -43,7 +43,7 @@ export interface HealthyMetrics {
   readonly crossZoneBytesPerWrite: number | null;
   readonly crossCityBytesPerWrite: number | null;
   /** The read latencies from each city; empty until they have been measured. */
-  readonly reads: Readonly<Record<string, CityReads>>;
+  readonly reads: Readonly<Record<string, CityReadLatencies>>;
   readonly violated: readonly string[];
 }
 
@@ -54,7 +54,7 @@ export interface HealthyMetrics {
 export const SLOWER_RATIO = 1.3;
 
 /** Summarizes the runs of one failure as a table cell; null until one seed has finished. */
-export function cellOf(failure: LayoutFailure, known: FinishedLayoutRuns): FailureCell | null {
+export function failureCellOf(failure: LayoutFailure, known: FinishedLayoutRuns): FailureCell | null {
   const [first, ...others] = (known[failure.id] ?? []).filter((run) => run.is === 'failure');
   if (first === undefined) return null;
   const runs = [first, ...others] as const;
@@ -75,7 +75,7 @@ export function cellOf(failure: LayoutFailure, known: FinishedLayoutRuns): Failu
       runs,
       known[healthyRunId(failure.home)]?.find((run) => run.is === 'rest')?.writeMs ?? null,
     ),
-    isStandbyStuck: runs.some(({ standby }) => standby !== null && isStuck(standby)),
+    isStandbyStuck: runs.some(({ standby }) => standby !== null && isDeliveryStuck(standby)),
   };
 }
 
@@ -103,7 +103,7 @@ export function minMaxOf(values: readonly (number | null)[]): SeedMinMax | null 
  * Returns the worst cell, judged in this order: a violated check, an operator is needed, writes are lost, a longer outage, more Regions
  * stop, slower writes, a standby that falls behind.
  */
-export function worstOf(cells: readonly FailureCell[]): FailureCell | undefined {
+export function worstFailureCell(cells: readonly FailureCell[]): FailureCell | undefined {
   const weights = (cell: FailureCell) => [
     cell.violated.length,
     Number(cell.remedy !== null),
@@ -133,7 +133,7 @@ export function healthyMetricsOf(layout: ScenarioDoc, known: FinishedLayoutRuns)
   const from = (zone: string) => (known[healthyRunId(zone)] ?? []).filter((run) => run.is === 'rest');
   const atHome = (figure: (run: HealthyRun) => number | null) => medianOf(from(clientAz).map(figure));
   const reads = (known[READS_RUN_ID] ?? []).filter((run) => run.is === 'reads');
-  const readsIn = (city: string): CityReads => ({
+  const readsIn = (city: string): CityReadLatencies => ({
     leaderMs: medianOf(reads.map(({ cities }) => cities[city]?.leaderMs ?? null)),
     staleMs: medianOf(reads.map(({ cities }) => cities[city]?.staleMs ?? null)),
   });

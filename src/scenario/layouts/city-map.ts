@@ -6,14 +6,14 @@ import type { ScenarioDoc } from '../document/document.ts';
 /** The cities of a layout's zones, and the round trips between them. An imported cluster does not provide these. */
 export interface CityMap {
   readonly cityOf: ReadonlyMap<ZoneId, string>;
-  /** The round trip between each two cities, keyed by {@link pairKey}. */
+  /** The round trip between each two cities, keyed by {@link cityPairKey}. */
   readonly roundTripsUs: ReadonlyMap<string, number>;
 }
 
 /** The default round trip between two cities. */
 export const DEFAULT_CITY_ROUND_TRIP_US = 30_000;
 
-export const pairKey = (a: string, b: string): string => [a, b].sort().join(' ');
+export const cityPairKey = (a: string, b: string): string => [a, b].sort().join(' ');
 
 /** Returns a layout's cities and round trips, with the cities named a, b, c … in order. */
 export function cityMapOf(layout: ScenarioDoc): CityMap {
@@ -21,7 +21,9 @@ export function cityMapOf(layout: ScenarioDoc): CityMap {
   const apart = cities.flatMap((a, i) =>
     cities
       .slice(i + 1)
-      .map((b) => [pairKey(a.id, b.id), roundTripUs(layout, a.zones[0] ?? '', b.zones[0] ?? '')] as const),
+      .map(
+        (b) => [cityPairKey(a.id, b.id), roundTripUs(layout, a.zones[0] ?? '', b.zones[0] ?? '')] as const,
+      ),
   );
   return {
     cityOf: new Map(cities.flatMap(({ id, zones }) => zones.map((zone) => [zone, id] as const))),
@@ -39,7 +41,7 @@ export function withCityMap(layout: ScenarioDoc, { cityOf, roundTripsUs }: CityM
       .filter((b) => a.city !== b.city)
       .map((b) => ({
         between: [a.id, b.id],
-        roundTripUs: roundTripsUs.get(pairKey(a.city, b.city)) ?? DEFAULT_CITY_ROUND_TRIP_US,
+        roundTripUs: roundTripsUs.get(cityPairKey(a.city, b.city)) ?? DEFAULT_CITY_ROUND_TRIP_US,
       })),
   );
   return { ...layout, cluster: { ...cluster, azs, ...(distances.length > 0 && { distances }) } };

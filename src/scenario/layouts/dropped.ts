@@ -1,15 +1,15 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { toSparse } from '../document/sparse.ts';
-import { wasPasted } from './layout.ts';
+import { omitDefaults } from '../document/sparse.ts';
+import { isImportedLayout } from './layout.ts';
 
 /**
  * Returns the settings of a document that its layout does not use, as paths for `--set`. They are found by comparing the two, so a new
  * field cannot be forgotten. The workload, its split keys and the script are not listed, since a layout always brings its own.
  */
 export function droppedSettings(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
-  const [given, used] = [toSparse(scenario), toSparse(layout)];
-  const isPasted = wasPasted(scenario);
+  const [given, used] = [omitDefaults(scenario), omitDefaults(layout)];
+  const isPasted = isImportedLayout(scenario);
   const replaced = ['cluster.splitKeys', ...(isPasted ? ['cluster.regions'] : [])];
   const halted = (['replicaScheduleLimit', 'regionScheduleLimit'] as const).filter(
     (name) => scenario.config.pd[name] !== layout.config.pd[name],
@@ -22,7 +22,7 @@ export function droppedSettings(scenario: ScenarioDoc, layout: ScenarioDoc): str
 }
 
 function changedPaths(given: unknown, used: unknown, path: string): string[] {
-  if (samePlain(given, used)) return [];
+  if (isDeepEqual(given, used)) return [];
   if (Array.isArray(given) && Array.isArray(used))
     return given.length === used.length
       ? given.flatMap((each, i) => changedPaths(each, used[i], `${path}[${i}]`))

@@ -37,7 +37,7 @@ export interface LayoutFailure {
 }
 
 /** Returns every failure that can happen to a layout. */
-export function failuresOf(layout: ScenarioDoc): LayoutFailure[] {
+export function possibleFailuresOf(layout: ScenarioDoc): LayoutFailure[] {
   const { azs, stores, clientAz, changefeeds } = layout.cluster;
   const cities = citiesOf(layout);
   const alone = (id: ZoneId) => ({ id, zones: [id] });
@@ -75,7 +75,7 @@ export function zonesLost({ kind, zones }: LayoutFailure): readonly ZoneId[] {
 }
 
 /** True if the failure takes down every upstream store, and spares a downstream cluster that a changefeed writes to. */
-export function isDisaster({ cluster }: ScenarioDoc, failure: LayoutFailure): boolean {
+export function losesUpstreamCluster({ cluster }: ScenarioDoc, failure: LayoutFailure): boolean {
   const lost = zonesLost(failure);
   const { stores, recovery, changefeeds } = cluster;
   const hasStandby =
@@ -113,7 +113,7 @@ export function failureActionsOf(
     }
     case 'zone':
     case 'city':
-      if (isDisaster(layout, failure)) return [{ do: 'disaster' }];
+      if (losesUpstreamCluster(layout, failure)) return [{ do: 'disaster' }];
       // The partition also drops the messages that the zone has sent and that are still in flight.
       return [
         ...here.map((az): Action => ({ do: 'fault', id: `dark-${az}`, fault: 'partition-az', with: { az } })),

@@ -20,12 +20,12 @@ const REGIONS = 6;
  * Reduces a document to a layout: its servers and settings on production timers, without its workload, script, Regions and switched rules.
  * An imported cluster keeps one Region for each distinct placement of replicas over zones.
  */
-export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
+export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   const { id, title, cluster, config } = scenario;
   const problem = whyNoLayout(cluster);
   if (problem !== null) return fail(problem);
   const { regions: _, streaming: __, tables: ___, ...places } = cluster;
-  const isPasted = wasPasted(scenario);
+  const isPasted = isImportedLayout(scenario);
   const regions = isPasted ? regionsToKeep(cluster) : null;
   if (regions !== null && regions.length > LIMITS.workloads)
     return fail(
@@ -52,7 +52,7 @@ export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
 }
 
 /** True if the scenario was imported from a real cluster. It checks the stores' real ids, since a deployment layout's Regions have none. */
-export function wasPasted({ cluster }: ScenarioDoc): boolean {
+export function isImportedLayout({ cluster }: ScenarioDoc): boolean {
   return cluster.regions !== undefined && cluster.stores.some(({ realId }) => realId !== undefined);
 }
 
@@ -61,7 +61,7 @@ export function regionCount({ cluster }: ScenarioDoc): number {
 }
 
 /** Returns the number of copies of the data: voters, learners and the downstream cluster's replicas. */
-export function copiesOf({ cluster }: ScenarioDoc): number {
+export function dataCopyCountOf({ cluster }: ScenarioDoc): number {
   const { placement, replicas, stores, recovery, changefeeds } = cluster;
   const placed = placement?.rules?.reduce((sum, { count }) => sum + count, 0) ?? replicas;
   const learners = stores.filter((store) => store.learners === true).length;

@@ -4,25 +4,28 @@ import type { FailureRun } from '../../model/layouts.ts';
 import { citiesOf } from '../document/cities.ts';
 import { DEFAULT_CONFIG } from '../document/defaults.ts';
 import { parseScenario } from '../document/parse.ts';
-import { toSparse } from '../document/sparse.ts';
-import { timersOf } from '../document/timers.ts';
+import { omitDefaults } from '../document/sparse.ts';
+import { timersInUseOf } from '../document/timers.ts';
 import { validate } from '../document/validate.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
-import { cellOf, worstOf } from './cells.ts';
+import { failureCellOf, worstFailureCell } from './cells.ts';
 import { droppedSettings } from './dropped.ts';
-import { failuresOf } from './failures.ts';
-import { copiesOf, layoutOf } from './layout.ts';
+import { possibleFailuresOf } from './failures.ts';
+import { dataCopyCountOf, reduceToLayout } from './layout.ts';
 import { PRESET_IDS, presetLayout } from './presets.ts';
 import { scenarioWithLoad, readsScenario } from './runs.ts';
 
 test.each(PRESET_IDS)('%s is a document, and a layout as it is', (id) => {
   const preset = presetLayout(id);
-  expect(parseScenario(toSparse(preset))).toEqual({ ok: true, value: preset });
-  expect(layoutOf(preset)).toEqual({ ok: true, value: preset });
+  expect(parseScenario(omitDefaults(preset))).toEqual({ ok: true, value: preset });
+  expect(reduceToLayout(preset)).toEqual({ ok: true, value: preset });
 });
 
 test('the presets have the copies and the failures of their places', () => {
-  const counts = PRESET_IDS.map(presetLayout).map((layout) => [copiesOf(layout), failuresOf(layout).length]);
+  const counts = PRESET_IDS.map(presetLayout).map((layout) => [
+    dataCopyCountOf(layout),
+    possibleFailuresOf(layout).length,
+  ]);
   expect(counts).toEqual([
     [3, 14],
     [3, 13],
@@ -35,9 +38,9 @@ test('the presets have the copies and the failures of their places', () => {
 
 test('every story gives a layout whose runs are valid, or one line that says why not', () => {
   const problems = libraryList().flatMap(({ id }) => {
-    const layout = layoutOf(must(libraryDoc(id), id));
+    const layout = reduceToLayout(must(libraryDoc(id), id));
     if (!layout.ok) return /^[^\n]+; expected [^\n]+$/.test(layout.error) ? [] : [`${id}: ${layout.error}`];
-    expect(timersOf(layout.value).timers, id).toBe('real');
+    expect(timersInUseOf(layout.value).timers, id).toBe('real');
     expect(layout.value.config.pd.schedulers, id).toContain('evict-slow-store');
     const job = { layout: layout.value, seed: 1 };
     const runs = (['txn', 'raw'] as const).map((load) =>
@@ -72,10 +75,10 @@ test('zones without a city share one if they are less than 5 ms apart', () => {
 
 test('the application moves to the nearest zone that survives', () => {
   const from = Object.fromEntries(
-    failuresOf(presetLayout('three-cities')).map((each) => [each.id, each.from]),
+    possibleFailuresOf(presetLayout('three-cities')).map((each) => [each.id, each.from]),
   );
   expect(from).toMatchObject({ 'zone:a1': 'a2', 'zone:a2': 'a1', 'city:a': 'b1', 'store:a1': 'a1' });
-  expect(failuresOf(presetLayout('three-zones')).find(({ id }) => id === 'city:a')?.from).toBe('a1');
+  expect(possibleFailuresOf(presetLayout('three-zones')).find(({ id }) => id === 'city:a')?.from).toBe('a1');
 });
 
 test('a layout keeps the settings of its document, and names those that it does not use', () => {
@@ -90,7 +93,7 @@ test('a layout keeps the settings of its document, and names those that it does 
     rules: { off: ['R-SORT'] },
     limits: { 'txn.async-keys': 1 },
   };
-  const made = layoutOf(mine);
+  const made = reduceToLayout(mine);
   const layout = must(made.ok ? made.value : null, 'a layout');
   expect(layout.config).toEqual(mine.config);
   expect(droppedSettings(mine, layout)).toEqual(['cluster.changefeeds[0].endKey', 'rules.off', 'limits']);
@@ -107,8 +110,11 @@ const CALM: FailureRun = {
 const STOPPED: Partial<FailureRun> = { remedy: 'mend-link', withoutServiceMs: null, writeMsAfter: null };
 
 function cellWith(...changes: Partial<FailureRun>[]) {
-  const failure = must(failuresOf(presetLayout('three-zones'))[0], 'a failure');
-  return must(cellOf(failure, { [failure.id]: changes.map((change) => ({ ...CALM, ...change })) }), 'a cell');
+  const failure = must(possibleFailuresOf(presetLayout('three-zones'))[0], 'a failure');
+  return must(
+    failureCellOf(failure, { [failure.id]: changes.map((change) => ({ ...CALM, ...change })) }),
+    'a cell',
+  );
 }
 
 test('a stop without an end on one seed leaves the cell without a number', () => {
@@ -132,7 +138,7 @@ test('the worst cell is found in any order', () => {
     { violated: ['bank-sum'] },
   ].map((change) => cellWith(change as Partial<FailureRun>));
   for (const [i, cell] of worseAndWorse.entries()) {
-    expect(worstOf(worseAndWorse.slice(0, i + 1))).toBe(cell);
-    expect(worstOf(worseAndWorse.slice(0, i + 1).toReversed())).toBe(cell);
+    expect(worstFailureCell(worseAndWorse.slice(0, i + 1))).toBe(cell);
+    expect(worstFailureCell(worseAndWorse.slice(0, i + 1).toReversed())).toBe(cell);
   }
 });

@@ -1,4 +1,4 @@
-import type { LayoutLoad } from '../../model/layouts.ts';
+import type { LayoutWorkload } from '../../model/layouts.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -34,7 +34,7 @@ export const DEFAULT_PRESETS: readonly PresetId[] = [
 /** A request to compare layouts. Each is a preset, or a document whose cluster is used. */
 export interface LayoutsRequest {
   readonly of: readonly (PresetId | ScenarioDoc)[];
-  readonly load: LayoutLoad;
+  readonly load: LayoutWorkload;
 }
 
 export const DEFAULT_LAYOUTS_REQUEST: LayoutsRequest = { of: DEFAULT_PRESETS, load: 'txn' };
@@ -71,7 +71,7 @@ function cluster(stores: readonly [string, ...string[]], others: readonly string
   };
 }
 
-export function rule(city: string, role: PlacementRule['role'], count: number): PlacementRule {
+export function cityPlacementRule(city: string, role: PlacementRule['role'], count: number): PlacementRule {
   const constraints = [{ key: 'city', op: 'in', values: [city] }] as const;
   return { id: `${city}-${role}`, role, count, constraints, locationLabels: ['zone'] };
 }
@@ -91,14 +91,14 @@ const PRESETS: Readonly<Record<PresetId, readonly [title: string, ClusterSpec]>>
     'Two cities, 2-1',
     {
       ...cluster(['a1', 'a2', 'b1']),
-      placement: { rules: [rule('a', 'voter', 2), rule('b', 'follower', 1)] },
+      placement: { rules: [cityPlacementRule('a', 'voter', 2), cityPlacementRule('b', 'follower', 1)] },
     },
   ],
   'two-cities-2-2-1': [
     'Two cities, 2-2-1',
     {
       ...cluster(['a1', 'a1', 'a2', 'a2', 'b1']),
-      placement: { rules: [rule('a', 'voter', 4), rule('b', 'follower', 1)] },
+      placement: { rules: [cityPlacementRule('a', 'voter', 4), cityPlacementRule('b', 'follower', 1)] },
     },
   ],
   'three-cities': [
@@ -107,10 +107,10 @@ const PRESETS: Readonly<Record<PresetId, readonly [title: string, ClusterSpec]>>
       ...cluster(['a1', 'a2', 'b1', 'b2', 'c1']),
       placement: {
         rules: [
-          rule('a', 'leader', 1),
-          rule('a', 'voter', 1),
-          rule('b', 'voter', 2),
-          rule('c', 'follower', 1),
+          cityPlacementRule('a', 'leader', 1),
+          cityPlacementRule('a', 'voter', 1),
+          cityPlacementRule('b', 'voter', 2),
+          cityPlacementRule('c', 'follower', 1),
         ],
       },
     },

@@ -1,10 +1,10 @@
 import { must } from '../../base/assert.ts';
 import type { ZoneId } from '../../model/ids.ts';
-import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
-import type { FailureRun, LayoutLoad, LayoutRun } from '../../model/layouts.ts';
+import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
+import type { FailureRun, LayoutWorkload, LayoutRun } from '../../model/layouts.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';
-import { parseTimed } from '../actions/parse-action.ts';
+import { parseTimedCommand } from '../actions/parse-action.ts';
 import { citiesOf } from '../document/cities.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -13,7 +13,7 @@ import type { BankWorkload } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { DEFAULT_READS } from '../workloads/reads.ts';
 import type { ReadsWorkload } from '../workloads/reads.ts';
-import { failuresOf } from './failures.ts';
+import { possibleFailuresOf } from './failures.ts';
 import type { FailureKind, LayoutFailure } from './failures.ts';
 import { regionCount } from './layout.ts';
 import type { Result } from '../../base/result.ts';
@@ -22,7 +22,7 @@ import type { Outcome } from '../../model/outcome.ts';
 /** Specifies one run of a layout. `run` is the id of a failure, `rest:ZONE`, or `reads`. */
 export interface LayoutJob {
   readonly layout: ScenarioDoc;
-  readonly load: LayoutLoad;
+  readonly load: LayoutWorkload;
   readonly seed: number;
   readonly run: string;
 }
@@ -57,7 +57,7 @@ const URGENCY: readonly FailureKind[] = [
 
 /** Returns the ids of a deployment layout's runs for one seed, the most useful first. `only` limits which failures are included. */
 export function layoutRunIds(layout: ScenarioDoc, only: readonly string[] | null = null): string[] {
-  const failures = failuresOf(layout)
+  const failures = possibleFailuresOf(layout)
     .filter(({ id }) => only?.includes(id) ?? true)
     .sort((a, b) => URGENCY.indexOf(a.kind) - URGENCY.indexOf(b.kind));
   return [
@@ -122,17 +122,21 @@ export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>)
 }
 
 /** Returns the scenario that replays one cell of the layouts table, to be watched from a second before its failure. */
-export function cellScenario(
+export function failureReplayScenario(
   job: Omit<LayoutJob, 'run'>,
   failure: LayoutFailure,
   played: FailureRun,
 ): ScenarioDoc {
   const commands = played.commands.map((text) => {
-    const parsed = parseTimed(text);
+    const parsed = parseTimedCommand(text);
     const { at, action } = must(parsed.ok ? parsed.value : null, `the command ${text}`);
     return { at, ...action };
   });
-  const scenario = scenarioWithLoad(job, failure.from, Math.max(WATCHED_UNTIL, played.untilMs * US_PER_MS));
+  const scenario = scenarioWithLoad(
+    job,
+    failure.from,
+    Math.max(LAYOUT_OBSERVED_UNTIL, played.untilMs * US_PER_MS),
+  );
   return {
     ...scenario,
     id: withSuffix(job.layout.id, '-layout'),
@@ -147,7 +151,7 @@ function withSuffix(name: string, suffix: string): string {
   return `${name.slice(0, room)}${suffix}`.slice(0, LIMITS.nameChars);
 }
 
-export const WATCH_FROM = FAILS_AT - US_PER_S;
+export const FAILURE_REPLAY_FROM = LAYOUT_FAILURE_AT - US_PER_S;
 
 function bank(id: string, changes: Partial<BankWorkload>): BankWorkload {
   return {

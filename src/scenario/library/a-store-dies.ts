@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { firstLight } from './first-light.ts';
+import { systemTourStory } from './first-light.ts';
 import { story } from './story.ts';
 
 /**
@@ -15,7 +15,7 @@ export const aStoreDies = story({
     'and how far the downstream cluster falls behind.',
   seed: 4,
   cluster: {
-    ...firstLight.cluster,
+    ...systemTourStory.cluster,
     azs: [
       { id: 'az-1', name: 'Data centre 1' },
       { id: 'az-2', name: 'Data centre 2' },

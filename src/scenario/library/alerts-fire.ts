@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
+import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const alertsFire = story({
@@ -26,7 +26,7 @@ export const alertsFire = story({
     ],
   },
   config: FAST_TIMERS_CONFIG,
-  workload: [{ ...TRANSFERS, thinkUs: 200 * US_PER_MS, endAtUs: 14 * US_PER_S }],
+  workload: [{ ...TRANSFER_WORKLOAD, thinkUs: 200 * US_PER_MS, endAtUs: 14 * US_PER_S }],
   commands: [
     { at: 1_500 * US_PER_MS, do: 'kill', process: 'kafka-1' },
     { at: 10 * US_PER_S, do: 'restart', process: 'kafka-1' },

@@ -14,7 +14,7 @@ const BANK = {
   lockTtlMs: 500,
 } as const;
 
-export const bothDirections = story({
+export const bidirectionalStory = story({
   id: 'both-directions',
   title: 'Bidirectional replication (tiflow#10925)',
   shows:

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CATALOGUE, GROUPS, LEVELS, storyAfter } from './catalogue.ts';
+import { CATALOGUE, STORY_TOPICS, DIFFICULTY_LEVELS, storyAfter } from './catalogue.ts';
 import { libraryList } from './index.ts';
 
 const stories = libraryList()
@@ -13,7 +13,8 @@ test('every row has a story in index.ts', () => {
 test('the rows are ordered by topic, then by level', () => {
   const ordered = CATALOGUE.toSorted(
     (a, b) =>
-      GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group) || LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level),
+      STORY_TOPICS.indexOf(a.group) - STORY_TOPICS.indexOf(b.group) ||
+      DIFFICULTY_LEVELS.indexOf(a.level) - DIFFICULTY_LEVELS.indexOf(b.level),
   );
   expect(CATALOGUE).toEqual(ordered);
 });

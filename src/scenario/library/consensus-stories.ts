@@ -1,4 +1,4 @@
-import { jointHalves } from './joint-halves.ts';
+import { jointConsensusStory } from './joint-halves.ts';
 import { ackBeforeDisk } from './ack-before-disk.ts';
 import { deposedReader } from './deposed-reader.ts';
 import { incompleteLog } from './incomplete-log.ts';
@@ -14,7 +14,7 @@ export const CONSENSUS_STORIES: readonly Story[] = [
   splitVote,
   ackBeforeDisk,
   oldTermEntry,
-  jointHalves,
+  jointConsensusStory,
   incompleteLog,
   voteBeforeDisk,
   deposedReader,

@@ -3,7 +3,7 @@ import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-export const behindIndex = story({
+export const ddlBehindIndexStory = story({
   id: 'ddl-behind-index',
   title: 'Waiting behind an index',
   shows:

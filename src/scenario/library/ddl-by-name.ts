@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
-import { TRANSFERS } from './queue-parts.ts';
+import { TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 import { ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
@@ -9,7 +9,7 @@ const SINK = 'mysql://root@mysql-1:3306/';
 const endAtUs = 10 * US_PER_S;
 const ROWS = { ...DEFAULT_JOURNAL, kind: 'journal', threads: 1, rows: 12, endAtUs } as const;
 
-export const byName = story({
+export const ddlFilterByNameStory = story({
   id: 'ddl-by-name',
   title: 'A table is renamed into the filter',
   shows:
@@ -35,7 +35,7 @@ export const byName = story({
   },
   config: FAST_TIMERS_CONFIG,
   workload: [
-    { ...TRANSFERS, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
+    { ...TRANSFER_WORKLOAD, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
     { ...ROWS, id: 'journal', tables: ['bank.journal'], thinkUs: 80 * US_PER_MS },
     // The table `drafts` is empty until it is renamed, so fixing the filter afterwards misses no row.
     { ...ROWS, id: 'orders', tables: ['bank.orders'], thinkUs: 160 * US_PER_MS },

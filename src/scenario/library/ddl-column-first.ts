@@ -6,7 +6,7 @@ import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 const TOPIC =
   'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value';
 
-export const columnFirst = story({
+export const ddlColumnFirstStory = story({
   id: 'ddl-column-first',
   title: 'The column that came before its DDL',
   shows:

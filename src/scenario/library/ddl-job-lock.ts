@@ -3,7 +3,7 @@ import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-export const jobLock = story({
+export const ddlJobLockStory = story({
   id: 'ddl-job-lock',
   title: 'Every table waits, and no DDL runs',
   shows:

@@ -6,7 +6,7 @@ import { bankAndJournal } from './table-parts.ts';
 
 const DISASTER_AT = 6_700 * US_PER_MS;
 
-export const noWayBack = story({
+export const irreversibleDdlStory = story({
   id: 'ddl-no-way-back',
   title: 'No way back across a TRUNCATE',
   shows:

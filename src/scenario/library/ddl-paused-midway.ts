@@ -3,7 +3,7 @@ import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, OWNER_WITHOUT_SPANS, tablesClusterWithSink } from './table-parts.ts';
 
-export const pausedMidway = story({
+export const pausedDuringDdlStory = story({
   id: 'ddl-paused-midway',
   title: 'Paused in the middle of a TRUNCATE',
   shows:

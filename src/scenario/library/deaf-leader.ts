@@ -6,7 +6,7 @@ import { cutBetween } from './link-faults.ts';
 const TICK_US = 50 * US_PER_MS;
 
 /** The story of a leader that no follower hears (Raft thesis, 6.2). */
-export const deafLeader = scriptedStory({
+export const isolatedLeaderStory = scriptedStory({
   id: 'deaf-leader',
   title: 'Check-quorum: an isolated leader steps down',
   shows:

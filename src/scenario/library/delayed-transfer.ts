@@ -1,4 +1,4 @@
-import type { Beat, ScenarioCommand } from '../document/document.ts';
+import type { CaptionSpec, ScenarioCommand } from '../document/document.ts';
 import { at } from './scripted-story.ts';
 import { slowOneWay } from './link-faults.ts';
 
@@ -13,7 +13,7 @@ export const delayedTransferCommands: readonly ScenarioCommand[] = [
   slowOneWay(1.5, 'later', 1, 3, 650_000),
 ];
 
-export const TRANSFER_CAPTION: Beat = {
+export const TRANSFER_CAPTION: CaptionSpec = {
   id: 'order',
   on: { kind: 'raft.transfer-started', nth: 1 },
   caption: 'Store 1 tells store 3 to take over. The link between them is slow, so the message is delayed.',

@@ -1,5 +1,5 @@
 import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
-import type { PlottedId } from '../../model/trade-off.ts';
+import type { PlottedFigureId } from '../../model/trade-off.ts';
 import {
   withOtherRecoveryMethod,
   withOtherReplicationMode,
@@ -9,7 +9,7 @@ import {
   withoutTimestampCache,
 } from '../document/baselines.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { isImported } from '../document/imported.ts';
+import { isImportedScenario } from '../document/imported.ts';
 import type { DesignId } from './designs.ts';
 import { writesRows } from '../workloads/traits.ts';
 import { subjectIdOf } from './subject-of.ts';
@@ -20,7 +20,7 @@ import { subjectIdOf } from './subject-of.ts';
  */
 export function designOf(scenario: ScenarioDoc | null): DesignId | null {
   // A scenario drawn at random by the search for failures (`drawn-…`) has random features, so they say nothing about what the run is for.
-  if (scenario === null || isImported(scenario) || scenario.id.startsWith('drawn-')) return null;
+  if (scenario === null || isImportedScenario(scenario) || scenario.id.startsWith('drawn-')) return null;
   const { cluster, workload, commands } = scenario;
   if (cluster.streaming !== undefined) return 'partial-checkpoints';
   const isAboutDisaster =
@@ -50,7 +50,7 @@ export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc
 }
 
 /** The headline metric with which the page presents each published design. */
-export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedId>> = {
+export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedFigureId>> = {
   'rawkv-cdc': 'writeP50Ms',
   ticdc: 'worstLagMs',
   undo: 'medianAtRiskMs',

@@ -2,7 +2,7 @@ import type { StoryId } from './catalogue.ts';
 
 /** The five published designs that Raftide implements. Like the catalogue, this file imports no story. */
 
-export interface Design {
+export interface PublishedDesign {
   /** The design's publication. `url` is null for a talk. */
   readonly source: { readonly name: string; readonly url: string | null };
   /** The design's stories, in viewing order. The first introduces the design, and compares it with its baseline (`document/baselines.ts`). */
@@ -80,7 +80,7 @@ export const DESIGNS = {
       'fr-own-ack',
     ],
   },
-} as const satisfies Record<string, Design>;
+} as const satisfies Record<string, PublishedDesign>;
 
 export type DesignId = keyof typeof DESIGNS;
 

@@ -3,7 +3,7 @@ import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
 /** The default story: a whole system at work, calm enough to follow, with something happening every few seconds. */
-export const firstLight = story({
+export const systemTourStory = story({
   id: 'first-light',
   title: 'First light: a tour of the whole system',
   shows:

@@ -1,4 +1,4 @@
-import type { PathId } from './paths.ts';
+import type { LearningPathId } from './paths.ts';
 
 type Place = readonly [step: number, stop: number];
 
@@ -8,7 +8,7 @@ type Place = readonly [step: number, stop: number];
  */
 interface FormerChapter {
   readonly id: string;
-  readonly design: PathId;
+  readonly design: LearningPathId;
   readonly watch: readonly [Place, ...Place[]];
   /** The number of the lesson that now has the former chapter's quiz question. */
   readonly predict: number;

@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { TIMERS_FACTOR } from '../../model/timers.ts';
+import { FAST_TIMERS_SPEEDUP } from '../../model/timers.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 
 /**
@@ -168,11 +168,11 @@ const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
 };
 
 /** True if a command was in the story's script in release 0.1.0, on the story's own timers or on production timers. */
-export function wasInScript(story: string, { at, do: action }: ScenarioCommand): boolean {
+export function wasInFirstReleaseScript(story: string, { at, do: action }: ScenarioCommand): boolean {
   const steps = FORMER_SCRIPTS[story]?.split(', ').find((each) => each.startsWith(`${action} `)) ?? '';
   const moments = steps
     .split(' ')
     .slice(1)
     .map((ms) => Math.round(Number(ms) * US_PER_MS));
-  return moments.some((us) => at === us || at === us * TIMERS_FACTOR);
+  return moments.some((us) => at === us || at === us * FAST_TIMERS_SPEEDUP);
 }

@@ -3,7 +3,7 @@ import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluste
 import { story } from './story.ts';
 
 /** The story of a capture that dies with rows that it has received but not yet written. */
-export const fullHands = story({
+export const unsentRowsCrashStory = story({
   id: 'full-hands',
   title: 'A capture dies with unsent rows',
   shows:

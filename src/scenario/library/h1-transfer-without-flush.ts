@@ -1,6 +1,6 @@
-import { ms, olderCacheStory } from './timestamps-setup.ts';
+import { ms, staleTsCacheStory } from './timestamps-setup.ts';
 
-export const h1TransferWithoutFlush = olderCacheStory({
+export const h1TransferWithoutFlush = staleTsCacheStory({
   id: 'h1-transfer-without-flush',
   title: 'A new leader must flush its cached timestamps',
   shows:

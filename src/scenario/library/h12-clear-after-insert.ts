@@ -1,5 +1,5 @@
 import type { ScenarioCommand } from '../document/document.ts';
-import { ms, olderCacheStory } from './timestamps-setup.ts';
+import { ms, staleTsCacheStory } from './timestamps-setup.ts';
 
 /** Twelve writes of the key `a`, one every 10 ms from 3.11 s on. */
 const BURST = Array.from({ length: 12 }, (_, i): ScenarioCommand => ({
@@ -9,7 +9,7 @@ const BURST = Array.from({ length: 12 }, (_, i): ScenarioCommand => ({
   value: `v${i + 3}`,
 }));
 
-export const h12ClearAfterInsert = olderCacheStory({
+export const h12ClearAfterInsert = staleTsCacheStory({
   id: 'h12-clear-after-insert',
   title: 'A flush must replace the cache atomically',
   shows:

@@ -1,4 +1,4 @@
-import { OLDER_CACHE_BEATS, cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
+import { STALE_CACHE_CAPTIONS, cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 /** The first story of tikv#13520: a write is stamped by a follower, and proposed after it has become leader. */
 export const h4aStampedBeforeElected = timestampStory({
@@ -24,7 +24,7 @@ export const h4aStampedBeforeElected = timestampStory({
     { at: ms(3_900), do: 'get', key: 'a' },
   ],
   beats: [
-    ...OLDER_CACHE_BEATS,
+    ...STALE_CACHE_CAPTIONS,
     {
       id: 'beat-3',
       on: { kind: 'raw.refused', nth: 1 },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { MATRIX_CONFIG, THREE_STORES } from './matrix.ts';
+import { RAWKV_CASE_CONFIG, THREE_STORES } from './matrix.ts';
 import { story } from './story.ts';
 
 /** The story in which a resolved ts is chosen after a write has got its timestamp, but before it is proposed. */
@@ -11,7 +11,7 @@ export const h8LockAfterTs = story({
     'Without R-LOCK-BEFORE-TS the lock comes too late, and without R-SECOND-TS the write shares its lock’s timestamp. Either way it lands below a published ' +
     'resolved ts.',
   cluster: THREE_STORES,
-  config: MATRIX_CONFIG,
+  config: RAWKV_CASE_CONFIG,
   workload: [
     {
       kind: 'mixed',

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_LOCKS } from '../workloads/locks.ts';
-import { MATRIX_CONFIG, THREE_STORES } from './matrix.ts';
+import { RAWKV_CASE_CONFIG, THREE_STORES } from './matrix.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#13550: the later of two compare-and-swaps on one key gets the smaller timestamp. */
@@ -13,7 +13,7 @@ export const h9CasOrder = story({
     'timestamp. Its value is never seen, and a second thread takes the lock.',
   cluster: { ...THREE_STORES, captures: [], recovery: null, changefeeds: [] },
   // The scheduler pool is busy: a command waits for a thread about as long as for the network.
-  config: { ...MATRIX_CONFIG, store: { ...MATRIX_CONFIG.store, scheduleUs: 300 } },
+  config: { ...RAWKV_CASE_CONFIG, store: { ...RAWKV_CASE_CONFIG.store, scheduleUs: 300 } },
   workload: [
     {
       ...DEFAULT_LOCKS,

@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccounts } from './txn-parts.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccountWorkload } from './txn-parts.ts';
 
 /** The story of a client that dies after sending the commit of only one key of its transaction (Percolator §2.2). */
 export const halfCommitted = story({
@@ -16,8 +16,8 @@ export const halfCommitted = story({
   cluster: { splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
   config: FAST_TIMERS_CONFIG,
   workload: [
-    twoAccounts({ endAtUs: 3 * US_PER_S }),
-    twoAccounts({
+    twoAccountWorkload({ endAtUs: 3 * US_PER_S }),
+    twoAccountWorkload({
       id: 'auditor',
       startAtUs: 4 * US_PER_S,
       endAtUs: 6 * US_PER_S,

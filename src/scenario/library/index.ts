@@ -1,8 +1,8 @@
 import type { ScenarioDoc } from '../document/document.ts';
 import { addressReused } from './address-reused.ts';
-import { bothDirections } from './both-directions.ts';
+import { bidirectionalStory } from './both-directions.ts';
 import { captureJoins } from './capture-joins.ts';
-import { noWayBack } from './ddl-no-way-back.ts';
+import { irreversibleDdlStory } from './ddl-no-way-back.ts';
 import { h9CasOrder } from './h9-cas-order.ts';
 import { h8LockAfterTs } from './h8-lock-after-ts.ts';
 import { SCHEMA_STORIES } from './schema-stories.ts';
@@ -12,18 +12,18 @@ import { mqConsumer } from './mq-consumer.ts';
 import { mqOrderLost } from './mq-order-lost.ts';
 import { storageSink } from './storage-sink.ts';
 import { sqlSink } from './sql-sink.ts';
-import { targetSaysNo } from './target-says-no.ts';
+import { targetRefusesStory } from './target-says-no.ts';
 import { alertsFire } from './alerts-fire.ts';
 import { spanHotKey } from './span-hot-key.ts';
 import { manyChangefeeds } from './many-changefeeds.ts';
 import { slowSinkBackpressure } from './slow-sink-backpressure.ts';
 import { ycsbA } from './ycsb-a.ts';
 import { busyChangefeed } from './busy-feed.ts';
-import { oneBatchTwice } from './one-batch-twice.ts';
+import { duplicateKeyBatchStory } from './one-batch-twice.ts';
 import { rtsBeforeInit } from './rts-before-init.ts';
 import { formerOwner } from './former-owner.ts';
-import { collectedTooEarly } from './collected-too-early.ts';
-import { lateStatus } from './late-status.ts';
+import { gcTooEarlyStory } from './collected-too-early.ts';
+import { lateOwnerStatusStory } from './late-status.ts';
 import { mergeSubscribedTwice } from './merge-subscribed-twice.ts';
 import { staleLeader } from './stale-leader.ts';
 import { splitBehindLeader } from './split-behind-leader.ts';
@@ -36,7 +36,7 @@ import { slowCapture } from './slow-capture.ts';
 import { stuckQuorum } from './stuck-quorum.ts';
 import { oneLockHoldsAll } from './one-lock-holds-all.ts';
 import { rtsLockFree } from './rts-lock-free.ts';
-import { fullHands } from './full-hands.ts';
+import { unsentRowsCrashStory } from './full-hands.ts';
 import { zombieWriter } from './zombie-writer.ts';
 import { twoChangefeeds } from './two-feeds.ts';
 import { lostLease } from './lost-lease.ts';
@@ -48,23 +48,23 @@ import { FOLLOWER_REPLICATION_STORIES } from './follower-replication.ts';
 import { halfCommitted } from './half-committed.ts';
 import { READ_STORIES } from './reads.ts';
 import { lateChangefeed } from './late-feed.ts';
-import { lateLock } from './late-lock.ts';
+import { latePrewriteStory } from './late-lock.ts';
 import { locksBeforeChangefeed } from './locks-before-feed.ts';
-import { oldObservation } from './old-observation.ts';
+import { staleObserveIdStory } from './old-observation.ts';
 import { txnLargeSink, txnLongOrLarge } from './large-txn.ts';
 import { txnDeadlock, txnFollow, txnLockLost, txnLocksMove } from './pessimistic.ts';
 import { txnBank } from './txn-bank.ts';
 import { stuckLock } from './stuck-lock.ts';
 import { txnLockHoldsResolvedTs } from './txn-lock-holds-resolved-ts.ts';
 import { aStoreDies } from './a-store-dies.ts';
-import { firstLight } from './first-light.ts';
+import { systemTourStory } from './first-light.ts';
 import { nemesisTikv } from './nemesis-tikv.ts';
 import { rawkvCase1 } from './rawkv-case-1.ts';
 import { rawkvCase2After } from './rawkv-case-2-after.ts';
 import { rawkvCase2Between } from './rawkv-case-2-between.ts';
 import { rawkvCase31Split } from './rawkv-case-3-1-split.ts';
 import { rawkvCase32Merge } from './rawkv-case-3-2-merge.ts';
-import { huge, large } from './many-regions.ts';
+import { thousandRegionsStory, hundredRegionsStory } from './many-regions.ts';
 import { REGION_STORIES } from './region-stories.ts';
 import { rawkvCase33Transfer } from './rawkv-case-3-3-transfer.ts';
 import { writeWithoutPd } from './write-without-pd.ts';
@@ -73,7 +73,7 @@ import type { Story } from './story.ts';
 
 /** All stories, in the order of `raftide list --json`. Lists for people follow catalogue.ts. */
 const STORIES: readonly Story[] = [
-  firstLight,
+  systemTourStory,
   aStoreDies,
   resolvedTs,
   rawkvCase1,
@@ -93,8 +93,8 @@ const STORIES: readonly Story[] = [
   ownerSwitch,
   lostLease,
   addressReused,
-  bothDirections,
-  fullHands,
+  bidirectionalStory,
+  unsentRowsCrashStory,
   twoChangefeeds,
   zombieWriter,
   oneLockHoldsAll,
@@ -109,9 +109,9 @@ const STORIES: readonly Story[] = [
   storageSink,
   sqlSink,
   threeStreams,
-  targetSaysNo,
+  targetRefusesStory,
   ...SCHEMA_STORIES,
-  noWayBack,
+  irreversibleDdlStory,
   manyChangefeeds,
   slowSinkBackpressure,
   spanHotKey,
@@ -121,10 +121,10 @@ const STORIES: readonly Story[] = [
   staleLeader,
   mergeSubscribedTwice,
   formerOwner,
-  lateStatus,
-  collectedTooEarly,
+  lateOwnerStatusStory,
+  gcTooEarlyStory,
   rtsBeforeInit,
-  oneBatchTwice,
+  duplicateKeyBatchStory,
   nemesisTikv,
   txnBank,
   txnFollow,
@@ -134,20 +134,20 @@ const STORIES: readonly Story[] = [
   txnLockLost,
   txnLargeSink,
   halfCommitted,
-  lateLock,
+  latePrewriteStory,
   txnLockHoldsResolvedTs,
   stuckLock,
   asyncCommit,
   locksBeforeChangefeed,
-  oldObservation,
+  staleObserveIdStory,
   ...CONSENSUS_STORIES,
   writeWithoutPd,
   ...FOLLOWER_REPLICATION_STORIES,
   ...READ_STORIES,
   ...DISASTER_STORIES,
   ...STREAMING_STORIES,
-  large,
-  huge,
+  hundredRegionsStory,
+  thousandRegionsStory,
 ];
 
 export interface LibraryEntry {

@@ -4,7 +4,7 @@ import { cutBetween, cutOneWay, slowOneWay } from './link-faults.ts';
 import { withProductionKeepalive } from './story.ts';
 
 /** The story of joint consensus (Raft paper, 6). */
-export const jointHalves = scriptedStory({
+export const jointConsensusStory = scriptedStory({
   id: 'joint-halves',
   title: 'Joint consensus needs both majorities',
   shows:

@@ -1,5 +1,5 @@
 import type { ScenarioDoc } from '../document/document.ts';
-import type { GroupId, StoryId } from './catalogue.ts';
+import type { StoryTopicId, StoryId } from './catalogue.ts';
 
 /**
  * The search keywords of each story: the terms of the designs' sources, and of the real tools and their manuals. A term belongs here only
@@ -294,7 +294,7 @@ const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
 };
 
 /** The search keywords that all stories of a topic share. They count for less than a story's own. */
-export const TOPIC_KEYWORDS: Partial<Readonly<Record<GroupId, readonly string[]>>> = {
+export const TOPIC_KEYWORDS: Partial<Readonly<Record<StoryTopicId, readonly string[]>>> = {
   regions: ['Raft', 'consensus'],
   timestamps: ['TSO', 'MVCC', 'causality'],
   txn: ['Percolator', '2PC', 'two-phase commit', 'MVCC', 'snapshot isolation'],

@@ -4,7 +4,7 @@ import {
   commit,
   idleBank,
   clusterWithMysqlSink,
-  load,
+  transferWorkload,
   SCRIPTED_CLIENT,
   seconds,
   update,
@@ -29,9 +29,9 @@ export const txnLongOrLarge = story({
   limits: { 'txn.commit-concurrency': 1 },
   cluster: clusterWithMysqlSink(['t1_r10', 't1_r260']),
   workload: [
-    { ...load('west', 0, 8, 14), thinkUs: THINK_US },
+    { ...transferWorkload('west', 0, 8, 14), thinkUs: THINK_US },
     idleBank('bank', 8, 2),
-    { ...load('east', 260, 8, 14), thinkUs: THINK_US },
+    { ...transferWorkload('east', 260, 8, 14), thinkUs: THINK_US },
     idleBank('archive', 10, 250),
   ],
   commands: [
@@ -109,7 +109,7 @@ export const txnLargeSink = story({
       { id: 'whole', ...FEED, sink: 'mysql://root@mysql-2:3306/?transaction-atomicity=table' },
     ],
   },
-  workload: [load('load', 0, 8, 4), idleBank('archive', 8, 200)],
+  workload: [transferWorkload('load', 0, 8, 4), idleBank('archive', 8, 200)],
   commands: [
     begin(2, 'large'),
     { at: seconds(2), do: 'txnUpdate', txn: 'large', account: 8, rows: 200, rowBytes: ROW_BYTES },

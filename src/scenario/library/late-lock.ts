@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccounts } from './txn-parts.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccountWorkload } from './txn-parts.ts';
 
 /** The story of a prewrite that arrives after its transaction was rolled back for lack of that lock (TiKV, actions::check_txn_status). */
-export const lateLock = story({
+export const latePrewriteStory = story({
   id: 'late-lock',
   title: 'A prewrite arrives after its rollback',
   shows:
@@ -17,8 +17,8 @@ export const lateLock = story({
   cluster: { splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
   config: FAST_TIMERS_CONFIG,
   workload: [
-    twoAccounts({ endAtUs: 6 * US_PER_S, lockTtlMs: 500 }),
-    twoAccounts({
+    twoAccountWorkload({ endAtUs: 6 * US_PER_S, lockTtlMs: 500 }),
+    twoAccountWorkload({
       id: 'auditor',
       startAtUs: 4_400 * US_PER_MS,
       endAtUs: 4_500 * US_PER_MS,

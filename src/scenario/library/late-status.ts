@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { story } from './story.ts';
 
-export const lateStatus = story({
+export const lateOwnerStatusStory = story({
   id: 'late-status',
   title: 'A late checkpoint from a former owner',
   shows:

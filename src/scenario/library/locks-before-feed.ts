@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { FOUR_ZONES, story } from './story.ts';
-import { TWO_ACCOUNT_SPLIT_KEYS, RECOVERY_SITE, slowToAccount0, twoAccounts } from './txn-parts.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, RECOVERY_SITE, slowToAccount0, twoAccountWorkload } from './txn-parts.ts';
 
 export const locksBeforeChangefeed = story({
   id: 'locks-before-feed',
@@ -20,7 +20,7 @@ export const locksBeforeChangefeed = story({
     changefeeds: [{ id: 'cf-1', atUs: 3_800 * US_PER_MS, startKey: '', endKey: '', spans: 1 }],
   },
   config: FAST_TIMERS_CONFIG,
-  workload: [twoAccounts({ endAtUs: 6 * US_PER_S })],
+  workload: [twoAccountWorkload({ endAtUs: 6 * US_PER_S })],
   commands: [slowToAccount0(900 * US_PER_MS)],
   beats: [
     {

@@ -1,7 +1,7 @@
 import { at, scriptedStory } from './scripted-story.ts';
 
 /** The story of why a peer holds a pre-vote before it campaigns (Raft thesis, 9.6). */
-export const lonelyCandidate = scriptedStory({
+export const preVoteStory = scriptedStory({
   id: 'lonely-candidate',
   title: 'Pre-vote: an isolated store rejoins quietly',
   shows:

@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
+import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 
 const changefeed = (id: string, sink: string) => ({
@@ -29,7 +29,7 @@ export const manyChangefeeds = story({
     ],
   },
   config: FAST_TIMERS_CONFIG,
-  workload: [{ ...TRANSFERS, endAtUs: 12 * US_PER_S }],
+  workload: [{ ...TRANSFER_WORKLOAD, endAtUs: 12 * US_PER_S }],
   commands: [
     { at: 4 * US_PER_S, do: 'kill', process: 'mysql-1' },
     { at: 10 * US_PER_S, do: 'restart', process: 'mysql-1' },

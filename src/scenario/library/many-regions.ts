@@ -12,7 +12,7 @@ const ZONES = ['az-1', 'az-2', 'az-3'];
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** Returns the three-letter key at the fraction `part` (0 to 1) of the alphabet, over which the workload spreads its keys evenly. */
-export function keyAt(part: number): string {
+export function keyAtFraction(part: number): string {
   let index = Math.floor(part * LETTERS.length * LETTERS.length * LETTERS.length);
   let key = '';
   for (let i = 0; i < 3; i++) {
@@ -26,13 +26,13 @@ export function keyAt(part: number): string {
 function clusterOf(stores: number, regions: number): Partial<ClusterSpec> {
   return {
     stores: Array.from({ length: stores }, (_, index) => ({ az: ZONES[index % ZONES.length] ?? 'az-1' })),
-    splitKeys: Array.from({ length: regions - 1 }, (_, index) => keyAt((index + 1) / regions)),
+    splitKeys: Array.from({ length: regions - 1 }, (_, index) => keyAtFraction((index + 1) / regions)),
     replicas: 3,
   };
 }
 
 /** The story with a hundred Regions, which the map draws as small cells that still show their numbers. */
-export const large = story({
+export const hundredRegionsStory = story({
   id: 'large',
   title: 'A hundred Regions on nine stores',
   shows:
@@ -78,7 +78,7 @@ export const large = story({
 });
 
 /** The scenario with a thousand Regions, which the page draws as small marks. Idle Regions hibernate, which makes that many possible. */
-export const huge = story({
+export const thousandRegionsStory = story({
   id: 'huge',
   title: 'A thousand Regions on thirty stores',
   shows:

@@ -1,7 +1,7 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import type { ChangefeedSpec, ChurnSpec, ClusterSpec, WorkloadSpec } from '../document/document.ts';
+import type { ChangefeedSpec, RegionChurnSpec, ClusterSpec, WorkloadSpec } from '../document/document.ts';
 import type { Story, StoryParts } from './story.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
@@ -16,7 +16,7 @@ export const LOAD_STARTS_US = 600 * US_PER_MS;
 
 export type CounterSpec = Extract<WorkloadSpec, { kind: 'counter' }>;
 
-export const MATRIX_WORKLOAD: CounterSpec = {
+export const RAWKV_CASE_WORKLOAD: CounterSpec = {
   kind: 'counter',
   id: 'counter',
   threads: 8,
@@ -30,12 +30,18 @@ export const MATRIX_WORKLOAD: CounterSpec = {
 };
 
 /** Settings with both clusters in one city, as on a test bed: less than 3 ms round trip. */
-export const MATRIX_CONFIG: SystemConfig = {
+export const RAWKV_CASE_CONFIG: SystemConfig = {
   ...FAST_TIMERS_CONFIG,
   net: { ...FAST_TIMERS_CONFIG.net, crossClusterUs: 1 * US_PER_MS },
 };
 
-export const MATRIX_CHANGEFEED: ChangefeedSpec = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 };
+export const RAWKV_CASE_CHANGEFEED: ChangefeedSpec = {
+  id: 'cf-1',
+  atUs: 0,
+  startKey: '',
+  endKey: '',
+  spans: 1,
+};
 
 /**
  * The cluster of the RawKV CDC test cases 1 and 2: one PD, one store, one capture, and a downstream cluster of one PD and one store (T1,
@@ -50,7 +56,7 @@ export const SINGLE_STORE: Partial<ClusterSpec> = {
   replicas: 1,
   captures: [{ az: 'az-1' }],
   recovery: { stores: 1, replicas: 1, az: 'dr' },
-  changefeeds: [MATRIX_CHANGEFEED],
+  changefeeds: [RAWKV_CASE_CHANGEFEED],
 };
 
 /** The cluster of the RawKV CDC test case 3: one PD, three stores, one capture (T3). */
@@ -58,7 +64,7 @@ export const THREE_STORES: Partial<ClusterSpec> = {
   azs: FOUR_ZONES,
   captures: [{ az: 'az-1' }],
   recovery: { stores: 1, replicas: 1, az: 'dr' },
-  changefeeds: [MATRIX_CHANGEFEED],
+  changefeeds: [RAWKV_CASE_CHANGEFEED],
 };
 
 /** Split keys for eight initial Regions, so that merges and leader transfers are possible from the start. */
@@ -68,17 +74,21 @@ export const EIGHT_REGION_SPLIT_KEYS: readonly string[] = ['d', 'g', 'j', 'm', '
 const CHURN_UNTIL_DONE = 10_000;
 
 /** Repeats an operation from shortly after the first writes until the workload has finished, whatever its size. */
-export function churnUntilDone(kind: ChurnSpec['do'], everyUs: number, afterUs: number): ChurnSpec {
+export function churnUntilDone(
+  kind: RegionChurnSpec['do'],
+  everyUs: number,
+  afterUs: number,
+): RegionChurnSpec {
   return { do: kind, startAtUs: LOAD_STARTS_US + afterUs, everyUs, count: CHURN_UNTIL_DONE };
 }
 
-export function matrixCase(
+export function rawkvTestCaseStory(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows' | 'cluster'> & Partial<StoryParts>,
 ): Story {
   return story({
     seed: 1,
-    config: MATRIX_CONFIG,
-    workload: [MATRIX_WORKLOAD],
+    config: RAWKV_CASE_CONFIG,
+    workload: [RAWKV_CASE_WORKLOAD],
     // At full size a test case takes under two minutes of simulated time; the rest is room to recover from the repeated splits, merges or
     // transfers.
     untilUs: 1_200 * US_PER_S,

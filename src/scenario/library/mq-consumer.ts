@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
+import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const mqConsumer = story({
@@ -17,7 +17,7 @@ export const mqConsumer = story({
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value',
   ),
   config: FAST_TIMERS_CONFIG,
-  workload: [TRANSFERS],
+  workload: [TRANSFER_WORKLOAD],
   commands: [
     MOVE_SPAN_TO_A,
     { at: 4 * US_PER_S, do: 'kill', process: 'capture-a' },

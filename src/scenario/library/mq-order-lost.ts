@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
+import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const mqOrderLost = story({
@@ -17,7 +17,7 @@ export const mqOrderLost = story({
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=ts',
   ),
   config: FAST_TIMERS_CONFIG,
-  workload: [TRANSFERS],
+  workload: [TRANSFER_WORKLOAD],
   beats: [
     {
       id: 'start',

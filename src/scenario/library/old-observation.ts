@@ -4,7 +4,7 @@ import { NO_SAFE_INTERVAL_CONFIG, mixedTraffic } from './cdc-cluster.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-export const oldObservation = story({
+export const staleObserveIdStory = story({
   id: 'old-observation',
   title: 'Stale events from an earlier subscription',
   shows:

@@ -3,7 +3,7 @@ import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluste
 import { story } from './story.ts';
 
 /** The story of migration#194: one batch writes the same key twice. */
-export const oneBatchTwice = story({
+export const duplicateKeyBatchStory = story({
   id: 'one-batch-twice',
   title: 'A batch writes the same key twice',
   shows:

@@ -1,34 +1,34 @@
 import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { RULES, withRule } from '../rules/index.ts';
+import { RULES, withRuleSwitched } from '../rules/index.ts';
 import { withAndWithoutRule } from '../rules/with-and-without.ts';
 import { libraryDoc } from './index.ts';
-import { BASICS } from './lessons/basics.ts';
-import { FOLLOWER_REPLICATION } from './lessons/follower-replication.ts';
-import { PARTIAL_CHECKPOINTS } from './lessons/partial-checkpoints.ts';
+import { BASICS_LESSONS } from './lessons/basics.ts';
+import { FOLLOWER_REPLICATION_LESSONS } from './lessons/follower-replication.ts';
+import { PARTIAL_CHECKPOINT_LESSONS } from './lessons/partial-checkpoints.ts';
 import { QUESTIONS, type Question } from './lessons/questions.ts';
-import { RAWKV_CDC } from './lessons/rawkv-cdc.ts';
-import { beatOf, type PathStep } from './lessons/step.ts';
-import { TICDC } from './lessons/ticdc.ts';
+import { RAWKV_CDC_LESSONS } from './lessons/rawkv-cdc.ts';
+import { captionOfStop, type LearningPathStep } from './lessons/step.ts';
+import { TICDC_LESSONS } from './lessons/ticdc.ts';
 import { TICDC_REPLAY_STEP } from './lessons/ticdc-replay.ts';
-import { UNDO } from './lessons/undo.ts';
-import { isResultStep, type PathId, type PathStepRef } from './paths.ts';
+import { UNDO_LESSONS } from './lessons/undo.ts';
+import { isResultStep, type LearningPathId, type PathStepRef } from './paths.ts';
 
-export const PATHS: Readonly<Record<PathId, readonly PathStep[]>> = {
-  basics: BASICS,
-  'rawkv-cdc': RAWKV_CDC,
-  ticdc: [...TICDC, TICDC_REPLAY_STEP],
-  undo: UNDO,
-  'partial-checkpoints': PARTIAL_CHECKPOINTS,
-  'follower-replication': FOLLOWER_REPLICATION,
+export const LEARNING_PATHS: Readonly<Record<LearningPathId, readonly LearningPathStep[]>> = {
+  basics: BASICS_LESSONS,
+  'rawkv-cdc': RAWKV_CDC_LESSONS,
+  ticdc: [...TICDC_LESSONS, TICDC_REPLAY_STEP],
+  undo: UNDO_LESSONS,
+  'partial-checkpoints': PARTIAL_CHECKPOINT_LESSONS,
+  'follower-replication': FOLLOWER_REPLICATION_LESSONS,
 };
 
-export function stepAt({ design, step }: PathStepRef): PathStep | undefined {
-  return PATHS[design][step - 1];
+export function learningStepAt({ design, step }: PathStepRef): LearningPathStep | undefined {
+  return LEARNING_PATHS[design][step - 1];
 }
 
-export function questionAt(place: PathStepRef): Question | undefined {
-  const ids = stepAt(place)?.stops.map(({ id }) => id) ?? [];
+export function quizQuestionAt(place: PathStepRef): Question | undefined {
+  const ids = learningStepAt(place)?.stops.map(({ id }) => id) ?? [];
   return Object.values(QUESTIONS).find(({ path, before }) => path === place.design && ids.includes(before));
 }
 
@@ -36,15 +36,15 @@ export function questionAt(place: PathStepRef): Question | undefined {
  * Returns the scenario of a lesson, with the lesson's captions; null if there is no such lesson. The lesson that shows a design's result
  * keeps its scenario's own captions.
  */
-export function stepRun(place: PathStepRef): ScenarioDoc | null {
-  const step = stepAt(place);
+export function scenarioOfLesson(place: PathStepRef): ScenarioDoc | null {
+  const step = learningStepAt(place);
   if (step === undefined) return null;
   const run = runOf(step);
-  const beats = step.stops.filter(({ switches }) => switches === undefined).map(beatOf);
+  const beats = step.stops.filter(({ switches }) => switches === undefined).map(captionOfStop);
   return isResultStep(place) ? run : { ...run, beats };
 }
 
-function runOf(step: PathStep): ScenarioDoc {
+function runOf(step: LearningPathStep): ScenarioDoc {
   if ('run' in step) return step.run;
   if ('rule' in step) {
     const rule = must(
@@ -60,7 +60,7 @@ function runOf(step: PathStep): ScenarioDoc {
     ...story,
     workload: story.workload.map((each) => ({ ...each, ...load })),
     ...step.sets,
-    rules: off === undefined ? story.rules : withRule(story.rules, off, false),
+    rules: off === undefined ? story.rules : withRuleSwitched(story.rules, off, false),
     commands: [
       ...(step.sets?.commands ?? story.commands).filter((command) => command.do !== drops),
       ...adds,

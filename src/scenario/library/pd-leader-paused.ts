@@ -1,5 +1,5 @@
 import { withProductionKeepalive } from './story.ts';
-import { CONFIG, ms, timestampStory } from './timestamps-setup.ts';
+import { TIMESTAMP_STORY_CONFIG, ms, timestampStory } from './timestamps-setup.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 
 const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 20, thinkUs: ms(60) } as const;
@@ -12,7 +12,7 @@ export const pdLeaderPaused = timestampStory({
     'PD’s leader is paused for longer than its lease, and another member is elected. When it resumes, it finds the requests that arrived meanwhile. It must ' +
     'check its lease before it answers them (R-TSO-POSTCHECK).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
-  config: withProductionKeepalive(CONFIG),
+  config: withProductionKeepalive(TIMESTAMP_STORY_CONFIG),
   workload: [MIXED],
   untilUs: ms(8_000),
   commands: [

@@ -26,7 +26,12 @@ export function clusterWithMysqlSink(splitKeys: readonly string[]): Partial<Clus
 }
 
 /** Returns a bank workload of transfers with TiDB's transaction defaults. */
-export function load(id: string, firstAccount: number, accounts: number, endS: number): BankWorkload {
+export function transferWorkload(
+  id: string,
+  firstAccount: number,
+  accounts: number,
+  endS: number,
+): BankWorkload {
   return {
     ...{ ...DEFAULT_BANK, ...TIDB_DEFAULTS, kind: 'bank', id, firstAccount, accounts },
     ...{ threads: 1, sumPercent: 0, thinkUs: 60 * US_PER_MS, endAtUs: seconds(endS) },
@@ -35,14 +40,14 @@ export function load(id: string, firstAccount: number, accounts: number, endS: n
 
 /** Returns a bank workload that only opens its accounts, and leaves them to the script. */
 export function idleBank(id: string, firstAccount: number, accounts: number): BankWorkload {
-  return { ...load(id, firstAccount, accounts, 0), thinkUs: 500 * US_PER_MS, endAtUs: 1 };
+  return { ...transferWorkload(id, firstAccount, accounts, 0), thinkUs: 500 * US_PER_MS, endAtUs: 1 };
 }
 
 /** Returns a cluster and workload in which accounts 0 to 3 are in Region 1, 4 to 7 in Region 2, and the rest in Region 3 with the load. */
-export function threeRegions(endS: number) {
+export function threeRegionSetup(endS: number) {
   return {
     cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
-    workload: [load('load', 10, 6, endS), idleBank('bank', 0, 10)],
+    workload: [transferWorkload('load', 10, 6, endS), idleBank('bank', 0, 10)],
   };
 }
 

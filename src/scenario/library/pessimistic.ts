@@ -4,7 +4,7 @@ import {
   commit,
   SCRIPTED_CLIENT,
   seconds,
-  threeRegions,
+  threeRegionSetup,
   transfer,
   update,
 } from './pessimistic-parts.ts';
@@ -19,7 +19,7 @@ export const txnFollow = story({
     'A transfer with TiDB’s defaults locks two rows in their leaders’ memory, and commits in one round of Raft. A second one waits for it. ' +
     'A third stays within one Region, and commits in one phase.',
   ...COMMON,
-  ...threeRegions(5),
+  ...threeRegionSetup(5),
   commands: [
     begin(2.2, 'pay'),
     transfer(2.2, 'pay', 7, 2, 5),
@@ -92,7 +92,7 @@ export const txnDeadlock = story({
     'Each of two transactions locks one account, and then wants the other’s. The deadlock detector, on the leader of the first Region, ' +
     'fails the request that closes the cycle.',
   ...COMMON,
-  ...threeRegions(4),
+  ...threeRegionSetup(4),
   commands: [
     begin(1, 'east'),
     update(1, 'east', 2),
@@ -151,7 +151,7 @@ export const txnLocksMove = story({
     'A transaction has locks that exist only in a leader’s memory. A split hands them to the new Region. Before a leader transfer or a merge, ' +
     'the leader writes them to the Raft log.',
   ...COMMON,
-  ...threeRegions(7),
+  ...threeRegionSetup(7),
   commands: [
     begin(1, 'holder'),
     update(1, 'holder', 0),
@@ -228,7 +228,7 @@ export const txnLockLost = story({
     'A store dies with two pessimistic locks in its memory. Nobody writes the first row, so its transaction still commits. ' +
     'Somebody writes the second, and that transaction fails with PessimisticLockNotFound.',
   ...COMMON,
-  ...threeRegions(7),
+  ...threeRegionSetup(7),
   commands: [
     begin(1, 'lucky'),
     transfer(1, 'lucky', 10, 0, 4),

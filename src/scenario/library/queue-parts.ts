@@ -23,7 +23,7 @@ export const MOVE_SPAN_TO_A: ScenarioCommand = {
   to: 'capture-a',
 };
 
-export const TRANSFERS: Extract<WorkloadSpec, { kind: 'bank' }> = {
+export const TRANSFER_WORKLOAD: Extract<WorkloadSpec, { kind: 'bank' }> = {
   ...DEFAULT_BANK,
   kind: 'bank',
   id: 'bank',

@@ -1,15 +1,15 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { MATRIX_CHANGEFEED, matrixCase, SINGLE_STORE } from './matrix.ts';
+import { RAWKV_CASE_CHANGEFEED, rawkvTestCaseStory, SINGLE_STORE } from './matrix.ts';
 
 /** RawKV test case T2, with the changefeed starting after all writes, so that everything must come from the incremental scan. */
-export const rawkvCase2After = matrixCase({
+export const rawkvCase2After = rawkvTestCaseStory({
   id: 'rawkv-case-2-after',
   title: 'RawKV case 2: changefeed after the puts',
   shows:
     'The changefeed is created when every key already holds v + 1. No change follows, so the incremental scan must find the newest version of every key.',
   cluster: {
     ...SINGLE_STORE,
-    changefeeds: [{ ...MATRIX_CHANGEFEED, after: 'workload', atUs: 100 * US_PER_MS }],
+    changefeeds: [{ ...RAWKV_CASE_CHANGEFEED, after: 'workload', atUs: 100 * US_PER_MS }],
   },
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Every thread puts v, then v + 1. There is no changefeed yet.' },

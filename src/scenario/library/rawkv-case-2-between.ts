@@ -1,11 +1,11 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { MATRIX_CHANGEFEED, MATRIX_WORKLOAD, matrixCase, SINGLE_STORE } from './matrix.ts';
+import { RAWKV_CASE_CHANGEFEED, RAWKV_CASE_WORKLOAD, rawkvTestCaseStory, SINGLE_STORE } from './matrix.ts';
 
 /**
  * RawKV test case T2, with the changefeed starting between the first and the second put, so that changes come partly by scan and partly
  * live.
  */
-export const rawkvCase2Between = matrixCase({
+export const rawkvCase2Between = rawkvTestCaseStory({
   id: 'rawkv-case-2-between',
   title: 'RawKV case 2: changefeed between the puts',
   shows:
@@ -13,9 +13,9 @@ export const rawkvCase2Between = matrixCase({
     'the incremental scan for some keys, and as a change for the rest.',
   cluster: {
     ...SINGLE_STORE,
-    changefeeds: [{ ...MATRIX_CHANGEFEED, after: 'first-puts', atUs: 100 * US_PER_MS }],
+    changefeeds: [{ ...RAWKV_CASE_CHANGEFEED, after: 'first-puts', atUs: 100 * US_PER_MS }],
   },
-  workload: [{ ...MATRIX_WORKLOAD, pauseBetweenUs: 300 * US_PER_MS }],
+  workload: [{ ...RAWKV_CASE_WORKLOAD, pauseBetweenUs: 300 * US_PER_MS }],
   beats: [
     {
       id: 'start',

@@ -1,8 +1,8 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { churnUntilDone, matrixCase, THREE_STORES } from './matrix.ts';
+import { churnUntilDone, rawkvTestCaseStory, THREE_STORES } from './matrix.ts';
 
 /** RawKV test case T3 with splits: Regions are split under load. */
-export const rawkvCase31Split = matrixCase({
+export const rawkvCase31Split = rawkvTestCaseStory({
   id: 'rawkv-case-3-1-split',
   title: 'RawKV case 3.1: splits under load',
   shows:

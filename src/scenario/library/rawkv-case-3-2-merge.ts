@@ -2,13 +2,13 @@ import { US_PER_MS } from '../../model/time.ts';
 import {
   churnUntilDone,
   EIGHT_REGION_SPLIT_KEYS,
-  MATRIX_WORKLOAD,
-  matrixCase,
+  RAWKV_CASE_WORKLOAD,
+  rawkvTestCaseStory,
   THREE_STORES,
 } from './matrix.ts';
 
 /** RawKV test case T3 with merges: neighbours are merged under load, and splits keep providing new ones. */
-export const rawkvCase32Merge = matrixCase({
+export const rawkvCase32Merge = rawkvTestCaseStory({
   id: 'rawkv-case-3-2-merge',
   title: 'RawKV case 3.2: merges under load',
   shows:
@@ -16,7 +16,7 @@ export const rawkvCase32Merge = matrixCase({
     'not use stale timestamps.',
   cluster: { ...THREE_STORES, splitKeys: EIGHT_REGION_SPLIT_KEYS },
   // With more keys, the workload lasts long enough for several merges even at the small default size.
-  workload: [{ ...MATRIX_WORKLOAD, keys: 40 }],
+  workload: [{ ...RAWKV_CASE_WORKLOAD, keys: 40 }],
   // A Region must live longer than its resolved ts lags, or every new subscription scans from the same old checkpoint.
   churn: [
     churnUntilDone('merge', 700 * US_PER_MS, 50 * US_PER_MS),

@@ -1,8 +1,8 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { churnUntilDone, EIGHT_REGION_SPLIT_KEYS, matrixCase, THREE_STORES } from './matrix.ts';
+import { churnUntilDone, EIGHT_REGION_SPLIT_KEYS, rawkvTestCaseStory, THREE_STORES } from './matrix.ts';
 
 /** RawKV test case T3 with leader transfers: leadership keeps moving under load. */
-export const rawkvCase33Transfer = matrixCase({
+export const rawkvCase33Transfer = rawkvTestCaseStory({
   id: 'rawkv-case-3-3-transfer',
   title: 'RawKV case 3.3: leader transfers under load',
   shows:

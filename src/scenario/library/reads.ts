@@ -7,7 +7,7 @@ import { DEFAULT_READS } from '../workloads/reads.ts';
 import type { ReadsWorkload } from '../workloads/reads.ts';
 import { story } from './story.ts';
 import type { Story } from './story.ts';
-import { TWO_ACCOUNT_SPLIT_KEYS, twoAccounts } from './txn-parts.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, twoAccountWorkload } from './txn-parts.ts';
 
 /** The stories of readers in a distant zone (docs/protocols/reads.md). A bank workload makes its first transfer exactly at its start time. */
 
@@ -55,7 +55,7 @@ const inOrder = (...commands: ScenarioCommand[]) => commands.sort((a, b) => a.at
 
 /** A bank that only opens accounts 0 to 9. Then the second client moves money between accounts 0 and 1, in Regions 1 and 2. */
 const OPENED = bank({ endAtUs: 500 * US_PER_MS, noteBytes: NOTE_BYTES });
-const ONE_TRANSFER = twoAccounts({
+const ONE_TRANSFER = twoAccountWorkload({
   id: 'transfer',
   startAtUs: 2 * US_PER_S,
   endAtUs: 3 * US_PER_S,
@@ -120,7 +120,7 @@ const threeWays = story({
 });
 
 const transfers = (id: string, startAtUs: number, endAtUs: number) =>
-  twoAccounts({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * US_PER_MS, asyncCommit: true });
+  twoAccountWorkload({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * US_PER_MS, asyncCommit: true });
 
 /** A short think time, so that a transfer begins promptly whatever pause is drawn. */
 const AT_ONCE = { thinkUs: 10 * US_PER_MS };
@@ -328,7 +328,7 @@ const throughMerge = story({
   workload: [
     OPENED,
     ONE_TRANSFER,
-    twoAccounts({
+    twoAccountWorkload({
       id: 'later',
       startAtUs: 10 * US_PER_S,
       endAtUs: 10_500 * US_PER_MS,

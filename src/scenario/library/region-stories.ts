@@ -1,12 +1,12 @@
 import { zoneMove } from './az-move.ts';
-import { balance } from './balance.ts';
+import { scaleOutBalanceStory } from './balance.ts';
 import { casSentTwice } from './cas-sent-twice.ts';
 import { forgottenLease } from './forgotten-lease.ts';
 import { hotRegion } from './hot-region.ts';
-import { deafLeader } from './deaf-leader.ts';
+import { isolatedLeaderStory } from './deaf-leader.ts';
 import { lateHeartbeat } from './late-heartbeat.ts';
 import { leaseInMerge } from './lease-in-merge.ts';
-import { lonelyCandidate } from './lonely-candidate.ts';
+import { preVoteStory } from './lonely-candidate.ts';
 import { mergeCrashInSnapshot } from './merge-crash-in-snapshot.ts';
 import { mergeGenerations } from './merge-generations.ts';
 import { mergeRestart } from './merge-restart.ts';
@@ -26,17 +26,17 @@ export const REGION_STORIES: readonly Story[] = [
   storeReplaced,
   slowDiskEvicted,
   majorityLost,
-  balance,
+  scaleOutBalanceStory,
   hotRegion,
   zoneMove,
   mergeGenerations,
   mergeRollbackMinority,
   mergeRestart,
   mergeCrashInSnapshot,
-  deafLeader,
+  isolatedLeaderStory,
   leaseInMerge,
   forgottenLease,
-  lonelyCandidate,
+  preVoteStory,
   readAcrossSplit,
   readBeforeOwnTerm,
   lateHeartbeat,

@@ -3,13 +3,13 @@ import type { ActionSpec } from '../actions/index.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { RULES } from '../rules/index.ts';
 import type { RuleSpec } from '../rules/index.ts';
-import { CATALOGUE, GROUP_NAMES } from './catalogue.ts';
+import { CATALOGUE, STORY_TOPIC_NAMES } from './catalogue.ts';
 import type { StoryListing } from './catalogue.ts';
 import { designOfStory, DESIGNS } from './designs.ts';
 import { libraryDoc } from './index.ts';
 import { keywordsOf, TOPIC_KEYWORDS } from './keywords.ts';
 import { bugsOf } from './known-bugs.ts';
-import { hasWordPrefix, hasSimilarWord, hasWholeWord, searchable, wordsOf } from './text-match.ts';
+import { hasWordPrefix, hasSimilarWord, hasWholeWord, toSearchableText, wordsOf } from './text-match.ts';
 import type { Searchable } from './text-match.ts';
 
 /** A result of the search for built-in scenarios, which the gallery, the command palette and `raftide list WORDS` share. */
@@ -89,7 +89,7 @@ export function actionNamedBy(query: string): ActionSpec | undefined {
 function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Translation): Entry['tiers'] {
   const { id, group } = listing;
   const text = (words: string, by: string | null = null): Text => ({
-    ...searchable(words),
+    ...toSearchableText(words),
     by,
     isName: false,
   });
@@ -108,7 +108,7 @@ function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Transla
       text(keyword, keyword),
     ),
     [
-      GROUP_NAMES[group],
+      STORY_TOPIC_NAMES[group],
       ...withNames(TOPIC_KEYWORDS[group] ?? []),
       ...source,
       ...translation.headings(listing),

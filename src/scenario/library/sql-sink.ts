@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
+import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const sqlSink = story({
@@ -15,7 +15,7 @@ export const sqlSink = story({
   stopWhenDrained: true,
   cluster: bankClusterWithSink('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
   config: FAST_TIMERS_CONFIG,
-  workload: [{ ...TRANSFERS, accounts: 40, endAtUs: 11 * US_PER_S }],
+  workload: [{ ...TRANSFER_WORKLOAD, accounts: 40, endAtUs: 11 * US_PER_S }],
   commands: [
     MOVE_SPAN_TO_A,
     {

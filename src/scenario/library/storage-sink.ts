@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
+import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 
 /** When the capture is killed: after the second file is written at 5.35 s, and before the checkpoint follows at 5.6 s. */
@@ -18,7 +18,7 @@ export const storageSink = story({
   stopWhenDrained: true,
   cluster: bankClusterWithSink('s3://backup/prod?protocol=csv&flush-interval=2s'),
   config: FAST_TIMERS_CONFIG,
-  workload: [{ ...TRANSFERS, endAtUs: 10 * US_PER_S }],
+  workload: [{ ...TRANSFER_WORKLOAD, endAtUs: 10 * US_PER_S }],
   commands: [
     MOVE_SPAN_TO_A,
     { at: KILLED_US, do: 'kill', process: 'capture-a' },

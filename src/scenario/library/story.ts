@@ -1,6 +1,6 @@
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
-import { defaultHandshakes } from '../document/dependent-defaults.ts';
+import { defaultHandshakeTimers } from '../document/dependent-defaults.ts';
 import type { StoryId } from './catalogue.ts';
 
 /** A scenario whose id is known to the compiler: by default, the id of a built-in scenario. */
@@ -19,16 +19,16 @@ export const FOUR_ZONES: ClusterSpec['azs'] = [...DEFAULT_CLUSTER.azs, { id: 'dr
  */
 export function withProductionKeepalive(config: ScenarioDoc['config']): ScenarioDoc['config'] {
   const net = { ...config.net, keepaliveTimeoutUs: DEFAULT_CONFIG.net.keepaliveTimeoutUs };
-  return { ...config, net: { ...net, ...defaultHandshakes(net) } };
+  return { ...config, net: { ...net, ...defaultHandshakeTimers(net) } };
 }
 
 /** Defines a story of the library. An id without a row in the catalogue does not compile. */
 export function story(parts: StoryParts): Story {
-  return scenarioOf(parts);
+  return scenarioFromParts(parts);
 }
 
 /** Builds a complete scenario from the parts that differ from the defaults. Benchmarks and the scenario editor give it ids of their own. */
-export function scenarioOf<Id extends string>(parts: StoryParts<Id>): Story<Id> {
+export function scenarioFromParts<Id extends string>(parts: StoryParts<Id>): Story<Id> {
   const { id, cluster, ...rest } = parts;
   return {
     v: 1,

@@ -2,8 +2,8 @@ import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { TRANSFERS } from './queue-parts.ts';
-import { scenarioOf } from './story.ts';
+import { TRANSFER_WORKLOAD } from './queue-parts.ts';
+import { scenarioFromParts } from './story.ts';
 import type { Story, StoryParts } from './story.ts';
 
 function view(name: string, sql: string, node = 1): ViewSpec {
@@ -29,13 +29,16 @@ export const VIEWS = {
   auditTotal: view('audit.total', 'SELECT sum(money) AS money FROM bank.levels', 3),
 } as const;
 
-export function stream(views: readonly ViewSpec[], changes: Partial<StreamingSpec> = {}): StreamingSpec {
+export function streamingClusterSpec(
+  views: readonly ViewSpec[],
+  changes: Partial<StreamingSpec> = {},
+): StreamingSpec {
   const computeNodes = Math.max(DEFAULT_STREAMING.computeNodes, ...views.map(({ node }) => node));
   return { id: 'mv', changefeed: 'cf-1', ...DEFAULT_STREAMING, computeNodes, views, ...changes };
 }
 
 export const SLOW_TRANSFERS = {
-  ...TRANSFERS,
+  ...TRANSFER_WORKLOAD,
   threads: 1,
   endAtUs: 0,
   thinkUs: 120 * US_PER_MS,
@@ -49,7 +52,7 @@ export function streamingStory<Id extends string>(
 ): Story<Id> {
   const sink =
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=2&partition=index-value';
-  return scenarioOf({
+  return scenarioFromParts({
     rate: 0.5,
     config: FAST_TIMERS_CONFIG,
     workload: [SLOW_TRANSFERS],

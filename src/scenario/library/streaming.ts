@@ -1,9 +1,9 @@
-import { DEFAULT_VIEW, metaOf, nodeOf, COMMIT_SCOPES } from '../../model/streaming/spec.ts';
+import { DEFAULT_VIEW, metaProcessOf, computeProcessOf, COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CLUSTER } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { SLOW_TRANSFERS, stream, streamingStory, VIEWS } from './streaming-parts.ts';
+import { SLOW_TRANSFERS, streamingClusterSpec, streamingStory, VIEWS } from './streaming-parts.ts';
 import type { Story } from './story.ts';
 
 const { accounts, levels, rich, total, alike, ledger, auditAccounts, auditRich, auditTotal } = VIEWS;
@@ -19,8 +19,8 @@ const sql = (second: number, text: string): ScenarioCommand => ({ at: seconds(se
 
 function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> = {}): StreamingSpec[] {
   return [
-    stream(views, { ...changes, id: 'global', scope: 'global' }),
-    stream(views, { ...changes, id: 'partial', scope: 'view' }),
+    streamingClusterSpec(views, { ...changes, id: 'global', scope: 'global' }),
+    streamingClusterSpec(views, { ...changes, id: 'partial', scope: 'view' }),
   ];
 }
 
@@ -31,12 +31,12 @@ function farFromMeta(id: string): ScenarioCommand[] {
     do: 'fault',
     id: `far-${id}-${node}`,
     fault: 'slow-link',
-    with: { from: metaOf(id), to: nodeOf(id, node), addUs: 200 * US_PER_MS },
+    with: { from: metaProcessOf(id), to: computeProcessOf(id, node), addUs: 200 * US_PER_MS },
   }));
 }
 
 export const STREAMING_STORIES: readonly Story[] = [
-  streamingStory([stream([accounts, levels, rich, total])], {
+  streamingStory([streamingClusterSpec([accounts, levels, rich, total])], {
     id: 'ckpt-whole-way',
     title: 'From a write to a materialized view',
     shows:
@@ -83,7 +83,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
     ],
   }),
-  streamingStory([stream([accounts, levels, rich, total, alike])], {
+  streamingStory([streamingClusterSpec([accounts, levels, rich, total, alike])], {
     id: 'ckpt-slow-view',
     title: 'One slow view holds back all others',
     shows:
@@ -204,7 +204,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
     ],
   }),
-  streamingStory([stream([accounts, levels, auditAccounts, auditRich])], {
+  streamingStory([streamingClusterSpec([accounts, levels, auditAccounts, auditRich])], {
     id: 'ckpt-two-databases',
     title: 'Failure isolation between two databases',
     shows:
@@ -246,7 +246,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       { id: 'again', on: { at: seconds(11.5) }, caption: 'The node is back, and both databases catch up.' },
     ],
   }),
-  streamingStory([stream([accounts, levels, rich])], {
+  streamingStory([streamingClusterSpec([accounts, levels, rich])], {
     id: 'ckpt-backfill',
     title: 'Backfilling a new view',
     shows:
@@ -290,7 +290,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
     ],
   }),
-  streamingStory([stream([accounts, levels, total, auditAccounts], SLOW_STORAGE)], {
+  streamingStory([streamingClusterSpec([accounts, levels, total, auditAccounts], SLOW_STORAGE)], {
     id: 'ckpt-upload-fails',
     title: 'An upload fails, then a commit',
     shows:
@@ -328,7 +328,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
     ],
   }),
-  streamingStory([stream([accounts, levels, total], { scope: 'view' })], {
+  streamingStory([streamingClusterSpec([accounts, levels, total], { scope: 'view' })], {
     id: 'ckpt-query-epoch',
     title: 'Which epoch does a query read?',
     shows:
@@ -392,7 +392,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       },
     ],
   }),
-  streamingStory([stream([accounts, levels, auditTotal], { retentionUs: seconds(3) })], {
+  streamingStory([streamingClusterSpec([accounts, levels, auditTotal], { retentionUs: seconds(3) })], {
     id: 'ckpt-retention',
     title: 'A view outlasts the retention of its log',
     shows:
@@ -437,8 +437,8 @@ export const STREAMING_STORIES: readonly Story[] = [
   }),
   streamingStory(
     [
-      stream([accounts, levels, total], { id: 'stream' }),
-      stream([accounts, levels, total], { id: 'unary', barrierRpc: 'unary' }),
+      streamingClusterSpec([accounts, levels, total], { id: 'stream' }),
+      streamingClusterSpec([accounts, levels, total], { id: 'unary', barrierRpc: 'unary' }),
     ],
     {
       id: 'ckpt-barrier-rpc',
@@ -485,7 +485,7 @@ export const STREAMING_STORIES: readonly Story[] = [
   ),
   streamingStory(
     COMMIT_SCOPES.map((scope) =>
-      stream([accounts, levels, alike, ledger, auditTotal], {
+      streamingClusterSpec([accounts, levels, alike, ledger, auditTotal], {
         id: scope,
         scope,
         channelRows: 4,

@@ -7,7 +7,7 @@ const at = (seconds: number) => ({ at: seconds * US_PER_S });
 const refusing = (id: string, given: Readonly<Record<string, string | number>>) =>
   ({ do: 'fault', id, fault: 'target-error', with: { process: 'mysql-1', ...given } }) as const;
 
-export const targetSaysNo = story({
+export const targetRefusesStory = story({
   id: 'target-says-no',
   title: 'The database says no',
   shows:

@@ -30,7 +30,7 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ['cross', 'inter'],
 ];
 
-export function searchable(text: string): Searchable {
+export function toSearchableText(text: string): Searchable {
   const edges = new Set([0]);
   let letters = '';
   for (const word of text.split(NO_LETTER).flatMap((each) => each.split(INNER_EDGE))) {

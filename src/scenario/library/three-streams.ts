@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
+import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const threeStreams = story({
@@ -21,7 +21,9 @@ export const threeStreams = story({
     captures: [{ az: 'az-1' }],
   },
   config: FAST_TIMERS_CONFIG,
-  workload: [{ ...TRANSFERS, threads: 1, endAtUs: 8 * US_PER_S, thinkUs: 150 * US_PER_MS, sumPercent: 0 }],
+  workload: [
+    { ...TRANSFER_WORKLOAD, threads: 1, endAtUs: 8 * US_PER_S, thinkUs: 150 * US_PER_MS, sumPercent: 0 },
+  ],
   commands: [
     {
       at: 3 * US_PER_S,

@@ -1,7 +1,7 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import type { Beat, ScenarioCommand } from '../document/document.ts';
+import type { CaptionSpec, ScenarioCommand } from '../document/document.ts';
 import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
 
@@ -14,7 +14,7 @@ import { story } from './story.ts';
 export const ms = (count: number): number => count * US_PER_MS;
 
 /** The settings of the timestamp stories. Stores cache timestamps for one second ahead, so one store can be a second behind another. */
-export const CONFIG: SystemConfig = {
+export const TIMESTAMP_STORY_CONFIG: SystemConfig = {
   ...FAST_TIMERS_CONFIG,
   causalTs: { ...FAST_TIMERS_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
   ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
@@ -22,8 +22,8 @@ export const CONFIG: SystemConfig = {
 
 /** The settings of the timestamp stories with hybrid logical clocks, the first design. */
 export const HLC_CONFIG: SystemConfig = {
-  ...CONFIG,
-  causalTs: { ...CONFIG.causalTs, generation: 'hlc' },
+  ...TIMESTAMP_STORY_CONFIG,
+  causalTs: { ...TIMESTAMP_STORY_CONFIG.causalTs, generation: 'hlc' },
 };
 
 export function cutFromPd(store: number, at = ms(500)): ScenarioCommand {
@@ -53,7 +53,7 @@ export function timestampStory(
 ): Story {
   const { cluster = {}, ...rest } = parts;
   return story({
-    config: CONFIG,
+    config: TIMESTAMP_STORY_CONFIG,
     untilUs: 5 * US_PER_S,
     rate: 0.1,
     ...rest,
@@ -62,7 +62,7 @@ export function timestampStory(
 }
 
 /** The captions of every story in which store 2's cached timestamps go stale before the first write. */
-export const OLDER_CACHE_BEATS: readonly Beat[] = [
+export const STALE_CACHE_CAPTIONS: readonly CaptionSpec[] = [
   {
     id: 'beat-1',
     on: { at: 0 },
@@ -80,7 +80,7 @@ export const OLDER_CACHE_BEATS: readonly Beat[] = [
  * Builds a story in which store 1 writes the key `a` with timestamps newer than those that store 2 has cached, and then store 2 takes that
  * key over. `then` says how, and what is written next.
  */
-export function olderCacheStory(
+export function staleTsCacheStory(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows'> &
     Required<Pick<StoryParts, 'beats'>> & { readonly then: readonly ScenarioCommand[] },
 ): Story {
@@ -93,6 +93,6 @@ export function olderCacheStory(
       healLinkToPd(2, ms(3_050)),
       ...then,
     ],
-    beats: [...OLDER_CACHE_BEATS, ...beats],
+    beats: [...STALE_CACHE_CAPTIONS, ...beats],
   });
 }

@@ -15,7 +15,7 @@ export const TWO_ACCOUNT_SPLIT_KEYS = ['t1_r1'];
 type Bank = Extract<ScenarioDoc['workload'][number], { kind: 'bank' }>;
 
 /** Returns a bank workload that makes one transfer after another between account 0 and account 1. */
-export function twoAccounts(changes: Pick<Bank, 'endAtUs'> & Partial<Bank>): Bank {
+export function twoAccountWorkload(changes: Pick<Bank, 'endAtUs'> & Partial<Bank>): Bank {
   return {
     ...DEFAULT_BANK,
     kind: 'bank',

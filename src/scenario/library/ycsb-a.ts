@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
-import { MATRIX_CHANGEFEED, MATRIX_CONFIG, THREE_STORES } from './matrix.ts';
+import { RAWKV_CASE_CHANGEFEED, RAWKV_CASE_CONFIG, THREE_STORES } from './matrix.ts';
 import { story } from './story.ts';
 
 /** The scenario with the workload that the RawKV CDC prototype was measured with, slowed to a pace that the page can follow. */
@@ -10,8 +10,8 @@ export const ycsbA = story({
   shows:
     'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the downstream cluster. The page measures ' +
     'p99 latency and cross-zone traffic beside a run without CDC.',
-  cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [MATRIX_CHANGEFEED] },
-  config: MATRIX_CONFIG,
+  cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [RAWKV_CASE_CHANGEFEED] },
+  config: RAWKV_CASE_CONFIG,
   workload: [
     {
       ...DEFAULT_YCSB,

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { orThrow } from '../../model/arguments.ts';
-import { RELEASE } from '../../model/release.ts';
+import { RELEASE_NAME } from '../../model/release.ts';
 import { presetLayout } from '../layouts/presets.ts';
 import { aStoreDies } from '../library/a-store-dies.ts';
 import { libraryDoc } from '../library/index.ts';
 import { readAddress, runAddress, writeAddress } from './address.ts';
-import type { Address } from './address.ts';
+import type { PageAddress } from './address.ts';
 import { SCREEN_ROUTES } from './route.ts';
 
 const VIEWPOINT = { at: 1_000, selection: null, clicks: [] };
 const OWN = runAddress({ ...aStoreDies, id: 'mine' }, { ...VIEWPOINT, clicks: [1], opens: 'edit' });
 const LAYOUT = { ...presetLayout('standby'), id: 'mine', title: 'Mine, too' };
 
-describe.each<Address>([
+describe.each<PageAddress>([
   runAddress(aStoreDies, { ...VIEWPOINT, versus: "--set 'seed=2'" }),
   OWN,
   { kind: 'home' },
@@ -44,14 +44,14 @@ describe.each<Address>([
       expect(orThrow(await readAddress(text)), text).toEqual({
         address,
         ignored: [],
-        origin: { print: null, mayDiffer: false, release: RELEASE },
+        origin: { print: null, mayDiffer: false, release: RELEASE_NAME },
       });
   });
 
   test.each(['', '0.2', 'latest', '../0.2.0', '0.2.0/x', '0.2.0%0A'])(
     'opens without r=%s, and says so',
     async (bad) => {
-      const link = orThrow(await writeAddress(address)).replace(`r=${RELEASE}`, `r=${bad}`);
+      const link = orThrow(await writeAddress(address)).replace(`r=${RELEASE_NAME}`, `r=${bad}`);
       const read = orThrow(await readAddress(link));
       expect([read.address.kind, read.origin.release, read.ignored]).toEqual([
         address.kind,
@@ -79,7 +79,7 @@ test.each([
   ['#/course/11', 'a chapter from 1 to 10'],
   ['#/hunt/R-NONE', 'a rule such as'],
   ['#/new/one', 'nothing after #/new/'],
-  ['#/a-later-story?r=99.0.0', `made with Raftide 99.0.0, and this is ${RELEASE}`],
+  ['#/a-later-story?r=99.0.0', `made with Raftide 99.0.0, and this is ${RELEASE_NAME}`],
 ])('%s is refused', async (text, words) => {
   expect(await readAddress(text)).toEqual({ ok: false, error: expect.stringContaining(words) });
 });
@@ -87,7 +87,7 @@ test.each([
 test('a payload can carry the release and the clicks', async () => {
   const link = orThrow(await writeAddress(OWN, { packsOrigin: true }));
   expect(link).toMatch(/\?t=0\.001s&edit$/);
-  expect(orThrow(await readAddress(link))).toMatchObject({ address: OWN, origin: { release: RELEASE } });
+  expect(orThrow(await readAddress(link))).toMatchObject({ address: OWN, origin: { release: RELEASE_NAME } });
 });
 
 test('no link is made that would not open', async () => {

@@ -1,16 +1,16 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { RELEASE } from '../../model/release.ts';
+import { RELEASE_NAME } from '../../model/release.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { parseScenario } from '../document/parse.ts';
-import { toSparse } from '../document/sparse.ts';
+import { omitDefaults } from '../document/sparse.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
 import { FORMER_CHAPTERS } from '../library/former-chapters.ts';
 import { libraryDoc } from '../library/index.ts';
-import { THIS_SCREEN } from '../library/lessons/this-screen.ts';
-import { stepRun } from '../library/path-runs.ts';
-import { PATH_IDS, stepHref, stepsOf, type PathStepRef } from '../library/paths.ts';
+import { SCREEN_TOUR_LESSON } from '../library/lessons/this-screen.ts';
+import { scenarioOfLesson } from '../library/path-runs.ts';
+import { LEARNING_PATH_IDS, stepHref, stepsOfLearningPath, type PathStepRef } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
 import { CHOICE_PARAMS } from './choices.ts';
 import { decodeRoute, encodeLink, readParams, readRoute, viewpointParams } from './codec.ts';
@@ -19,12 +19,12 @@ import { layoutsParams, readLayouts } from './layouts.ts';
 import { paramOf, queryString, releaseIn } from './route.ts';
 import type { Route } from './route.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
-import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
+import { UNKNOWN_LINK_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 import type { Viewpoint } from './viewpoint.ts';
 
 /** The only parser and writer of Raftide's URLs, for the page and the command line (docs/reference/links.md). */
 
-export type Address =
+export type PageAddress =
   | RunAddress
   | { readonly kind: 'home' | 'course' | 'new' }
   | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint; readonly isQuestion?: true } & PathStepRef)
@@ -42,41 +42,41 @@ interface RunAddress {
 
 /** A parsed URL, with its origin and what was ignored or dropped. */
 export interface Link extends Pick<DecodedLink, 'origin' | 'ignored' | 'droppedSecrets'> {
-  readonly address: Address;
+  readonly address: PageAddress;
 }
 
 export function runAddress(
   scenario: ScenarioDoc,
   viewpoint: Viewpoint = NO_VIEWPOINT,
   print: LinkFingerprint | null = null,
-): Address {
+): PageAddress {
   return { kind: 'run', scenario, viewpoint, print };
 }
 
 /** Returns the URL of an address from `#` on, which names this release. Fails rather than make a link that would not open. */
 export async function writeAddress(
-  address: Address,
+  address: PageAddress,
   options: Omit<LinkOptions, 'release'> = {},
 ): Promise<Result<string>> {
   if (address.kind === 'run') {
     const { scenario, viewpoint, print } = address;
-    const parsed = parseScenario(toSparse(scenario));
+    const parsed = parseScenario(omitDefaults(scenario));
     if (!parsed.ok) return fail(`a link to this run would not open: ${parsed.error}`);
     return encodeLink(scenario, viewpoint, print, { ...options, release: true });
   }
   const params = address.kind === 'layouts' ? await layoutsParams(address.request) : ok(paramsOf(address));
   if (!params.ok) return params;
-  const link = `#/${pathOf(address)}${queryString([...params.value, `r=${RELEASE}`])}`;
+  const link = `#/${pathOf(address)}${queryString([...params.value, `r=${RELEASE_NAME}`])}`;
   if (link.length <= LIMITS.linkChars) return ok(link);
   return fail(`these layouts do not fit into a link (${LIMITS.linkChars} characters); compare fewer`);
 }
 
-function paramsOf(address: Address): string[] {
+function paramsOf(address: PageAddress): string[] {
   if (address.kind === 'path' && address.isQuestion) return ['question'];
   return 'viewpoint' in address ? viewpointParams(address.viewpoint) : [];
 }
 
-function pathOf(address: Exclude<Address, RunAddress>): string {
+function pathOf(address: Exclude<PageAddress, RunAddress>): string {
   if (address.kind === 'path') return stepHref(address).slice(2);
   if (address.kind === 'hunt' && address.rule !== null) return `hunt/${address.rule}`;
   return address.kind === 'home' ? '' : address.kind;
@@ -87,11 +87,11 @@ export async function readAddress(text: string): Promise<Result<Link>> {
   const route = readRoute(text);
   if (!route.ok) return route;
   const link = await readLink(route.value);
-  const release = releaseIn(route.value.params) ?? RELEASE;
+  const release = releaseIn(route.value.params) ?? RELEASE_NAME;
   // The error names the link's release, since a later one may have a story or a field that this one lacks.
-  return link.ok || release === RELEASE
+  return link.ok || release === RELEASE_NAME
     ? link
-    : fail(`${link.error}; it was made with Raftide ${release}, and this is ${RELEASE}`);
+    : fail(`${link.error}; it was made with Raftide ${release}, and this is ${RELEASE_NAME}`);
 }
 
 async function readLink(route: Route): Promise<Result<Link>> {
@@ -105,12 +105,12 @@ async function readLink(route: Route): Promise<Result<Link>> {
   if (!address.ok) return address;
   const release = releaseIn(route.params);
   if (release !== undefined)
-    return ok({ address: address.value, origin: { ...NO_ORIGIN, release }, ignored: [] });
+    return ok({ address: address.value, origin: { ...UNKNOWN_LINK_ORIGIN, release }, ignored: [] });
   const ignored = paramOf(route.params, 'r') === undefined ? [] : ['r'];
-  return ok({ address: address.value, origin: NO_ORIGIN, ignored });
+  return ok({ address: address.value, origin: UNKNOWN_LINK_ORIGIN, ignored });
 }
 
-async function readScreen({ kind, path, params }: Route): Promise<Result<Address>> {
+async function readScreen({ kind, path, params }: Route): Promise<Result<PageAddress>> {
   if (kind === 'course') return path === '' ? ok({ kind }) : readChapter(path, params);
   if (kind === 'hunt')
     return path === ''
@@ -128,7 +128,7 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
 }
 
 /** Resolves a link to a chapter of the former course to the lesson's caption or quiz question that replaced it. */
-function readChapter(path: string, params: Route['params']): Result<Address> {
+function readChapter(path: string, params: Route['params']): Result<PageAddress> {
   const chapter = FORMER_CHAPTERS[Number(path) - 1];
   if (chapter === undefined)
     return fail(`link: expected a chapter from 1 to ${FORMER_CHAPTERS.length} after #/course/`);
@@ -147,10 +147,11 @@ function readLessonParams(params: Route['params']) {
   return readParams(params.filter(([name]) => LESSON_PARAMS.has(name)));
 }
 
-function readStep(path: string, params: Route['params']): Result<Address> {
+function readStep(path: string, params: Route['params']): Result<PageAddress> {
   const [id, ...rest] = path.split('/');
-  const design = PATH_IDS.find((each) => each === id);
-  if (design === undefined) return fail(`link: expected one of ${PATH_IDS.join(', ')} after #/design/`);
+  const design = LEARNING_PATH_IDS.find((each) => each === id);
+  if (design === undefined)
+    return fail(`link: expected one of ${LEARNING_PATH_IDS.join(', ')} after #/design/`);
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
   const shown = readLessonParams(params);
   if (!shown.ok) return shown;
@@ -162,22 +163,22 @@ function readStep(path: string, params: Route['params']): Result<Address> {
       viewpoint: shown.value.viewpoint,
       ...(paramOf(params, 'question') !== undefined && { isQuestion: true }),
     },
-    `a step from 1 to ${stepsOf(design).length} after #/design/${design}/`,
+    `a step from 1 to ${stepsOfLearningPath(design).length} after #/design/${design}/`,
   );
 }
 
-function withStory(address: Address, expected: string): Result<Address> {
-  return scenarioAt(address) === null ? fail(`link: expected ${expected}`) : ok(address);
+function withStory(address: PageAddress, expected: string): Result<PageAddress> {
+  return scenarioOfAddress(address) === null ? fail(`link: expected ${expected}`) : ok(address);
 }
 
 /**
  * Returns the scenario that a parsed URL opens: a run's, a lesson's, or that of the rule in a search for violations. Null for any other
  * URL.
  */
-export function scenarioAt(address: Address): ScenarioDoc | null {
+export function scenarioOfAddress(address: PageAddress): ScenarioDoc | null {
   if (address.kind === 'run') return address.scenario;
-  if (address.kind === 'path') return stepRun(address);
-  if (address.kind === 'explain') return THIS_SCREEN.run;
+  if (address.kind === 'path') return scenarioOfLesson(address);
+  if (address.kind === 'explain') return SCREEN_TOUR_LESSON.run;
   if (address.kind !== 'hunt') return null;
   return libraryDoc(RULES.find(({ id, guards }) => id === address.rule && guards.length > 0)?.story ?? '');
 }

@@ -1,7 +1,7 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { RANGE_MIN_US, type TimeRange } from '../../model/range.ts';
-import type { LineId } from '../../model/series.ts';
+import type { ChartLineId } from '../../model/series.ts';
 import { parseDuration } from '../../model/time.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -11,7 +11,7 @@ import { STAGE_VIEWS, type StageView } from '../library/staging.ts';
  * A user's display choices for a run. They survive links, the browser's history, lessons and recomputing the run, but not opening another
  * scenario. A choice may name something that the run lacks, so the code that draws it falls back to the default.
  */
-export interface Choices {
+export interface DisplayChoices {
   /** The view that the cluster drawing shows. A scenario or a lesson may have its own default. */
   readonly stageView: StageView;
   /** The changefeed that the cluster drawing shows; null for the first. */
@@ -23,7 +23,7 @@ export interface Choices {
   /** The zone whose stores are listed, if there are too many stores to list all. */
   readonly openZone: string | null;
   /** The curves that were added to the chart. */
-  readonly seriesOn: readonly LineId[];
+  readonly seriesOn: readonly ChartLineId[];
   readonly showsWholeRun: boolean;
   /** True if the Messages tool shows all messages, although the last action has its own sequence diagram. */
   readonly showsAllMessages: boolean;
@@ -34,7 +34,7 @@ export interface Choices {
 }
 
 /** The display choices that a link or a lesson sets. The others keep their defaults. */
-export type PartialChoices = { readonly [K in keyof Choices]?: NonNullable<Choices[K]> };
+export type PartialDisplayChoices = { readonly [K in keyof DisplayChoices]?: NonNullable<DisplayChoices[K]> };
 
 interface Choice<T> {
   readonly usual: T;
@@ -60,7 +60,7 @@ const RANGE = {
   },
 };
 
-const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
+const CHOICES: { readonly [K in keyof DisplayChoices]: Choice<DisplayChoices[K]> } = {
   stageView: { usual: 'own', param: 'stage', read: (text) => STAGE_VIEWS.find((view) => view === text) },
   changefeed: { usual: null, param: 'changefeed', read: readName },
   pinnedLog: {
@@ -73,7 +73,7 @@ const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
   seriesOn: {
     usual: [],
     param: 'curves',
-    read: (text) => (/^[\w:,./-]{1,4096}$/.test(text) ? (text.split(',') as LineId[]) : undefined),
+    read: (text) => (/^[\w:,./-]{1,4096}$/.test(text) ? (text.split(',') as ChartLineId[]) : undefined),
   },
   showsWholeRun: { usual: false, param: 'whole', read: (text) => text === 'true' || undefined },
   showsAllMessages: {
@@ -86,34 +86,39 @@ const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
   zoom: { ...RANGE, param: 'zoom' },
 };
 
-export const CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof Choices)[];
+export const CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof DisplayChoices)[];
 export const CHOICE_PARAMS = CHOICE_KEYS.map((key) => CHOICES[key].param);
 
-const pick = (keys: readonly (keyof Choices)[], valueOf: (key: keyof Choices) => unknown): PartialChoices =>
-  Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
+const pick = (
+  keys: readonly (keyof DisplayChoices)[],
+  valueOf: (key: keyof DisplayChoices) => unknown,
+): PartialDisplayChoices => Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
 
-export const NO_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as Choices;
+export const DEFAULT_DISPLAY_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as DisplayChoices;
 
 /**
  * Returns the display choices that differ from the defaults. Unless `usualView` names the default view of the cluster drawing, every view
  * counts as chosen.
  */
-export function nonDefaultChoices(source: Partial<Choices>, usualView?: StageView): PartialChoices {
-  const usual = { ...NO_CHOICES, stageView: usualView };
+export function nonDefaultChoices(
+  source: Partial<DisplayChoices>,
+  usualView?: StageView,
+): PartialDisplayChoices {
+  const usual = { ...DEFAULT_DISPLAY_CHOICES, stageView: usualView };
   return pick(
-    CHOICE_KEYS.filter((key) => source[key] !== undefined && !samePlain(source[key], usual[key])),
+    CHOICE_KEYS.filter((key) => source[key] !== undefined && !isDeepEqual(source[key], usual[key])),
     (key) => source[key],
   );
 }
 
 /** Parses one link parameter as a display choice; null if it is not one, or its value is malformed. */
-export function readChoice(param: string, text: string): PartialChoices | null {
+export function readChoice(param: string, text: string): PartialDisplayChoices | null {
   const key = CHOICE_KEYS.find((each) => CHOICES[each].param === param);
   const value = key && CHOICES[key].read(text);
   return key === undefined || value === undefined ? null : { [key]: value };
 }
 
-export function choiceParams(source: PartialChoices): (readonly [param: string, text: string])[] {
+export function choiceParams(source: PartialDisplayChoices): (readonly [param: string, text: string])[] {
   const chosen = nonDefaultChoices(source);
   return CHOICE_KEYS.filter((key) => key in chosen).map((key) => {
     const choice: Choice<unknown> = CHOICES[key];

@@ -6,7 +6,7 @@ import { deflateAscii } from './deflate.ts';
 import { decodeBase64Url, encodeBase64Url } from './base64url.ts';
 import { libraryDoc } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
-import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
+import { UNKNOWN_LINK_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 
 const firstLight = libraryDoc('first-light') as ScenarioDoc;
 
@@ -54,7 +54,7 @@ describe('a link of a library story', () => {
         view: { at: null, selection: 'peer:3@2' },
         unmodified: true,
         ignored: ['theme'],
-        origin: NO_ORIGIN,
+        origin: UNKNOWN_LINK_ORIGIN,
       },
     });
   });
@@ -126,19 +126,19 @@ describe('the print of the run that the sender saw', () => {
     for (const one of spoilt)
       expect(await decodeLink(one), one).toMatchObject({
         ok: true,
-        value: { ignored: ['fp'], origin: NO_ORIGIN },
+        value: { ignored: ['fp'], origin: UNKNOWN_LINK_ORIGIN },
       });
     for (const fp of ['7', '"AAAAAAAAAA"', '[[]]', 'null'])
       expect(await decodeLink(await runLink(`{"fp":${fp},"doc":{"v":1,"id":"x"}}`)), fp).toMatchObject({
         ok: true,
-        value: { ignored: ['fp'], origin: NO_ORIGIN },
+        value: { ignored: ['fp'], origin: UNKNOWN_LINK_ORIGIN },
       });
   });
 
   test('says nothing of an edited run that is asked for with another seed', async () => {
     expect(await decodeLink(`${await linkOf(edited)}&seed=8`)).toMatchObject({
       ok: true,
-      value: { doc: { seed: 8 }, ignored: [], origin: NO_ORIGIN },
+      value: { doc: { seed: 8 }, ignored: [], origin: UNKNOWN_LINK_ORIGIN },
     });
   });
 
@@ -147,13 +147,13 @@ describe('the print of the run that the sender saw', () => {
     const mayDiffer = { value: { origin: { print: null, mayDiffer: true } } };
     expect(await decodeLink(await runLink(old))).toMatchObject(mayDiffer);
     expect(await decodeLink(await runLink(old.replace('{', '{"fp":"",')))).toMatchObject({
-      value: { origin: NO_ORIGIN },
+      value: { origin: UNKNOWN_LINK_ORIGIN },
     });
     const unprinted = await encodeLink(edited);
     expect(unprinted.ok && (await decodeLink(unprinted.value))).toMatchObject({
-      value: { origin: NO_ORIGIN },
+      value: { origin: UNKNOWN_LINK_ORIGIN },
     });
-    expect(await decodeLink('#/first-light?t=5s')).toMatchObject({ value: { origin: NO_ORIGIN } });
+    expect(await decodeLink('#/first-light?t=5s')).toMatchObject({ value: { origin: UNKNOWN_LINK_ORIGIN } });
   });
 });
 

@@ -1,8 +1,8 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { formatArgument } from '../../model/arguments.ts';
-import { isReleaseName, RELEASE } from '../../model/release.ts';
+import { isReleaseName, RELEASE_NAME } from '../../model/release.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseDuration } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -20,13 +20,13 @@ import type { Param, Route } from './route.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 import { formatLinkFingerprint, parseLinkFingerprint } from './fingerprint.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
-import { isLook, isTool, NO_VIEWPOINT, SELECTION, WHY_IT_BROKE } from './viewpoint.ts';
+import { isPageMode, isTool, NO_VIEWPOINT, SELECTION_PATTERN, EXPLAIN_ANY_VIOLATION } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
-import { sameScenario, toSparse } from '../document/sparse.ts';
+import { sameScenario, omitDefaults } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
-import { GUARDED_RULES } from '../rules/index.ts';
+import { CHECKED_RULES } from '../rules/index.ts';
 
 /**
  * The decoded link of a run. A link keeps the run and the viewpoint on it apart:
@@ -73,7 +73,7 @@ export async function encodeLink(
   { release = false, packsOrigin = false }: LinkOptions = {},
 ): Promise<Result<string>> {
   // The release parameter comes last, so that a truncated link does not claim to list all commands that its sender added.
-  const named = release ? [`r=${RELEASE}`] : [];
+  const named = release ? [`r=${RELEASE_NAME}`] : [];
   const story = libraryDoc(scenario.id);
   const fp = print === null || print.steps === 0 ? '' : formatLinkFingerprint(print, seededId(scenario));
   if (story !== null && sameScenario({ ...story, seed: scenario.seed }, scenario)) {
@@ -99,7 +99,7 @@ async function encodePayload(
 ): Promise<Result<string>> {
   const ownWords = story !== null && sameScenario({ ...scenario, ...words(story) }, scenario);
   const body = dropSecrets(
-    toSparse(ownWords ? { ...scenario, title: '', shows: '', beats: [] } : scenario),
+    omitDefaults(ownWords ? { ...scenario, title: '', shows: '', beats: [] } : scenario),
   ).value;
   const json = ascii(JSON.stringify({ ...origin, ...(ownWords ? { words: 'library' } : {}), doc: body }));
   if (json.length + SUM_HEAD.length + SUM_DIGITS + 2 > LIMITS.linkJsonBytes) return fail(tooLarge());
@@ -288,7 +288,7 @@ export function readParams(params: readonly Param[]): Result<Params> {
           `link: t: expected a moment such as 12.5s within the first hour, got ${formatArgument(value)}`,
         );
     } else if (name === 'sel') {
-      if (!SELECTION.test(value))
+      if (!SELECTION_PATTERN.test(value))
         return fail(`link: sel: expected something like region:3, got ${formatArgument(value)}`);
       selection = value;
     } else if (name === 'vs') {
@@ -308,10 +308,10 @@ export function readParams(params: readonly Param[]): Result<Params> {
 
 /** Parses a parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */
 function readShown(name: string, value: string): Partial<Viewpoint> | null {
-  if (name === 'look' && isLook(value)) return { look: value };
+  if (name === 'look' && isPageMode(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
   if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
-  if (name === 'break' && (value === WHY_IT_BROKE || GUARDED_RULES.some(({ id }) => id === value)))
+  if (name === 'break' && (value === EXPLAIN_ANY_VIOLATION || CHECKED_RULES.some(({ id }) => id === value)))
     return { brokenRule: value };
   if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
   if (name === 'edit' || name === 'hunt') return { opens: name };
@@ -348,9 +348,9 @@ export function checkViewpoint({
   let viewpoint: Viewpoint = { at, selection };
   for (const [name, given] of Object.entries(fields)) {
     const read = readBack({ ...NO_VIEWPOINT, [name]: given });
-    if (samePlain(read, NO_VIEWPOINT)) continue;
+    if (isDeepEqual(read, NO_VIEWPOINT)) continue;
     const kept = Object.entries(read ?? {}).find(([each]) => each === name);
-    if (!samePlain(kept?.[1], typeof given === 'string' ? withoutSecretsInText(given) : given))
+    if (!isDeepEqual(kept?.[1], typeof given === 'string' ? withoutSecretsInText(given) : given))
       return fail(
         `view.${name}: expected a value that decodeLink could return, got ${formatArgument(given)}`,
       );

@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { withTimers } from '../document/with-timers.ts';
 import { libraryDoc } from '../library/index.ts';
-import { originalOf } from '../library/original.ts';
+import { originalScenarioOf } from '../library/original.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { FORMER_TIMINGS, FORMER_TEXT_CHECKSUMS, withCurrentWording } from './former-words.ts';
 
@@ -43,7 +43,7 @@ test.each(SAVED)('$id with its former captions opens as the story, on either tim
     const link = await encodeLink(scenario);
     const opened = await decodeLink(link.ok ? link.value : '');
     expect(opened.ok && opened.value.doc).toEqual(withTimers(today(saved.id), timers));
-    expect(originalOf(scenario).beats).toEqual(today(saved.id).beats);
+    expect(originalScenarioOf(scenario).beats).toEqual(today(saved.id).beats);
   }
 });
 

@@ -1,5 +1,5 @@
-import type { Beat, ScenarioDoc } from '../document/document.ts';
-import { timersOf } from '../document/timers.ts';
+import type { CaptionSpec, ScenarioDoc } from '../document/document.ts';
+import { timersInUseOf } from '../document/timers.ts';
 import { withTimers } from '../document/with-timers.ts';
 import { libraryDoc } from '../library/index.ts';
 import { checksum } from './checksum.ts';
@@ -119,7 +119,7 @@ export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns a checksum of the ids, triggers and suggested actions of a list of captions, but not of their texts. */
-export function captionTimingChecksum(beats: readonly Beat[]): string {
+export function captionTimingChecksum(beats: readonly CaptionSpec[]): string {
   const rows = beats.map(({ id, on, tryNext }) => [
     id,
     'at' in on ? on.at : [on.kind, on.nth, on.region, on.process],
@@ -137,7 +137,7 @@ export function withCurrentWording(scenario: ScenarioDoc): ScenarioDoc {
   if (story === null) return scenario;
   const former = FORMER_TEXT_CHECKSUMS[story.id] ?? [];
   const current = (text: string, today = text) => (former.includes(checksum(text)) ? today : text);
-  const captionOf = (beat: Beat) => story.beats.find(({ id }) => id === beat.id)?.caption;
+  const captionOf = (beat: CaptionSpec) => story.beats.find(({ id }) => id === beat.id)?.caption;
   const beats = scenario.beats.map((beat) => ({ ...beat, caption: current(beat.caption, captionOf(beat)) }));
   const hasFormerTiming = FORMER_TIMINGS[story.id]?.includes(captionTimingChecksum(beats)) === true;
   const isOutdated = hasFormerTiming && beats.every((beat) => beat.caption === captionOf(beat));
@@ -145,6 +145,6 @@ export function withCurrentWording(scenario: ScenarioDoc): ScenarioDoc {
     ...scenario,
     title: current(scenario.title, story.title),
     shows: current(scenario.shows, story.shows),
-    beats: isOutdated ? withTimers(story, timersOf(scenario).timers).beats : beats,
+    beats: isOutdated ? withTimers(story, timersInUseOf(scenario).timers).beats : beats,
   };
 }

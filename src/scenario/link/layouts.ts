@@ -1,7 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { LAYOUT_LOADS, LAYOUTS_MAX } from '../../model/layouts.ts';
-import { layoutOf } from '../layouts/layout.ts';
+import { LAYOUT_WORKLOADS, LAYOUTS_MAX } from '../../model/layouts.ts';
+import { reduceToLayout } from '../layouts/layout.ts';
 import { isPreset, PRESET_IDS, DEFAULT_PRESETS } from '../layouts/presets.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
 import { decodeLink, encodeLink } from './codec.ts';
@@ -17,7 +17,7 @@ const RUN = '#/run/';
 export async function layoutsParams(request: LayoutsRequest): Promise<Result<string[]>> {
   const parts: string[] = [];
   for (const choice of request.of) {
-    const layout = typeof choice === 'string' ? null : layoutOf(choice);
+    const layout = typeof choice === 'string' ? null : reduceToLayout(choice);
     const link =
       typeof choice === 'string' ? ok(choice) : await encodeLink(layout?.ok === true ? layout.value : choice);
     if (!link.ok) return link;
@@ -27,7 +27,7 @@ export async function layoutsParams(request: LayoutsRequest): Promise<Result<str
 }
 
 export async function readLayouts(params: readonly Param[]): Promise<Result<LayoutsRequest>> {
-  const load = LAYOUT_LOADS.find((each) => each === (paramOf(params, 'load') ?? 'txn'));
+  const load = LAYOUT_WORKLOADS.find((each) => each === (paramOf(params, 'load') ?? 'txn'));
   if (load === undefined) return fail('link: expected load=txn or load=raw');
   const words = paramOf(params, 'of')?.split(',') ?? DEFAULT_PRESETS;
   if (words.length > LAYOUTS_MAX)

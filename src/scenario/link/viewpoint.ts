@@ -1,17 +1,17 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { PartialChoices } from './choices.ts';
+import type { PartialDisplayChoices } from './choices.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 
 /**
  * The page modes, a link's `look=`: the panel of tools is closed (`story`) or open (`instruments`), or the run pauses at each caption
  * (`lesson`).
  */
-export const LOOKS = ['story', 'instruments', 'lesson'] as const;
-export type Look = (typeof LOOKS)[number];
+export const PAGE_MODES = ['story', 'instruments', 'lesson'] as const;
+export type PageMode = (typeof PAGE_MODES)[number];
 
-export function isLook(text: string | null): text is Look {
-  return LOOKS.some((look) => look === text);
+export function isPageMode(text: string | null): text is PageMode {
+  return PAGE_MODES.some((look) => look === text);
 }
 
 /** The tools in the panel below the cluster drawing, in the order of their tabs. */
@@ -35,7 +35,7 @@ export function isTool(text: string | null): text is ToolId {
 }
 
 /** The display state that a link carries besides the run, such as the time, the selection and the tool. */
-export interface Viewpoint extends PartialChoices {
+export interface Viewpoint extends PartialDisplayChoices {
   /** The simulated time at which the link opens; null for the beginning. */
   readonly at: SimTime | null;
   /** The selected entity; null if nothing is selected. */
@@ -47,11 +47,11 @@ export interface Viewpoint extends PartialChoices {
   /** The point of the trade-off chart whose run is shown, such as `own:5ms`. */
   readonly point?: string;
   /** The page mode. If absent, the panel of tools is closed unless `tool` or `versus` opens it. */
-  readonly look?: Look;
+  readonly look?: PageMode;
   readonly tool?: ToolId;
   /** The number of the caption at which the lesson pauses, from 1. */
   readonly stop?: number;
-  /** The rule with and without which the run is shown side by side. For {@link WHY_IT_BROKE}, the run is shown with whatever broke it. */
+  /** The rule with and without which the run is shown side by side. For {@link EXPLAIN_ANY_VIOLATION}, the run is shown with whatever broke it. */
   readonly brokenRule?: string;
   /** Opens the run in the scenario editor (`edit`) or in the search for violations (`hunt`). */
   readonly opens?: 'edit' | 'hunt';
@@ -60,7 +60,7 @@ export interface Viewpoint extends PartialChoices {
 }
 
 /** The value of `brokenRule` that shows the run as it is, with whichever rule or commands break it. */
-export const WHY_IT_BROKE = 'why';
+export const EXPLAIN_ANY_VIOLATION = 'why';
 
 export const NO_VIEWPOINT: Viewpoint = { at: null, selection: null };
 
@@ -74,7 +74,7 @@ export interface LinkOrigin {
   readonly release?: string;
 }
 
-export const NO_ORIGIN: LinkOrigin = { print: null, mayDiffer: false };
+export const UNKNOWN_LINK_ORIGIN: LinkOrigin = { print: null, mayDiffer: false };
 
 /** Matches the selections that a link may have, such as `region:3` or `link:az-1/az-2`. */
-export const SELECTION = /^[a-z][a-z-]*:[A-Za-z0-9@_./-]{1,128}$/;
+export const SELECTION_PATTERN = /^[a-z][a-z-]*:[A-Za-z0-9@_./-]{1,128}$/;

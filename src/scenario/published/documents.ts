@@ -1,19 +1,19 @@
 import { assert } from '../../base/assert.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { parseTimed } from '../actions/parse-action.ts';
+import { parseTimedCommand } from '../actions/parse-action.ts';
 import { withSlowStoreEviction } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { parseScenario } from '../document/parse.ts';
 
 /** The cluster, workload and settings of a validation experiment, as somebody would write them in a document, on production timers. */
-export interface Setup {
+export interface ValidationSetup {
   readonly cluster: object;
   readonly workload: readonly object[];
   readonly config?: object;
 }
 
-export interface Experiment {
-  readonly setup: Setup;
+export interface ValidationExperiment {
+  readonly setup: ValidationSetup;
   /** The experiment's faults, as actions for `--do`. All happen at the same time. */
   readonly faults: readonly string[];
   readonly recovery?: readonly [secondsLater: number, action: string];
@@ -28,7 +28,7 @@ const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
 const storesIn = (...zones: number[]) => zones.map((zone) => ({ az: `az-${zone}` }));
 
 /** A setup of three zones, each with a store and a PD member. Each of six Regions has its own thread. */
-export const PLAIN_SETUP: Setup = {
+export const PLAIN_SETUP: ValidationSetup = {
   cluster: {
     pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
     etcd: null,
@@ -39,17 +39,17 @@ export const PLAIN_SETUP: Setup = {
 };
 
 /** The plain setup with the leader lease that was PD's default before 8.5.2. */
-export const OLD_PD_LEASE_SETUP: Setup = {
+export const OLD_PD_LEASE_SETUP: ValidationSetup = {
   ...PLAIN_SETUP,
   config: { pd: { leaderLeaseUs: '3s', tsoWindowMs: 3_000 } },
 };
 
-export const MANY_REGIONS: Setup = {
+export const MANY_REGIONS_SETUP: ValidationSetup = {
   cluster: { ...PLAIN_SETUP.cluster, splitKeys: upTo(149).map((i) => `t1_r${i + 1}`) },
   workload: [{ ...BANK, threads: 2, accounts: 150 }],
 };
 
-export const CHANGEFEED: Setup = {
+export const CHANGEFEED_SETUP: ValidationSetup = {
   ...PLAIN_SETUP,
   cluster: {
     ...PLAIN_SETUP.cluster,
@@ -62,41 +62,46 @@ export const CHANGEFEED: Setup = {
 /** A bank whose threads hardly pause, so that some hold locks at the moment of the fault. */
 const BUSY_BANK = { ...BANK, threads: 8, accounts: 60, thinkUs: '1ms', startAtUs: '9.7s' };
 
-export const BUSY_CLIENT: Setup = {
-  ...CHANGEFEED,
+export const BUSY_CLIENT_SETUP: ValidationSetup = {
+  ...CHANGEFEED_SETUP,
   workload: [BUSY_BANK],
 };
 
-export const BUSY_PESSIMISTIC_CLIENT: Setup = {
-  ...CHANGEFEED,
+export const BUSY_PESSIMISTIC_SETUP: ValidationSetup = {
+  ...CHANGEFEED_SETUP,
   workload: [{ ...BUSY_BANK, mode: 'pessimistic', onePc: true }],
 };
 
-export const DISTANT_READER: Setup = {
+export const DISTANT_READER_SETUP: ValidationSetup = {
   cluster: { distances: ['az-1', 'az-2'].map((az) => ({ between: [az, 'az-3'], roundTripUs: '100ms' })) },
   workload: [{ ...BANK, thinkUs: '10s' }, READER],
 };
 
 /** A setup in which the reader's zone has a second store, on which PD can rebuild its replica. */
-export const SPARE_STORE: Setup = {
-  ...DISTANT_READER,
+export const SPARE_STORE_SETUP: ValidationSetup = {
+  ...DISTANT_READER_SETUP,
   cluster: { stores: storesIn(1, 2, 3, 3), regions: [{ voters: [1, 2, 3], leader: 1 }] },
 };
 
 /** A setup for follower replication: three replicas in the leader's zone, and two in another. */
-export const FOLLOWER_REPLICATION: Setup = {
+export const FOLLOWER_REPLICATION_SETUP: ValidationSetup = {
   cluster: { stores: storesIn(1, 1, 1, 2, 2), replicas: 5, leaderAz: 'az-1' },
   workload: [{ ...BANK, thinkUs: '100ms' }],
   config: { replication: { mode: 'broadcast' } },
 };
 
 function commandOf(at: number, line: string) {
-  const parsed = parseTimed(`at=${at / US_PER_S}s ${line}`);
+  const parsed = parseTimedCommand(`at=${at / US_PER_S}s ${line}`);
   assert(parsed.ok, `the action ${line}`);
   return { at, ...parsed.value.action };
 }
 
-export function scenarioOf(id: string, title: string, experiment: Experiment, faultAt: number): ScenarioDoc {
+export function experimentScenario(
+  id: string,
+  title: string,
+  experiment: ValidationExperiment,
+  faultAt: number,
+): ScenarioDoc {
   const { setup, faults, recovery, seconds } = experiment;
   const commands = faults.map((line) => commandOf(faultAt, line));
   if (recovery) commands.push(commandOf(faultAt + recovery[0] * US_PER_S, recovery[1]));
@@ -107,7 +112,7 @@ export function scenarioOf(id: string, title: string, experiment: Experiment, fa
 }
 
 /** Returns the scenario that reproduces a published measurement. Its PD evicts slow stores, as a stock one does. */
-export function documentOf(id: string, title: string, experiment: Experiment): ScenarioDoc {
-  const scenario = scenarioOf(`published-${id}`, title, experiment, FAULT_AT);
+export function publishedScenario(id: string, title: string, experiment: ValidationExperiment): ScenarioDoc {
+  const scenario = experimentScenario(`published-${id}`, title, experiment, FAULT_AT);
   return { ...scenario, config: withSlowStoreEviction(scenario.config) };
 }

@@ -1,9 +1,9 @@
 import type { ScenarioDoc } from '../document/document.ts';
 import { medianOf } from '../layouts/cells.ts';
 import { FOUR_ZONES } from '../library/story.ts';
-import { scenarioOf } from './documents.ts';
-import type { Experiment, Setup } from './documents.ts';
-import type { Figure } from './rows.ts';
+import { experimentScenario } from './documents.ts';
+import type { ValidationExperiment, ValidationSetup } from './documents.ts';
+import type { ValidationMetric } from './rows.ts';
 
 /** Experiments that were run on a real cluster for this project. docs/validation.md#measured-beside-simulated has the method. */
 
@@ -13,9 +13,9 @@ import type { Figure } from './rows.ts';
  */
 const TOLERANCES = { steady: [0.2, 0.1], event: [1, 0.15] } as const;
 
-export interface MeasuredRow extends Experiment {
+export interface MeasuredRow extends ValidationExperiment {
   readonly title: string;
-  readonly figure: Figure;
+  readonly figure: ValidationMetric;
   /** The measured value of each pass on the real cluster. */
   readonly real: readonly number[];
   /** The simulated value for each seed in release 0.4.0, written down before the first real run. Never record these again. */
@@ -32,7 +32,7 @@ export const MEASURED_SEEDS = [1, 2, 3, 4, 5] as const;
  * Returns the time of the fault for a seed. All timers start at 0, so the seeds also spread the fault over a tick and over a lease's
  * renewal.
  */
-export const faultAtOf = (seed: number): number => 16_037_000 + 800_000 * (seed - 1);
+export const faultTimeForSeed = (seed: number): number => 16_037_000 + 800_000 * (seed - 1);
 
 const CLUSTER = {
   azs: FOUR_ZONES,
@@ -53,12 +53,15 @@ const writerOf = (from: string) => ({
 });
 
 /** A setup in which each of six Regions takes two raw writes a second. */
-const STEADY: Setup = { cluster: CLUSTER, workload: ['b', 'f', 'j', 'n', 'r', 'v'].map(writerOf) };
+const STEADY: ValidationSetup = { cluster: CLUSTER, workload: ['b', 'f', 'j', 'n', 'r', 'v'].map(writerOf) };
 
-const IDLE: Setup = { ...STEADY, workload: STEADY.workload.map((writer) => ({ ...writer, endAtUs: '16s' })) };
+const IDLE: ValidationSetup = {
+  ...STEADY,
+  workload: STEADY.workload.map((writer) => ({ ...writer, endAtUs: '16s' })),
+};
 
 /** A setup for a merge: store 1 leads Region 3, [i, k), and store 3 leads Region 4, [k, m). */
-const HALVES: Setup = {
+const HALVES: ValidationSetup = {
   ...STEADY,
   cluster: {
     ...CLUSTER,
@@ -68,7 +71,7 @@ const HALVES: Setup = {
 };
 
 /** A setup with a burst of writes that uses up store 1's cached timestamps, which would last for minutes under the steady load. */
-const BURST: Setup = {
+const BURST: ValidationSetup = {
   ...STEADY,
   workload: [...STEADY.workload, { ...writerOf('a'), thinkUs: '5ms', startAtUs: '22s', endAtUs: '32s' }],
 };
@@ -205,11 +208,19 @@ const ROWS = {
 
 export type MeasuredId = keyof typeof ROWS;
 
-export const MEASURED: Readonly<Record<MeasuredId, MeasuredRow>> = ROWS;
+export const REAL_CLUSTER_MEASUREMENTS: Readonly<Record<MeasuredId, MeasuredRow>> = ROWS;
 export const MEASURED_IDS = Object.keys(ROWS) as readonly MeasuredId[];
 
 export function measuredDocumentOf(id: MeasuredId, seed: number): ScenarioDoc {
-  return { ...scenarioOf(`measured-${id}`, MEASURED[id].title, MEASURED[id], faultAtOf(seed)), seed };
+  return {
+    ...experimentScenario(
+      `measured-${id}`,
+      REAL_CLUSTER_MEASUREMENTS[id].title,
+      REAL_CLUSTER_MEASUREMENTS[id],
+      faultTimeForSeed(seed),
+    ),
+    seed,
+  };
 }
 
 /** True if the simulated values agree with the real median, by the criterion that was fixed together with the predictions. */

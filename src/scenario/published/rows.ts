@@ -1,18 +1,18 @@
 import {
-  BUSY_CLIENT,
-  BUSY_PESSIMISTIC_CLIENT,
-  CHANGEFEED,
-  DISTANT_READER,
-  FOLLOWER_REPLICATION,
-  MANY_REGIONS,
+  BUSY_CLIENT_SETUP,
+  BUSY_PESSIMISTIC_SETUP,
+  CHANGEFEED_SETUP,
+  DISTANT_READER_SETUP,
+  FOLLOWER_REPLICATION_SETUP,
+  MANY_REGIONS_SETUP,
   OLD_PD_LEASE_SETUP,
   PLAIN_SETUP,
-  SPARE_STORE,
+  SPARE_STORE_SETUP,
 } from './documents.ts';
-import type { Experiment } from './documents.ts';
+import type { ValidationExperiment } from './documents.ts';
 
 /** The metrics that validation experiments read from a run, each with its unit. */
-export const UNITS = {
+export const METRIC_UNITS = {
   /** The time without service. */
   outage: 's',
   /** The peak age of the checkpoint. */
@@ -43,9 +43,9 @@ export const UNITS = {
   writes: 'writes',
 } as const;
 
-export type Figure = keyof typeof UNITS;
+export type ValidationMetric = keyof typeof METRIC_UNITS;
 
-export interface PublishedRow extends Experiment {
+export interface PublishedRow extends ValidationExperiment {
   readonly title: string;
   readonly sources: readonly (readonly [name: string, url: string])[];
   /** The release that the source is about, or the year if it names none. */
@@ -56,7 +56,7 @@ export interface PublishedRow extends Experiment {
    */
   readonly kind: 'measurement' | 'bound' | 'behaviour';
   readonly published: string;
-  readonly figure: Figure;
+  readonly figure: ValidationMetric;
   /**
    * The range of simulated values that agree with the source. A measurement needs the median seed within it, and other kinds need every
    * seed.
@@ -117,7 +117,7 @@ const ROWS = {
     published: '200 ms',
     figure: 'read',
     range: about(200),
-    setup: DISTANT_READER,
+    setup: DISTANT_READER_SETUP,
     faults: [],
     seconds: 30,
   },
@@ -134,7 +134,7 @@ const ROWS = {
     published: '50 % of the messages between cities, in a prototype',
     figure: 'copies',
     range: about(50),
-    setup: FOLLOWER_REPLICATION,
+    setup: FOLLOWER_REPLICATION_SETUP,
     faults: [],
     seconds: 30,
   },
@@ -146,7 +146,7 @@ const ROWS = {
     published: 'lag under 3 s, with TPC-C',
     figure: 'lag',
     range: [0, 3],
-    setup: CHANGEFEED,
+    setup: CHANGEFEED_SETUP,
     faults: [],
     seconds: 30,
   },
@@ -158,7 +158,7 @@ const ROWS = {
     published: 'lag under 10 s, with 100,000 Regions',
     figure: 'lag',
     range: [0, 10],
-    setup: CHANGEFEED,
+    setup: CHANGEFEED_SETUP,
     faults: ['rollingRestart'],
     seconds: 90,
   },
@@ -175,7 +175,7 @@ const ROWS = {
     published: 'recovery within 15 s, as claimed',
     figure: 'lag',
     range: [0, 15],
-    setup: CHANGEFEED,
+    setup: CHANGEFEED_SETUP,
     faults: ['kill process=cdc-owner'],
     seconds: 40,
   },
@@ -187,7 +187,7 @@ const ROWS = {
     published: 'the lag grows throughout: 11 min for a cut of 10',
     figure: 'lag',
     range: [90, 99],
-    setup: CHANGEFEED,
+    setup: CHANGEFEED_SETUP,
     faults: ['fault id=f fault=cut-link from=cdc-owner to=store-1'],
     seconds: 100,
   },
@@ -221,7 +221,7 @@ const ROWS = {
     published: 'one timeout, not one for each Region, since the fix',
     figure: 'timeouts',
     range: [1, 1],
-    setup: MANY_REGIONS,
+    setup: MANY_REGIONS_SETUP,
     faults: ['pause process=store-1'],
     seconds: 70,
   },
@@ -233,7 +233,7 @@ const ROWS = {
     published: 'reads return to its zone when the route expires, after 10 to 11 min',
     figure: 'return',
     range: [10, 11],
-    setup: SPARE_STORE,
+    setup: SPARE_STORE_SETUP,
     faults: ['kill process=store-3', 'deleteStore store=3'],
     seconds: 720,
   },
@@ -245,7 +245,7 @@ const ROWS = {
     published: 'lag of 6 to 15 s, in rolling restarts',
     figure: 'lag',
     range: [6, 15],
-    setup: BUSY_CLIENT,
+    setup: BUSY_CLIENT_SETUP,
     faults: ['kill process=client-1'],
     seconds: 30,
   },
@@ -259,7 +259,7 @@ const ROWS = {
     range: [6, 15],
     differs:
       'Harsher here whenever a prewrite is left behind: the locks of a pessimistic transaction live for 20 s.',
-    setup: BUSY_PESSIMISTIC_CLIENT,
+    setup: BUSY_PESSIMISTIC_SETUP,
     faults: ['kill process=client-1'],
     seconds: 60,
   },
@@ -315,7 +315,7 @@ const ROWS = {
     figure: 'lag',
     range: [600, Infinity],
     differs: 'Kinder here: this is an open defect of TiCDC, and its cause is not established.',
-    setup: CHANGEFEED,
+    setup: CHANGEFEED_SETUP,
     faults: ['fault id=f fault=cut-link from=pd-1 to=pd-2', 'fault id=g fault=cut-link from=pd-1 to=pd-3'],
     seconds: 70,
   },
@@ -329,7 +329,7 @@ const ROWS = {
     range: about(420),
     differs:
       'Kinder here: the store leads two Regions, not 85,000, and the report was of a defect that 6.5.3 fixed.',
-    setup: CHANGEFEED,
+    setup: CHANGEFEED_SETUP,
     faults: ['kill process=store-1'],
     seconds: 50,
   },
@@ -337,5 +337,5 @@ const ROWS = {
 
 export type PublishedId = keyof typeof ROWS;
 
-export const PUBLISHED: Readonly<Record<PublishedId, PublishedRow>> = ROWS;
+export const PUBLISHED_MEASUREMENTS: Readonly<Record<PublishedId, PublishedRow>> = ROWS;
 export const PUBLISHED_IDS = Object.keys(ROWS) as readonly PublishedId[];

@@ -1,4 +1,4 @@
-import { extraRule, ruleWithSettings, rule } from './rule.ts';
+import { offByDefaultRule, ruleWithSettings, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const WRITER = 'single-writer';
@@ -9,7 +9,7 @@ const PROGRESS = 'resolved-ts-progress';
 
 /** The protocol rules of the capture cluster, from the event feed to the downstream cluster. */
 export const CAPTURE_RULES: readonly RuleSpec[] = [
-  extraRule(
+  offByDefaultRule(
     'R-FENCE',
     'A capture that has lost its lease can no longer write. config.ticdc.fence sets how: the owner waits one more lease period, or the downstream cluster rejects outdated tokens.',
     [WRITER],

@@ -1,4 +1,4 @@
-import { extraRule, rule } from './rule.ts';
+import { offByDefaultRule, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const RESOLVED = 'resolved-ts-safety';
@@ -39,7 +39,7 @@ export const CDC_RULES: readonly RuleSpec[] = [
     'tikv: components/resolved_ts/src/advance.rs',
     'split-behind-leader',
   ),
-  extraRule(
+  offByDefaultRule(
     'R-RTS-HONOUR-DISCARD',
     'No resolved ts is published for a Region whose PrepareMerge is committed.',
     [CHECKPOINT, RESOLVED],

@@ -183,7 +183,7 @@ export function ruleHolds(rules: RuleSet, id: string): boolean {
 }
 
 /** Returns the rule settings with one rule switched on or off. A rule in its default state is not listed. An unknown id is always listed. */
-export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
+export function withRuleSwitched(rules: RuleSet, id: string, wanted: boolean): RuleSet {
   const spec = specOf(id);
   if (spec !== undefined && ruleHolds(rules, id) === wanted) return rules;
   const { off, on = [] } = rules;
@@ -201,7 +201,9 @@ export function storyShowsRule(story: string): boolean {
 }
 
 /** The protocol rules whose absence an invariant check can notice. */
-export const GUARDED_RULES: readonly RuleSpec[] = RULES.filter(({ guards }) => guards.length > 0);
+export const CHECKED_RULES: readonly RuleSpec[] = RULES.filter(({ guards }) => guards.length > 0);
 
 /** The protocol rules that have a built-in scenario which fails without them. */
-export const BREAKABLE_RULES: readonly RuleSpec[] = GUARDED_RULES.filter(({ story }) => story !== '');
+export const RULES_WITH_FAILING_STORY: readonly RuleSpec[] = CHECKED_RULES.filter(
+  ({ story }) => story !== '',
+);

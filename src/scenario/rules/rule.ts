@@ -59,7 +59,7 @@ export const ruleWithCommands = (
 });
 
 /** Defines a rule that the real systems do not have, so it is off by default. */
-export const extraRule = (...entry: Parameters<typeof rule>): RuleSpec => ({
+export const offByDefaultRule = (...entry: Parameters<typeof rule>): RuleSpec => ({
   ...rule(...entry),
   initially: 'off',
 });

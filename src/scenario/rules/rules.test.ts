@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ruleHolds, RULE_IDS, RULES, withRule } from './index.ts';
+import { ruleHolds, RULE_IDS, RULES, withRuleSwitched } from './index.ts';
 
 /** Returns the rule ids that appear in quotes in the simulated servers' code, which are the rules that something reads. */
 function idsInSystems(): Set<string> {
@@ -33,8 +33,8 @@ test('a switched rule holds or not, and switching it back leaves nothing behind'
   for (const { id, initially } of RULES) {
     const before = { off: [] };
     expect(ruleHolds(before, id)).toBe(initially === 'on');
-    const switched = withRule(before, id, initially === 'off');
+    const switched = withRuleSwitched(before, id, initially === 'off');
     expect(ruleHolds(switched, id)).toBe(initially === 'off');
-    expect(withRule(switched, id, initially === 'on')).toEqual(before);
+    expect(withRuleSwitched(switched, id, initially === 'on')).toEqual(before);
   }
 });

@@ -1,7 +1,7 @@
 import { ok, type Result } from '../../base/result.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { setPaths } from '../document/set.ts';
-import { withRule } from './index.ts';
+import { setScenarioFields } from '../document/set.ts';
+import { withRuleSwitched } from './index.ts';
 import type { RuleSpec } from './rule.ts';
 
 /** True if a scenario is one of the rule's stories, or has the rule switched off. A rule without a story matches any scenario. */
@@ -14,7 +14,7 @@ export function withAndWithoutRule(
   rule: RuleSpec,
   scenario: ScenarioDoc,
 ): Result<{ readonly safe: ScenarioDoc; readonly broken: ScenarioDoc }> {
-  const set = rule.given === undefined ? ok(scenario) : setPaths(scenario, rule.given);
+  const set = rule.given === undefined ? ok(scenario) : setScenarioFields(scenario, rule.given);
   if (!set.ok) return set;
   const { commands } = set.value;
   const added = (rule.provoke ?? []).filter(
@@ -22,7 +22,7 @@ export function withAndWithoutRule(
   );
   const side = (on: boolean): ScenarioDoc => ({
     ...set.value,
-    rules: withRule(set.value.rules, rule.id, on),
+    rules: withRuleSwitched(set.value.rules, rule.id, on),
     commands: added.length === 0 ? commands : [...commands, ...added].sort((a, b) => a.at - b.at),
     stopOnViolation: false,
   });

@@ -1,10 +1,10 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
 import type { FigurePair, CurveKind } from '../../model/trade-off.ts';
 import { withoutTimestampCache } from '../document/baselines.ts';
-import { sortCommands, isNotIn } from '../document/commands.ts';
+import { sortCommands, commandAbsentFrom } from '../document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
-import { timersOf } from '../document/timers.ts';
+import { timersInUseOf } from '../document/timers.ts';
 import type { StoryId } from '../library/catalogue.ts';
 import { libraryDoc } from '../library/index.ts';
 
@@ -26,10 +26,10 @@ export interface Dial {
   /** Adapts the scenario so that it is a fair experiment for all values of the varied setting. */
   readonly prepare: (story: ScenarioDoc) => ScenarioDoc;
   /** The runs that a trade-off's own curve is compared with. If absent, the default baseline is used. */
-  readonly alternatives?: Alternatives;
+  readonly alternatives?: TradeOffBaselines;
 }
 
-export type Alternatives = Readonly<
+export type TradeOffBaselines = Readonly<
   Partial<Record<Exclude<CurveKind, 'own'>, (own: ScenarioDoc) => ScenarioDoc | null>>
 >;
 
@@ -152,7 +152,7 @@ export function dialOf(scenario: ScenarioDoc): DialId | null {
   const { id, cluster, commands } = scenario;
   const dial = DIAL_IDS.find((each) => each === id);
   const story = libraryDoc(id);
-  if (dial === undefined || story === null || timersOf(scenario).timers !== 'watchable') return null;
-  const hasCluster = samePlain([cluster.azs, cluster.stores], [story.cluster.azs, story.cluster.stores]);
-  return hasCluster && !story.commands.some(isNotIn(commands)) ? dial : null;
+  if (dial === undefined || story === null || timersInUseOf(scenario).timers !== 'watchable') return null;
+  const hasCluster = isDeepEqual([cluster.azs, cluster.stores], [story.cluster.azs, story.cluster.stores]);
+  return hasCluster && !story.commands.some(commandAbsentFrom(commands)) ? dial : null;
 }

@@ -5,14 +5,14 @@ import type { Setting } from '../../model/settings/setting.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { formatAction, formatSeconds } from '../actions/index.ts';
 import { isCaptureFaultOrRepair } from '../document/baselines.ts';
-import { isContinuation } from '../document/continuation.ts';
+import { isContinueRun } from '../document/continuation.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { setPaths } from '../document/set.ts';
+import { setScenarioFields } from '../document/set.ts';
 import meanings from './meanings.json' with { type: 'json' };
 import { sinkFields } from './sink-fields.ts';
 
 /** A field of a document that a trade-off can vary. */
-export interface Field {
+export interface VariableField {
   readonly path: string;
   readonly value: number | boolean | string;
   /** The field's description in English. For a field of a command, the command's text. */
@@ -34,13 +34,13 @@ const ROUND = Array.from({ length: 13 }, (_, zeros) =>
   [1, 2, 5].map((digit) => Number(`${digit}e${zeros}`)),
 ).flat();
 
-export function fieldsOf({ config, workload, cluster, commands }: ScenarioDoc): Field[] {
+export function variableFieldsOf({ config, workload, cluster, commands }: ScenarioDoc): VariableField[] {
   const settings = Object.entries(SETTINGS).flatMap(([group, all]) =>
     Object.entries<Setting<unknown>>(all)
       .filter(([, { kind }]) => kind.type !== 'some')
       .map(([name, setting]) => ({
         path: `config.${group}.${name}`,
-        value: Reflect.get(config[group as keyof typeof SETTINGS], name) as Field['value'],
+        value: Reflect.get(config[group as keyof typeof SETTINGS], name) as VariableField['value'],
         meaning: MEANINGS[`${group}.${name}`] ?? '',
         setting,
       })),
@@ -56,12 +56,12 @@ export function fieldsOf({ config, workload, cluster, commands }: ScenarioDoc): 
       numbersIn(spec, `cluster.streaming.${i}`, of('streaming')),
     ),
     ...commands.flatMap((command, i) =>
-      isContinuation(command) ? [] : numbersIn(command, `commands.${i}`, () => formatAction(command)),
+      isContinueRun(command) ? [] : numbersIn(command, `commands.${i}`, () => formatAction(command)),
     ),
   ];
 }
 
-function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => string): Field[] {
+function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => string): VariableField[] {
   return Object.entries(spec).flatMap(([name, given]: [string, unknown]) => {
     const path = `${prefix}.${name}`;
     if (name === 'sink' && typeof given === 'string')
@@ -71,7 +71,7 @@ function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => st
         meaning,
       }));
     // A fault keeps its durations as the text that was typed, so they are parsed here.
-    const value = typeof given === 'string' && isTime(path) ? parseDuration(given) : given;
+    const value = typeof given === 'string' && isTimeField(path) ? parseDuration(given) : given;
     if (typeof value === 'number' || typeof value === 'boolean')
       return IDS.test(name) ? [] : { path, value, meaning: meaningOf(name) };
     return typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -80,28 +80,28 @@ function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => st
   });
 }
 
-export const isTime = (path: string) => /(Us|\.at|-interval|-timeout)$/.test(path);
+export const isTimeField = (path: string) => /(Us|\.at|-interval|-timeout)$/.test(path);
 
 /** Formats a field's value as `--over` takes it. */
 export function fieldText(path: string, value: unknown): string {
-  if (typeof value !== 'number' || !isTime(path)) return String(value);
+  if (typeof value !== 'number' || !isTimeField(path)) return String(value);
   if (value === 0 || value >= US_PER_S) return formatSeconds(value);
   return value >= US_PER_MS ? `${value / US_PER_MS}ms` : `${value}us`;
 }
 
-/** Like `setPaths`, but a leader lease that would outlast the election timeout is cut to nine tenths of it, as in TiKV's defaults. */
+/** Like `setScenarioFields`, but a leader lease that would outlast the election timeout is cut to nine tenths of it, as in TiKV's defaults. */
 export function setPathsFittingLease(
   scenario: ScenarioDoc,
   assignments: readonly string[],
 ): Result<ScenarioDoc> {
   const withLease = (leaderLeaseUs: number) => {
     const { config } = scenario;
-    return setPaths(
+    return setScenarioFields(
       { ...scenario, config: { ...config, raft: { ...config.raft, leaderLeaseUs } } },
       assignments,
     );
   };
-  const plain = setPaths(scenario, assignments);
+  const plain = setScenarioFields(scenario, assignments);
   if (plain.ok) return plain;
   const trial = withLease(1);
   if (!trial.ok) return trial;
@@ -110,16 +110,16 @@ export function setPathsFittingLease(
 }
 
 /** Returns values to try for a field: its current value, and the nearest round values that the document allows. */
-export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: Field): string[] {
+export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: VariableField): string[] {
   const isValid = (each: unknown) => {
     const run = setPathsFittingLease(scenario, [`${path}=${fieldText(path, each)}`]);
     if (!run.ok || !path.includes('.sink.')) return run.ok;
     // A sink accepts a value beyond its bounds and clamps it, so check that the value took effect.
-    return fieldsOf(run.value).some((field) => field.path === path && field.value === each);
+    return variableFieldsOf(run.value).some((field) => field.path === path && field.value === each);
   };
   if (typeof value !== 'number')
     return (setting?.kind.type === 'one' ? setting.kind.of : ['false', 'true']).filter(isValid);
-  const least = value === 0 && isTime(path) ? 5 * US_PER_MS : value * 1.2;
+  const least = value === 0 && isTimeField(path) ? 5 * US_PER_MS : value * 1.2;
   const below = ROUND.filter((each) => each < value / 1.2)
     .slice(-PROPOSED_MAX)
     .filter(isValid);
@@ -134,12 +134,12 @@ export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: 
 
 /** Returns the fields that match every word of the query, best first. `nameOf` gives the page's own name of a field, or ''. */
 export function searchFields(
-  fields: readonly Field[],
+  fields: readonly VariableField[],
   query: string,
   nameOf: (path: string) => string,
-): Field[] {
+): VariableField[] {
   const words = query.toLowerCase().split(/\s+/);
-  const rankOf = ({ path, meaning }: Field) => {
+  const rankOf = ({ path, meaning }: VariableField) => {
     const name = nameOf(path);
     return [name, `${name} ${path}`, `${name} ${path} ${meaning}`].findIndex(
       (text) => text !== '' && words.every((word) => text.toLowerCase().includes(word)),
@@ -165,7 +165,7 @@ export function withPathHint(scenario: ScenarioDoc, assignments: readonly string
       : assignments.find((each) => error.includes(`${each}: ${field}:`));
   const name = typed?.split('=')[0]?.trim() ?? '';
   const endsWithName = (text: string) => `.${text}`.endsWith(`.${name.replace(/^config\./, '')}`);
-  const paths = fieldsOf(scenario)
+  const paths = variableFieldsOf(scenario)
     .filter(({ path, meaning }) => [path, ...(meaning.match(REAL_NAMES) ?? [])].some(endsWithName))
     .map(({ path }) => path);
   return paths.length === 0
@@ -177,7 +177,10 @@ export function withPathHint(scenario: ScenarioDoc, assignments: readonly string
  * Returns the field that a user most likely wants to vary: the timeout that the last failure waits for, or else one that the run's design
  * or load depends on.
  */
-export function likelyField({ commands }: ScenarioDoc, fields: readonly Field[]): Field {
+export function suggestFieldToVary(
+  { commands }: ScenarioDoc,
+  fields: readonly VariableField[],
+): VariableField {
   const failure = commands.findLast((each) => each.do === 'kill' || each.do === 'pause');
   const timeout = failure && (isCaptureFaultOrRepair(failure) ? '.sessionTtlUs' : '.electionTicks');
   const [field] = [timeout ?? [], '.syncpointIntervalUs', '.rowUs', '.crossAzUs']

@@ -1,6 +1,6 @@
-import { ignoredDifferences } from '../../model/sink-advice.ts';
+import { ineffectiveParamChanges } from '../../model/sink-advice.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { PointNote } from '../../model/words/point.ts';
+import type { TradeOffRemark } from '../../model/words/point.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import type { VaryPlan } from './plan.ts';
 
@@ -14,14 +14,14 @@ const SESSION_TTL_MIN_US = 5 * US_PER_S;
 const ownRuns = ({ points }: VaryPlan) => points.flatMap(({ line, run }) => (line === 'own' ? run : []));
 
 /** Returns the caveats of a trade-off that follow from its plan, whatever its runs measure. */
-export function notesOn(plan: VaryPlan): PointNote[] {
+export function notesOnTradeOff(plan: VaryPlan): TradeOffRemark[] {
   const runs = ownRuns(plan);
   const varies = (name: string) => plan.over.some((path) => path.endsWith(name));
   const hasShortSyncpoints = ({ cluster }: ScenarioDoc) =>
     cluster.changefeeds.some(({ syncpointIntervalUs = Infinity }) => syncpointIntervalUs < SYNCPOINT_MIN_US);
   const throttle = throttleOf(plan);
-  const notes: PointNote[] = [];
-  const add = (is: PointNote['is'], about = '') => notes.push({ is, about });
+  const notes: TradeOffRemark[] = [];
+  const add = (is: TradeOffRemark['is'], about = '') => notes.push({ is, about });
   const ignored = ignoredIn(runs);
   if (ignored.length > 0) add('ignored', ignored.join(', '));
   if (throttle !== null) add('throttled', String(throttle));
@@ -43,7 +43,7 @@ function ignoredIn(runs: readonly ScenarioDoc[]): string[] {
     [...cluster.changefeeds, ...commands].flatMap((each) => ('sink' in each ? (each.sink ?? []) : [])),
   );
   return [
-    ...new Set(sinks[0]?.flatMap((_, i) => ignoredDifferences(sinks.flatMap((uris) => uris[i] ?? [])))),
+    ...new Set(sinks[0]?.flatMap((_, i) => ineffectiveParamChanges(sinks.flatMap((uris) => uris[i] ?? [])))),
   ];
 }
 

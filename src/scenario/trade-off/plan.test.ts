@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { orThrow } from '../../model/arguments.ts';
 import { sqlTargetOf } from '../../model/sink-uri.ts';
-import { NO_CHANGES, withChanges } from '../document/variant.ts';
+import { NO_CHANGES, applyVariantChanges } from '../document/variant.ts';
 import { libraryDoc } from '../library/index.ts';
-import { fieldsOf, proposedValues, searchFields } from './fields.ts';
-import { notesOn } from './notes.ts';
+import { variableFieldsOf, proposedValues, searchFields } from './fields.ts';
+import { notesOnTradeOff } from './notes.ts';
 import { planVary } from './plan.ts';
-import { formatVary, parseVary, readLists } from './request.ts';
+import { formatVary, parseVary, parseValueLists } from './request.ts';
 
 const story = (id: string) => must(libraryDoc(id), 'a story');
 
@@ -28,7 +28,7 @@ test('flags survive a link, whatever their quotes', () => {
 });
 
 test('a comma inside JSON belongs to its value', () => {
-  expect(orThrow(readLists(['cluster.splitKeys=["a","b]"], ["c"]']))[0]?.values).toEqual([
+  expect(orThrow(parseValueLists(['cluster.splitKeys=["a","b]"], ["c"]']))[0]?.values).toEqual([
     '["a","b]"]',
     '["c"]',
   ]);
@@ -36,7 +36,7 @@ test('a comma inside JSON belongs to its value', () => {
 
 test('a click that is varied is still left out of the baseline, which is run once', () => {
   const clicked = orThrow(
-    withChanges(story('a-store-dies'), { ...NO_CHANGES, do: ['at=1s kill process=capture-b'] }),
+    applyVariantChanges(story('a-store-dies'), { ...NO_CHANGES, do: ['at=1s kill process=capture-b'] }),
   );
   const { points, runs } = orThrow(planVary(clicked, [0], { over: ['commands.0.at=1s,5s'] }));
   expect(points.map(({ clicks }) => clicks)).toEqual([[0], [], [1], []]);
@@ -49,7 +49,7 @@ test.each([
   ['Syncpoint interval', 'cluster.changefeeds.0.syncpointIntervalUs'],
 ])('“%s” finds %s', (words, path) => {
   expect(
-    searchFields(fieldsOf(story('dr-undo')), words, () => '')
+    searchFields(variableFieldsOf(story('dr-undo')), words, () => '')
       .slice(0, 3)
       .map((each) => each.path),
   ).toContain(path);
@@ -66,7 +66,7 @@ test.each([
   ['ckpt-whole-way', 'barrier_interval_ms', 'barrierIntervalUs'],
   ['ckpt-whole-way', 'checkpoint_frequency', 'checkpointFrequency'],
 ])('in %s, the real name %s leads to values that can be run', (id, name, path) => {
-  const field = must(searchFields(fieldsOf(story(id)), name, () => '')[0], 'a field');
+  const field = must(searchFields(variableFieldsOf(story(id)), name, () => '')[0], 'a field');
   expect(field.path).toContain(path);
   expect(planOver(id, `${field.path}=${proposedValues(story(id), field).join(', ')}`).warnings).toEqual([]);
 });
@@ -81,7 +81,7 @@ test('a parameter of a sink is set in its URI, and the others stay', () => {
 
 test('the leader lease follows a shorter election timeout', () => {
   const field = must(
-    fieldsOf(story('a-store-dies')).find(({ path }) => path.endsWith('.electionTicks')),
+    variableFieldsOf(story('a-store-dies')).find(({ path }) => path.endsWith('.electionTicks')),
     'a field',
   );
   const plan = planOver(
@@ -90,7 +90,7 @@ test('the leader lease follows a shorter election timeout', () => {
   );
   expect(plan.values).toEqual(['5', '10', '20', '50']);
   expect(plan.runs.map(({ config }) => config.raft.leaderLeaseUs / 1_000)).toEqual([450, 900, 900, 900]);
-  expect(notesOn(plan)).toMatchObject([{ is: 'leaseShortened' }]);
+  expect(notesOnTradeOff(plan)).toMatchObject([{ is: 'leaseShortened' }]);
 });
 
 test('sizes may have units, and only the axis is sorted', () => {
@@ -101,7 +101,7 @@ test('sizes may have units, and only the axis is sorted', () => {
 
 test('values that TiCDC accepts get no caution', () => {
   expect(
-    notesOn(
+    notesOnTradeOff(
       planOver(
         'dr-undo',
         'cluster.changefeeds.syncpointIntervalUs=30s,60s',
@@ -114,7 +114,7 @@ test('values that TiCDC accepts get no caution', () => {
 test.each(['dr-undo', 'ckpt-global-vs-partial'])(
   'every field of %s has a meaning, and proposed values that can be run @full',
   (id) => {
-    const problems = fieldsOf(story(id)).flatMap((field) => {
+    const problems = variableFieldsOf(story(id)).flatMap((field) => {
       const plan = planVary(story(id), [], {
         over: [`${field.path}=${proposedValues(story(id), field).join()}`],
       });

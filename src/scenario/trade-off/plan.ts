@@ -1,25 +1,25 @@
 import { must } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseSize } from '../../model/size.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
 import type { FigurePair, CurveKind } from '../../model/trade-off.ts';
-import type { PointNote } from '../../model/words/point.ts';
+import type { TradeOffRemark } from '../../model/words/point.ts';
 import { isCaptureFaultOrRepair } from '../document/baselines.ts';
-import { sortCommands, isNotIn } from '../document/commands.ts';
-import { headlessEndOf, isContinuation } from '../document/continuation.ts';
+import { sortCommands, commandAbsentFrom } from '../document/commands.ts';
+import { headlessEndTime, isContinueRun } from '../document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { filterWarnings } from '../document/filters.ts';
-import { setPaths } from '../document/set.ts';
+import { setScenarioFields } from '../document/set.ts';
 import { sinkWarnings } from '../document/sinks.ts';
-import { parseChanges, withChanges } from '../document/variant.ts';
+import { parseChanges, applyVariantChanges } from '../document/variant.ts';
 import { baselineOf, designOf } from '../library/design-of.ts';
 import { DESIGNS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
 import { dialOf, DIALS, type Dial, type DialId } from './dials.ts';
 import { setPathsFittingLease, withPathHint } from './fields.ts';
-import { readFigures, readLists, type ValueList, type VaryRequest } from './request.ts';
+import { readFigures, parseValueLists, type ValueList, type VaryRequest } from './request.ts';
 import { isTestWrite } from '../document/test-write.ts';
 
 /** The plan of a trade-off chart, which varies a setting: its points and their runs, all validated. */
@@ -31,7 +31,7 @@ export interface VaryPlan {
   /** The values for the chart's axis. Numbers are sorted ascending, however they were given. */
   readonly values: readonly string[];
   /** Warnings about value lists that may have been misread, and about the sinks and filters of the runs. */
-  readonly warnings: readonly PointNote[];
+  readonly warnings: readonly TradeOffRemark[];
   /** Whether the leader lease of some run had to follow a shorter election timeout. */
   readonly shortensLease: boolean;
   readonly figures: FigurePair;
@@ -86,7 +86,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
   const runs: ScenarioDoc[] = [];
   const points: PlannedPoint[] = [];
   for (const [i, each] of varied.value.runs.entries()) {
-    const own = { ...each, untilUs: request.until ?? headlessEndOf(each, null) };
+    const own = { ...each, untilUs: request.until ?? headlessEndTime(each, null) };
     const isClick = clickTest(scenario, clicks, own);
     const others =
       against === 'flags' ? withFlags(own, request.against ?? '') : ok(othersOf(against, own, dial, isClick));
@@ -96,7 +96,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
       ScenarioDoc | null | undefined,
     ][]) {
       if (!made) continue;
-      const run = runs.find((known) => samePlain(known, made)) ?? made;
+      const run = runs.find((known) => isDeepEqual(known, made)) ?? made;
       if (!runs.includes(run)) runs.push(run);
       points.push({
         value: values[i] ?? '',
@@ -123,7 +123,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
 }
 
 /** Returns the distinct warnings that `raftide run` would print for these documents. */
-function runWarnings(runs: readonly ScenarioDoc[]): PointNote[] {
+function runWarnings(runs: readonly ScenarioDoc[]): TradeOffRemark[] {
   const all = runs.flatMap((run) => {
     const executed = run.commands.filter(({ at }) => at <= run.untilUs).length;
     return [...sinkWarnings(run, executed), ...filterWarnings(run, executed)];
@@ -141,7 +141,7 @@ function ascending(values: readonly string[]): readonly string[] {
 }
 
 function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varied> {
-  const lists = readLists(over);
+  const lists = parseValueLists(over);
   if (!lists.ok) return lists;
   const [first] = lists.value;
   if (first !== undefined) return withValues(scenario, lists.value, first.values);
@@ -157,7 +157,7 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
  */
 function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: Dial): Result<Varied> {
   const { commands } = must(libraryDoc(scenario.id), 'the story of a dial');
-  const added = scenario.commands.filter(isNotIn(commands));
+  const added = scenario.commands.filter(commandAbsentFrom(commands));
   const lists = over.map((path, i) => ({
     path,
     values: values.map((value) => textsOf?.(value)[i] ?? value),
@@ -180,11 +180,11 @@ function withValues(
   let shortensLease = false;
   for (const [i, value] of values.entries()) {
     const assignments = lists.map((list) => `${list.path}=${list.values[i]}`);
-    const plain = setPaths(scenario, assignments);
+    const plain = setScenarioFields(scenario, assignments);
     const run = plain.ok ? plain : setPathsFittingLease(scenario, assignments);
     shortensLease ||= !plain.ok;
     if (!run.ok) return fail(`--over ${assignments[0]}: ${withPathHint(scenario, assignments, run.error)}`);
-    const earlier = values.slice(0, i).find((other, j) => other === value || samePlain(runs[j], run.value));
+    const earlier = values.slice(0, i).find((other, j) => other === value || isDeepEqual(runs[j], run.value));
     if (earlier !== undefined)
       return fail(
         `--over ${over[0]}: ${value} ${earlier === value ? 'is given twice' : `is the same as ${earlier}`}; expected different values`,
@@ -197,8 +197,10 @@ function withValues(
 /** Returns a test for whether a command is the visitor's. It still counts as the visitor's when the trade-off varies one of its fields. */
 function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: ScenarioDoc) {
   const clicked = commands.filter((_, i) => clicks.includes(i));
-  const changed = clicked.some(isNotIn(own.commands)) ? own.commands.filter(isNotIn(commands)) : [];
-  const isScript = isNotIn([...clicked, ...changed]);
+  const changed = clicked.some(commandAbsentFrom(own.commands))
+    ? own.commands.filter(commandAbsentFrom(commands))
+    : [];
+  const isScript = commandAbsentFrom([...clicked, ...changed]);
   return (command: ScenarioCommand) => !isScript(command);
 }
 
@@ -212,7 +214,7 @@ function againstOf(
   if (dial?.alternatives !== undefined) return 'dial';
   if (streamOf(scenario, true) !== streamOf(scenario, false)) return 'scopes';
   if (designBaseline(scenario) !== null) return 'design';
-  return clicks.some((index) => !isContinuation(scenario.commands[index])) ? 'clicks' : null;
+  return clicks.some((index) => !isContinueRun(scenario.commands[index])) ? 'clicks' : null;
 }
 
 function othersOf(
@@ -234,7 +236,7 @@ function othersOf(
         baseline: {
           ...own,
           commands: own.commands.filter(
-            (each) => isContinuation(each) || isTestWrite(each, own.commands) || !isClick(each),
+            (each) => isContinueRun(each) || isTestWrite(each, own.commands) || !isClick(each),
           ),
         },
       };
@@ -245,7 +247,7 @@ function othersOf(
 
 function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: ScenarioDoc }> {
   const changes = parseChanges(flags);
-  const baseline = changes.ok ? withChanges(own, changes.value) : changes;
+  const baseline = changes.ok ? applyVariantChanges(own, changes.value) : changes;
   return baseline.ok ? ok({ baseline: baseline.value }) : fail(`--against: ${baseline.error}`);
 }
 
@@ -284,6 +286,6 @@ export function nameOfPoint({ line, value }: Pick<PlannedPoint, 'line' | 'value'
   return `${line}:${value}`;
 }
 
-export function lengthOfRuns({ runs }: VaryPlan): SimTime {
+export function longestRunUs({ runs }: VaryPlan): SimTime {
   return Math.max(...runs.map(({ untilUs }) => untilUs));
 }

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import {
-  PLOTTED_IDS,
+  PLOTTED_FIGURE_IDS,
   type PointResults,
   type CurveKind,
   type PointReason,
@@ -94,11 +94,11 @@ export function varyCsv({ points }: VaryReport): string {
     value,
     line,
     status,
-    ...PLOTTED_IDS.map((id) => figures[id]),
+    ...PLOTTED_FIGURE_IDS.map((id) => figures[id]),
     why,
     link,
   ]);
-  return [['value', 'line', 'status', ...PLOTTED_IDS, 'why', 'link'], ...rows]
+  return [['value', 'line', 'status', ...PLOTTED_FIGURE_IDS, 'why', 'link'], ...rows]
     .map((row) => `${row.map(csvCell).join(',')}\n`)
     .join('');
 }

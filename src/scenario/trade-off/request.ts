@@ -1,12 +1,17 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
-import { PLOTTED_FIGURES, PLOTTED_IDS, type FigurePair, type PlottedId } from '../../model/trade-off.ts';
-import type { PointNote } from '../../model/words/point.ts';
+import {
+  PLOTTED_FIGURES,
+  PLOTTED_FIGURE_IDS,
+  type FigurePair,
+  type PlottedFigureId,
+} from '../../model/trade-off.ts';
+import type { TradeOffRemark } from '../../model/words/point.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { shellQuote, splitWords } from '../document/variant.ts';
 import { didYouMean } from '../nearest.ts';
-import { fieldText, isTime } from './fields.ts';
+import { fieldText, isTimeField } from './fields.ts';
 
 /** A request for a trade-off, as given by the flags of `raftide vary`. */
 export interface VaryRequest {
@@ -21,7 +26,7 @@ export interface ValueList {
   readonly path: string;
   readonly values: readonly string[];
   /** A warning that says how the list was parsed, if it may have been meant otherwise. */
-  readonly warning?: PointNote | undefined;
+  readonly warning?: TradeOffRemark | undefined;
 }
 
 const VALUES_MAX = 12;
@@ -58,7 +63,7 @@ export function formatVary({ over, against, figures, until }: VaryRequest): stri
   ].join(' ');
 }
 
-export function readLists(over: readonly string[]): Result<readonly ValueList[]> {
+export function parseValueLists(over: readonly string[]): Result<readonly ValueList[]> {
   const lists: ValueList[] = [];
   for (const text of over) {
     const path = text.slice(0, Math.max(0, text.indexOf('='))).trim();
@@ -85,8 +90,8 @@ export function readLists(over: readonly string[]): Result<readonly ValueList[]>
 }
 
 /** Returns a warning for a list that may be misread: `1,2,5ms` begins with microseconds, and `256, 16,384` has three values. */
-function warningAbout(path: string, typed: readonly string[]): PointNote | undefined {
-  const lacksUnit = (value: string) => isTime(path) && Number(value) > 0;
+function warningAbout(path: string, typed: readonly string[]): TradeOffRemark | undefined {
+  const lacksUnit = (value: string) => isTimeField(path) && Number(value) > 0;
   const about = typed
     .map((value) => fieldText(path, lacksUnit(value) ? Number(value) : value.trim()))
     .join(' | ');
@@ -113,9 +118,9 @@ export function readFigures(text: string): Result<FigurePair> {
   const unknown = names.find((name) => !Object.hasOwn(PLOTTED_FIGURES, name));
   if (unknown !== undefined)
     return fail(
-      `--figures: no figure ${JSON.stringify(unknown)}${didYouMean(unknown, PLOTTED_IDS) || `; there are ${PLOTTED_IDS.join(', ')}`}`,
+      `--figures: no figure ${JSON.stringify(unknown)}${didYouMean(unknown, PLOTTED_FIGURE_IDS) || `; there are ${PLOTTED_FIGURE_IDS.join(', ')}`}`,
     );
-  const [upper, lower, third] = names as PlottedId[];
+  const [upper, lower, third] = names as PlottedFigureId[];
   return upper !== undefined && lower !== undefined && third === undefined
     ? ok([upper, lower])
     : fail(`--figures: expected two, such as writeP50Ms,worstLagMs, got ${names.length}`);

@@ -1,7 +1,15 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { flag, name, withDefault, percent, section, time, whole } from '../document/schema-parts.ts';
-import { threads } from './parts.ts';
+import {
+  flag,
+  name,
+  withDefault,
+  percent,
+  strictObjectSchema,
+  time,
+  integerSchema,
+} from '../document/schema-parts.ts';
+import { threadCountSchema } from './parts.ts';
 
 /** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/guides/sweeps.md#client-histories). */
 export interface AppendWorkload {
@@ -53,19 +61,19 @@ export const DEFAULT_APPEND = {
   onePc: false,
 } as const;
 
-export const appendSchema = section({
+export const appendSchema = strictObjectSchema({
   kind: v.literal('append'),
   id: name,
-  threads: withDefault(threads, DEFAULT_APPEND.threads),
-  lists: withDefault(whole(1, 1_000), DEFAULT_APPEND.lists),
+  threads: withDefault(threadCountSchema, DEFAULT_APPEND.threads),
+  lists: withDefault(integerSchema(1, 1_000), DEFAULT_APPEND.lists),
   // At most ten steps, because an appended element ends with its step's number as one digit.
-  steps: withDefault(whole(1, 10), DEFAULT_APPEND.steps),
+  steps: withDefault(integerSchema(1, 10), DEFAULT_APPEND.steps),
   appendPercent: withDefault(percent, DEFAULT_APPEND.appendPercent),
-  rotateAfter: withDefault(whole(10, 1_000), DEFAULT_APPEND.rotateAfter),
+  rotateAfter: withDefault(integerSchema(10, 1_000), DEFAULT_APPEND.rotateAfter),
   startAtUs: withDefault(time(), DEFAULT_APPEND.startAtUs),
   endAtUs: withDefault(time(), DEFAULT_APPEND.endAtUs),
   thinkUs: withDefault(time(), DEFAULT_APPEND.thinkUs),
-  lockTtlMs: withDefault(whole(1, 120_000), DEFAULT_APPEND.lockTtlMs),
+  lockTtlMs: withDefault(integerSchema(1, 120_000), DEFAULT_APPEND.lockTtlMs),
   asyncCommit: withDefault(flag, DEFAULT_APPEND.asyncCommit),
   onePc: withDefault(flag, DEFAULT_APPEND.onePc),
 });

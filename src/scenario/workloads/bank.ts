@@ -3,8 +3,17 @@ import type { ClusterName } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { TXN_MODES } from '../../model/txn.ts';
 import type { TxnMode } from '../../model/txn.ts';
-import { flag, name, oneOf, withDefault, percent, section, time, whole } from '../document/schema-parts.ts';
-import { endProblem, threads, valueBytes } from './parts.ts';
+import {
+  flag,
+  name,
+  oneOf,
+  withDefault,
+  percent,
+  strictObjectSchema,
+  time,
+  integerSchema,
+} from '../document/schema-parts.ts';
+import { endTimeProblem, threadCountSchema, valueBytesSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
 /**
@@ -71,26 +80,26 @@ export const ACCOUNTS_MAX = 1_000;
 const FIRST_ACCOUNT_MAX = 9_000;
 const BALANCE_MAX = 1_000_000_000;
 
-export const bankSchema = section({
+export const bankSchema = strictObjectSchema({
   kind: v.literal('bank'),
   id: name,
-  threads: withDefault(threads, DEFAULT_BANK.threads),
-  accounts: withDefault(whole(2, ACCOUNTS_MAX), DEFAULT_BANK.accounts),
-  firstAccount: v.exactOptional(whole(0, FIRST_ACCOUNT_MAX)),
+  threads: withDefault(threadCountSchema, DEFAULT_BANK.threads),
+  accounts: withDefault(integerSchema(2, ACCOUNTS_MAX), DEFAULT_BANK.accounts),
+  firstAccount: v.exactOptional(integerSchema(0, FIRST_ACCOUNT_MAX)),
   cluster: v.exactOptional(oneOf(['upstream', 'recovery'])),
-  balance: withDefault(whole(0, BALANCE_MAX), DEFAULT_BANK.balance),
+  balance: withDefault(integerSchema(0, BALANCE_MAX), DEFAULT_BANK.balance),
   startAtUs: withDefault(time(), DEFAULT_BANK.startAtUs),
   endAtUs: withDefault(time(), DEFAULT_BANK.endAtUs),
   thinkUs: withDefault(time(), DEFAULT_BANK.thinkUs),
   sumPercent: withDefault(percent, DEFAULT_BANK.sumPercent),
-  lockTtlMs: withDefault(whole(1, 120_000), DEFAULT_BANK.lockTtlMs),
+  lockTtlMs: withDefault(integerSchema(1, 120_000), DEFAULT_BANK.lockTtlMs),
   asyncCommit: withDefault(flag, DEFAULT_BANK.asyncCommit),
   onePc: withDefault(flag, DEFAULT_BANK.onePc),
   mode: withDefault(oneOf(TXN_MODES), DEFAULT_BANK.mode),
   keepAlive: withDefault(flag, DEFAULT_BANK.keepAlive),
-  noteBytes: withDefault(valueBytes, DEFAULT_BANK.noteBytes),
+  noteBytes: withDefault(valueBytesSchema, DEFAULT_BANK.noteBytes),
 });
 
 export function bankProblem(spec: BankWorkload): WorkloadProblem | null {
-  return endProblem(spec);
+  return endTimeProblem(spec);
 }

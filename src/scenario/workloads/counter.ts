@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { flag, name, withDefault, section, time } from '../document/schema-parts.ts';
-import { keys, threads, valueBytes } from './parts.ts';
+import { flag, name, withDefault, strictObjectSchema, time } from '../document/schema-parts.ts';
+import { keyCountSchema, threadCountSchema, valueBytesSchema } from './parts.ts';
 
 /**
  * Each thread has keys of its own. It puts a value v to a key, at once v+1, and then reads the key back. With `pauseBetweenUs`
@@ -38,14 +38,14 @@ export const DEFAULT_COUNTER = {
   valueBytes: 64,
 } as const;
 
-export const counterSchema = section({
+export const counterSchema = strictObjectSchema({
   kind: v.literal('counter'),
   id: name,
-  threads: withDefault(threads, DEFAULT_COUNTER.threads),
-  keys: withDefault(keys, DEFAULT_COUNTER.keys),
+  threads: withDefault(threadCountSchema, DEFAULT_COUNTER.threads),
+  keys: withDefault(keyCountSchema, DEFAULT_COUNTER.keys),
   startAtUs: withDefault(time(), DEFAULT_COUNTER.startAtUs),
   thinkUs: withDefault(time(), DEFAULT_COUNTER.thinkUs),
   pauseBetweenUs: withDefault(time(), DEFAULT_COUNTER.pauseBetweenUs),
   readBack: withDefault(flag, DEFAULT_COUNTER.readBack),
-  valueBytes: withDefault(valueBytes, DEFAULT_COUNTER.valueBytes),
+  valueBytes: withDefault(valueBytesSchema, DEFAULT_COUNTER.valueBytes),
 });

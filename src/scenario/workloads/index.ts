@@ -18,7 +18,7 @@ import { DEFAULT_READS, readsProblem, readsSchema } from './reads.ts';
 import type { ReadsWorkload } from './reads.ts';
 import { DEFAULT_YCSB, ycsbProblem, ycsbSchema } from './ycsb.ts';
 import type { YcsbWorkload } from './ycsb.ts';
-import { endProblem } from './parts.ts';
+import { endTimeProblem } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
 /**
@@ -60,9 +60,9 @@ interface KindRow {
 function row(spec: WorkloadSpec): KindRow {
   switch (spec.kind) {
     case 'append':
-      return { defaults: DEFAULT_APPEND, keys: spec.lists, problem: endProblem(spec) };
+      return { defaults: DEFAULT_APPEND, keys: spec.lists, problem: endTimeProblem(spec) };
     case 'journal':
-      return { defaults: DEFAULT_JOURNAL, keys: spec.rows, problem: endProblem(spec) };
+      return { defaults: DEFAULT_JOURNAL, keys: spec.rows, problem: endTimeProblem(spec) };
     case 'reads':
       return { defaults: DEFAULT_READS, keys: 0, problem: null };
     case 'counter':
@@ -100,7 +100,7 @@ export function workloadDefaults(spec: WorkloadSpec): object {
   return row(spec).defaults;
 }
 
-export function workloadKeys(spec: WorkloadSpec): number {
+export function workloadKeyCount(spec: WorkloadSpec): number {
   return row(spec).keys;
 }
 

@@ -9,11 +9,11 @@ import {
   oneOf,
   withDefault,
   percent,
-  section,
+  strictObjectSchema,
   time,
-  whole,
+  integerSchema,
 } from '../document/schema-parts.ts';
-import { threads } from './parts.ts';
+import { threadCountSchema } from './parts.ts';
 
 /** Transactions that insert, update and delete rows in the tables of `cluster.tables`, and in those created later. */
 export interface JournalWorkload {
@@ -64,18 +64,18 @@ export const DEFAULT_JOURNAL = {
   mode: 'optimistic',
 } as const;
 
-export const journalSchema = section({
+export const journalSchema = strictObjectSchema({
   kind: v.literal('journal'),
   id: name,
-  threads: withDefault(threads, DEFAULT_JOURNAL.threads),
+  threads: withDefault(threadCountSchema, DEFAULT_JOURNAL.threads),
   tables: v.exactOptional(filterRules),
-  rows: withDefault(whole(1, 1_000), DEFAULT_JOURNAL.rows),
+  rows: withDefault(integerSchema(1, 1_000), DEFAULT_JOURNAL.rows),
   deletePercent: withDefault(percent, DEFAULT_JOURNAL.deletePercent),
   startAtUs: withDefault(time(), DEFAULT_JOURNAL.startAtUs),
   endAtUs: withDefault(time(), DEFAULT_JOURNAL.endAtUs),
   thinkUs: withDefault(time(), DEFAULT_JOURNAL.thinkUs),
   reloadUs: withDefault(time(US_PER_MS), DEFAULT_JOURNAL.reloadUs),
-  lockTtlMs: withDefault(whole(1, 120_000), DEFAULT_JOURNAL.lockTtlMs),
+  lockTtlMs: withDefault(integerSchema(1, 120_000), DEFAULT_JOURNAL.lockTtlMs),
   asyncCommit: withDefault(flag, DEFAULT_JOURNAL.asyncCommit),
   onePc: withDefault(flag, DEFAULT_JOURNAL.onePc),
   mode: withDefault(oneOf(TXN_MODES), DEFAULT_JOURNAL.mode),

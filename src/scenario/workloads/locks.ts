@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { name, withDefault, section, time, whole } from '../document/schema-parts.ts';
-import { threads } from './parts.ts';
+import { name, withDefault, strictObjectSchema, time, integerSchema } from '../document/schema-parts.ts';
+import { threadCountSchema } from './parts.ts';
 
 /** Threads that take and give up locks by compare-and-swap, all in atomic mode. */
 export interface LocksWorkload {
@@ -29,11 +29,11 @@ export const DEFAULT_LOCKS = {
   thinkUs: 5 * US_PER_MS,
 } as const;
 
-export const locksSchema = section({
+export const locksSchema = strictObjectSchema({
   kind: v.literal('locks'),
   id: name,
-  threads: withDefault(threads, DEFAULT_LOCKS.threads),
-  locks: withDefault(whole(1, 1_000), DEFAULT_LOCKS.locks),
+  threads: withDefault(threadCountSchema, DEFAULT_LOCKS.threads),
+  locks: withDefault(integerSchema(1, 1_000), DEFAULT_LOCKS.locks),
   startAtUs: withDefault(time(), DEFAULT_LOCKS.startAtUs),
   endAtUs: withDefault(time(), DEFAULT_LOCKS.endAtUs),
   thinkUs: withDefault(time(), DEFAULT_LOCKS.thinkUs),

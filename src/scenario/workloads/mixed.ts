@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { name, withDefault, percent, section, time } from '../document/schema-parts.ts';
-import { endProblem, keys, threads, valueBytes } from './parts.ts';
+import { name, withDefault, percent, strictObjectSchema, time } from '../document/schema-parts.ts';
+import { endTimeProblem, keyCountSchema, threadCountSchema, valueBytesSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
 /** Raw puts, gets and deletes that arrive at random, in an open loop. */
@@ -39,17 +39,17 @@ export const DEFAULT_MIXED = {
   valueBytes: 1_024,
 } as const;
 
-export const mixedSchema = section({
+export const mixedSchema = strictObjectSchema({
   kind: v.literal('mixed'),
   id: name,
-  threads: withDefault(threads, DEFAULT_MIXED.threads),
-  keys: withDefault(keys, DEFAULT_MIXED.keys),
+  threads: withDefault(threadCountSchema, DEFAULT_MIXED.threads),
+  keys: withDefault(keyCountSchema, DEFAULT_MIXED.keys),
   startAtUs: withDefault(time(), DEFAULT_MIXED.startAtUs),
   endAtUs: withDefault(time(), DEFAULT_MIXED.endAtUs),
   thinkUs: withDefault(time(), DEFAULT_MIXED.thinkUs),
   readPercent: withDefault(percent, DEFAULT_MIXED.readPercent),
   deletePercent: withDefault(percent, DEFAULT_MIXED.deletePercent),
-  valueBytes: withDefault(valueBytes, DEFAULT_MIXED.valueBytes),
+  valueBytes: withDefault(valueBytesSchema, DEFAULT_MIXED.valueBytes),
 });
 
 export function mixedProblem(spec: MixedWorkload): WorkloadProblem | null {
@@ -60,5 +60,5 @@ export function mixedProblem(spec: MixedWorkload): WorkloadProblem | null {
       got: spec.deletePercent,
     };
   }
-  return endProblem(spec);
+  return endTimeProblem(spec);
 }

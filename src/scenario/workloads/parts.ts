@@ -1,10 +1,10 @@
 import { LIMITS } from '../document/limits.ts';
-import { whole } from '../document/schema-parts.ts';
+import { integerSchema } from '../document/schema-parts.ts';
 
 /** The schema of a workload's thread count. */
-export const threads = whole(1, LIMITS.threads);
-export const keys = whole(1, LIMITS.keys);
-export const valueBytes = whole(0, LIMITS.valueBytes);
+export const threadCountSchema = integerSchema(1, LIMITS.threads);
+export const keyCountSchema = integerSchema(1, LIMITS.keys);
+export const valueBytesSchema = integerSchema(0, LIMITS.valueBytes);
 
 /** A validation error that a workload's schema cannot find: the field, what was expected, and its actual value. */
 export interface WorkloadProblem {
@@ -13,7 +13,7 @@ export interface WorkloadProblem {
   readonly got: unknown;
 }
 
-export function endProblem(spec: {
+export function endTimeProblem(spec: {
   readonly startAtUs: number;
   readonly endAtUs: number;
 }): WorkloadProblem | null {

@@ -1,8 +1,16 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../document/limits.ts';
-import { boundary, list, name, withDefault, section, time, whole } from '../document/schema-parts.ts';
-import { endProblem, threads, valueBytes } from './parts.ts';
+import {
+  keyBoundarySchema,
+  list,
+  name,
+  withDefault,
+  strictObjectSchema,
+  time,
+  integerSchema,
+} from '../document/schema-parts.ts';
+import { endTimeProblem, threadCountSchema, valueBytesSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
 /** Puts and gets that fall on key ranges by weights, as the flow of a real cluster does. */
@@ -40,21 +48,21 @@ export const DEFAULT_RANGES = {
   valueBytes: 128,
 } as const;
 
-const weight = withDefault(whole(0, 1_000_000), 0);
-const range = section({ from: boundary, puts: weight, gets: weight });
+const weight = withDefault(integerSchema(0, 1_000_000), 0);
+const range = strictObjectSchema({ from: keyBoundarySchema, puts: weight, gets: weight });
 
-export const rangesSchema = section({
+export const rangesSchema = strictObjectSchema({
   kind: v.literal('ranges'),
   id: name,
-  threads: withDefault(threads, DEFAULT_RANGES.threads),
+  threads: withDefault(threadCountSchema, DEFAULT_RANGES.threads),
   ranges: list(range, LIMITS.regions, 1),
   startAtUs: withDefault(time(), DEFAULT_RANGES.startAtUs),
   endAtUs: withDefault(time(), DEFAULT_RANGES.endAtUs),
   thinkUs: withDefault(time(), DEFAULT_RANGES.thinkUs),
-  valueBytes: withDefault(valueBytes, DEFAULT_RANGES.valueBytes),
+  valueBytes: withDefault(valueBytesSchema, DEFAULT_RANGES.valueBytes),
 });
 
 export function rangesProblem(spec: RangesWorkload): WorkloadProblem | null {
-  if (spec.ranges.some(({ puts, gets }) => puts + gets > 0)) return endProblem(spec);
+  if (spec.ranges.some(({ puts, gets }) => puts + gets > 0)) return endTimeProblem(spec);
   return { field: 'ranges', expected: 'a weight above 0', got: 0 };
 }

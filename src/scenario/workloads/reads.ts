@@ -5,12 +5,20 @@ import { REPLICA_READS } from '../../model/reads.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { flag, name, oneOf, withDefault, section, time, whole } from '../document/schema-parts.ts';
+import {
+  flag,
+  name,
+  oneOf,
+  withDefault,
+  strictObjectSchema,
+  time,
+  integerSchema,
+} from '../document/schema-parts.ts';
 import { labelsSchema } from '../document/schema-placement.ts';
 import { ACCOUNTS_MAX } from './bank.ts';
-import { endProblem, threads } from './parts.ts';
+import { endTimeProblem, threadCountSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
-import { accountsOf, firstBank } from './traits.ts';
+import { accountRangeOfReader, firstBank } from './traits.ts';
 
 /** Reads accounts of the first `bank` workload, from a client process of its own (docs/protocols/reads.md). */
 export interface ReadsWorkload extends ReadPolicy {
@@ -49,7 +57,7 @@ export const DEFAULT_READS = {
   thinkUs: 50 * US_PER_MS,
 } as const;
 
-export const readsSchema = section({
+export const readsSchema = strictObjectSchema({
   kind: v.literal('reads'),
   id: name,
   az: v.exactOptional(name),
@@ -57,10 +65,10 @@ export const readsSchema = section({
   labels: v.exactOptional(labelsSchema),
   stalenessUs: withDefault(time(), DEFAULT_READS.stalenessUs),
   bounded: withDefault(flag, DEFAULT_READS.bounded),
-  keys: withDefault(whole(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
-  firstAccount: v.exactOptional(whole(0, 2 * ACCOUNTS_MAX)),
-  accounts: v.exactOptional(whole(1, ACCOUNTS_MAX)),
-  threads: withDefault(threads, DEFAULT_READS.threads),
+  keys: withDefault(integerSchema(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
+  firstAccount: v.exactOptional(integerSchema(0, 2 * ACCOUNTS_MAX)),
+  accounts: v.exactOptional(integerSchema(1, ACCOUNTS_MAX)),
+  threads: withDefault(threadCountSchema, DEFAULT_READS.threads),
   startAtUs: withDefault(time(), DEFAULT_READS.startAtUs),
   endAtUs: withDefault(time(), DEFAULT_READS.endAtUs),
   thinkUs: withDefault(time(), DEFAULT_READS.thinkUs),
@@ -73,7 +81,7 @@ export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): Worklo
   if (spec.az !== undefined && !zones.includes(spec.az))
     return { field: 'az', expected: `one of ${zones.join(', ')}`, got: spec.az };
   const { firstAccount: first = 0 } = bank;
-  const { firstAccount, accounts } = accountsOf(spec, bank);
+  const { firstAccount, accounts } = accountRangeOfReader(spec, bank);
   const left = first + bank.accounts - firstAccount;
   if (firstAccount < first || left < 1)
     return { field: 'firstAccount', expected: `${first} to ${first + bank.accounts - 1}`, got: firstAccount };
@@ -81,5 +89,5 @@ export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): Worklo
   if (spec.keys > accounts) return { field: 'keys', expected: `at most ${accounts}`, got: spec.keys };
   if (spec.bounded && spec.stalenessUs === 0)
     return { field: 'stalenessUs', expected: 'a bound above 0 with bounded', got: 0 };
-  return endProblem(spec);
+  return endTimeProblem(spec);
 }

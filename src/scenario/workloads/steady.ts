@@ -36,7 +36,10 @@ function lengthUs(spec: WorkloadSpec): number {
  * Returns the light workload for a document without one: rows if it has tables, otherwise raw keys in each initial Region. Null if it has a
  * workload.
  */
-export function lightLoadOf({ workload, cluster }: ScenarioDoc): Exclude<WorkloadSpec, ReadsWorkload> | null {
+export function fallbackWorkloadOf({
+  workload,
+  cluster,
+}: ScenarioDoc): Exclude<WorkloadSpec, ReadsWorkload> | null {
   if (workload.length > 0) return null;
   if (cluster.tables !== undefined)
     return {

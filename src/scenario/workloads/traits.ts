@@ -32,7 +32,7 @@ interface Workloads {
   readonly workload: readonly WorkloadSpec[];
 }
 
-export function readersOf({ workload }: Workloads): ReadsWorkload[] {
+export function readWorkloadsOf({ workload }: Workloads): ReadsWorkload[] {
   return workload.filter((spec) => spec.kind === 'reads');
 }
 
@@ -51,12 +51,12 @@ export function hasPessimisticTxns({
   );
 }
 
-export function hasReaders({ workload }: Workloads): boolean {
+export function hasReadWorkloads({ workload }: Workloads): boolean {
   return workload.some(({ kind }) => kind === 'reads');
 }
 
 /** Returns the workloads other than `reads` workloads. They share the ordinary client processes. */
-export function withoutReaders({ workload }: Workloads): Exclude<WorkloadSpec, ReadsWorkload>[] {
+export function nonReadWorkloadsOf({ workload }: Workloads): Exclude<WorkloadSpec, ReadsWorkload>[] {
   return workload.filter((spec) => spec.kind !== 'reads');
 }
 
@@ -65,7 +65,7 @@ export function firstBank({ workload }: Workloads): BankWorkload | undefined {
   return workload.filter((spec) => spec.kind === 'bank').find(runsUpstream);
 }
 
-export function accountsOf(
+export function accountRangeOfReader(
   reader: ReadsWorkload,
   { firstAccount: first = 0, accounts: all }: BankWorkload,
 ): { readonly firstAccount: number; readonly accounts: number } {

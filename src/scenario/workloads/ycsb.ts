@@ -1,7 +1,14 @@
 import * as v from 'valibot';
 import { LIMITS } from '../document/limits.ts';
-import { name, oneOf, withDefault, section, time, whole } from '../document/schema-parts.ts';
-import { endProblem, threads } from './parts.ts';
+import {
+  name,
+  oneOf,
+  withDefault,
+  strictObjectSchema,
+  time,
+  integerSchema,
+} from '../document/schema-parts.ts';
+import { endTimeProblem, threadCountSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
 /** YCSB's core workloads A, B, C, D and F over one table of records. */
@@ -52,18 +59,18 @@ export const DEFAULT_YCSB = {
   arrivals: 'even',
 } as const;
 
-export const ycsbSchema = section({
+export const ycsbSchema = strictObjectSchema({
   kind: v.literal('ycsb'),
   id: name,
   mix: withDefault(oneOf(['a', 'b', 'c', 'd', 'f']), DEFAULT_YCSB.mix),
-  threads: withDefault(threads, DEFAULT_YCSB.threads),
-  records: withDefault(whole(1, LIMITS.keys), DEFAULT_YCSB.records),
-  fields: withDefault(whole(1, 100), DEFAULT_YCSB.fields),
-  fieldBytes: withDefault(whole(1, 10_000), DEFAULT_YCSB.fieldBytes),
+  threads: withDefault(threadCountSchema, DEFAULT_YCSB.threads),
+  records: withDefault(integerSchema(1, LIMITS.keys), DEFAULT_YCSB.records),
+  fields: withDefault(integerSchema(1, 100), DEFAULT_YCSB.fields),
+  fieldBytes: withDefault(integerSchema(1, 10_000), DEFAULT_YCSB.fieldBytes),
   startAtUs: withDefault(time(), DEFAULT_YCSB.startAtUs),
-  operations: withDefault(whole(0, 1_000_000_000), DEFAULT_YCSB.operations),
+  operations: withDefault(integerSchema(0, 1_000_000_000), DEFAULT_YCSB.operations),
   endAtUs: withDefault(time(), DEFAULT_YCSB.endAtUs),
-  targetOpsPerS: withDefault(whole(0, 1_000_000), DEFAULT_YCSB.targetOpsPerS),
+  targetOpsPerS: withDefault(integerSchema(0, 1_000_000), DEFAULT_YCSB.targetOpsPerS),
   arrivals: withDefault(oneOf(['even', 'random']), DEFAULT_YCSB.arrivals),
 });
 
@@ -71,5 +78,5 @@ export function ycsbProblem(spec: YcsbWorkload): WorkloadProblem | null {
   if (spec.arrivals === 'random' && spec.targetOpsPerS === 0) {
     return { field: 'targetOpsPerS', expected: 'a rate for random arrivals', got: 0 };
   }
-  return endProblem(spec);
+  return endTimeProblem(spec);
 }

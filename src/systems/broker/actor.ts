@@ -2,10 +2,10 @@ import { unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
 import { changefeedDdlFields } from '../../model/catalogue.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { TargetPart } from '../../model/frame.ts';
+import type { SinkTargetPart } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, QueuedWork } from '../../sim/actor.ts';
 import { injectedWriteError } from '../../sim/refusal.ts';
 import { bytesOf, HEADER_BYTES } from './msg.ts';
 import type {
@@ -18,7 +18,7 @@ import type {
   QueueRecord,
 } from './msg.ts';
 
-interface Append extends Work {
+interface Append extends QueuedWork {
   readonly kind: 'mq.append';
   readonly from: ProcessId;
   readonly request: Produce;
@@ -84,7 +84,7 @@ export class BrokerActor implements Actor {
     // It sets none.
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     const { from, request } = work as Append;
     const { id, topic, partitions, changefeed, ddl } = request;
     const logs =
@@ -127,7 +127,7 @@ export class BrokerActor implements Actor {
     return this.topics;
   }
 
-  parts(topic: string): readonly TargetPart[] {
+  parts(topic: string): readonly SinkTargetPart[] {
     const upToTs = this.watermarks.get(topic) ?? TS_ZERO;
     const logs = this.topics.get(topic) ?? [];
     return logs.map((log, partition) => ({ name: `${topic} ${partition}`, count: log.length, upToTs }));

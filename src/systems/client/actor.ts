@@ -11,7 +11,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { OpenTxn } from '../../model/txn.ts';
-import type { ConsoleAnswer as Answered, Failure } from '../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, ClientFailure } from '../../model/words/clients.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
@@ -483,7 +483,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     operationOf(slot.spec).onAnswer(slot, call, answer, this, ctx);
   }
 
-  onGaveUp(call: Call, error: Failure, ctx: Context): void {
+  onGaveUp(call: Call, error: ClientFailure, ctx: Context): void {
     const slot = this.callerOf(call.caller);
     if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
     ctx.sometimes('limit.client.op-seconds', slot.deadlineUs - ctx.monotonicUs() < US_PER_S);
@@ -515,7 +515,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     operationOf(slot.spec).onNoTs?.(slot, ['failure.no-timestamp'], this, ctx);
   }
 
-  onRetry({ caller, attempts: attempt }: Call, error: Failure, ctx: Context): void {
+  onRetry({ caller, attempts: attempt }: Call, error: ClientFailure, ctx: Context): void {
     const { request, busy } = this.callerOf(caller);
     if (busy) ctx.trace({ kind: 'client.retried', client: this.process, request, error, attempt });
   }

@@ -1,6 +1,6 @@
-import { nameOfJob, singleTableJobs } from '../../model/catalogue.ts';
+import { ddlVerbAndTable, singleTableJobs } from '../../model/catalogue.ts';
 import type { DdlJob } from '../../model/catalogue.ts';
-import { jobKey } from '../../model/record-key.ts';
+import { ddlJobKey } from '../../model/record-key.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { TxnWork } from '../tikv-client/txn/work.ts';
 import type { Ending } from './operation.ts';
@@ -66,7 +66,7 @@ export class DdlQueue {
 
 export function transactionOf(job: DdlJob): TxnSpec {
   return {
-    ...{ op: 'txn', purpose: ['ddl.job', ...nameOfJob(job)], reads: [jobKey(job.version)] },
+    ...{ op: 'txn', purpose: ['ddl.job', ...ddlVerbAndTable(job)], reads: [ddlJobKey(job.version)] },
     ...{ program: { type: 'job', job }, lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false },
   };
 }
@@ -83,6 +83,6 @@ function namesOf(job: DdlJob): readonly string[] {
 }
 
 function named(job: DdlJob) {
-  const [verb, table] = nameOfJob(job);
+  const [verb, table] = ddlVerbAndTable(job);
   return { version: job.version, verb, table };
 }

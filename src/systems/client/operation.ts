@@ -3,7 +3,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { WriteOp } from '../../model/request.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { ConsoleAnswer as Answered, Failure } from '../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, ClientFailure } from '../../model/words/clients.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
 import type { Ending } from '../tikv-client/txn/host.ts';
@@ -53,13 +53,13 @@ export interface OperationKind {
    * A call will not be answered any more: its time is over, or (`pinned`) its store refused. `error` says why;
    * `slot.undetermined` whether an attempt may have been carried out.
    */
-  onGaveUp(slot: Slot, call: Call, error: Failure, host: OperationHost, ctx: Context): void;
+  onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void;
   /** Its keys turned out to be in several Regions: it was not sent. `range` is that of its first key. */
   onScattered?(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: Context): void;
   onTs?(slot: Slot, ts: Ts, host: OperationHost, ctx: Context): void;
   onWake?(slot: Slot, host: OperationHost, ctx: Context): void;
   /** PD had no timestamp before the deadline. */
-  onNoTs?(slot: Slot, error: Failure, host: OperationHost, ctx: Context): void;
+  onNoTs?(slot: Slot, error: ClientFailure, host: OperationHost, ctx: Context): void;
   /** Without it lost answers are followed by another attempt. True: the second attempt would not be the same operation. */
   readonly onceOnly?: boolean;
 }

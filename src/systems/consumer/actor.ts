@@ -1,4 +1,4 @@
-import type { ReaderRow } from '../../model/frame.ts';
+import type { TopicConsumerRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Fetch, FetchResponse, QueueRecord } from '../broker/msg.ts';
@@ -104,7 +104,7 @@ export class ConsumerActor implements Actor {
     this.asked = { ...this.asked, polls: 0 };
   }
 
-  status(): Omit<ReaderRow, 'process'> {
+  status(): Omit<TopicConsumerRow, 'process'> {
     let rows = 0;
     for (const { deleted } of this.records.values()) if (!deleted) rows++;
     return { rows, repeated: this.repeated, backwards: this.backwards, beforeDdl: this.beforeDdl };

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { EtcdRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import type { Lease } from './leases.ts';
 import type { EtcdRequest, EtcdTap } from './msg.ts';
 import type { Change } from './state.ts';
@@ -12,7 +12,7 @@ export const LEASE_CHECK_US = 500_000;
 
 const CHECK_LEASES: Timer = { kind: 'etcd.check-leases' };
 
-interface WalWork extends Work {
+interface WalWork extends QueuedWork {
   readonly kind: 'etcd.wal';
   readonly change: Change;
 }
@@ -77,7 +77,7 @@ export class EtcdActor implements Actor {
     ctx.setTimer(LEASE_CHECK_US, CHECK_LEASES);
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     this.state.apply((work as WalWork).change, ALONE, ctx);
   }
 

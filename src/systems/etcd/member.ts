@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { EtcdRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { limitIn, type LoweredLimits } from '../../model/server-limits.ts';
+import { serverLimitValue, type LoweredLimits } from '../../model/server-limits.ts';
 import type {
   Entry,
   HardState,
@@ -20,7 +20,7 @@ import {
   resolveConfig,
   startNode,
 } from '../../raft/index.ts';
-import type { Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import type { EtcdFailed, EtcdKeepAlive, EtcdPeerMessage, EtcdRange, EtcdRequest, EtcdTap } from './msg.ts';
 import type { Lease } from './leases.ts';
 import type { Change } from './state.ts';
@@ -80,7 +80,7 @@ function readRenewal(context: string): Renewal | null {
   return what === 'renew' ? { from, ask: Number(ask), lease: Number(lease) } : null;
 }
 
-interface WalWork extends Work {
+interface WalWork extends QueuedWork {
   readonly kind: 'etcd.wal';
   readonly entries: readonly Entry[];
   readonly hardState: HardState | null;
@@ -133,9 +133,9 @@ export class EtcdMember {
       electionTick: this.electionTicks,
       preVote: true,
       checkQuorum: true,
-      maxSizePerMsg: limitIn(options.limits, 'etcd.message-bytes'),
+      maxSizePerMsg: serverLimitValue(options.limits, 'etcd.message-bytes'),
       maxCommittedSizePerReady: Infinity,
-      maxInflightMsgs: limitIn(options.limits, 'etcd.inflight'),
+      maxInflightMsgs: serverLimitValue(options.limits, 'etcd.inflight'),
     });
     const storage = new MemoryStorage();
     storage.setConfState({ ...EMPTY_CONF_STATE, voters: options.members.map((_, i) => i + 1) });
@@ -212,7 +212,7 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     const { entries, hardState, messages } = work as WalWork;
     this.save(entries, hardState);
     this.writing = false;

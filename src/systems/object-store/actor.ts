@@ -1,11 +1,11 @@
 import { must, unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
 import { changefeedDdlFields } from '../../model/catalogue.ts';
-import type { TargetPart } from '../../model/frame.ts';
+import type { SinkTargetPart } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, QueuedWork } from '../../sim/actor.ts';
 import { injectedWriteError } from '../../sim/refusal.ts';
 import type { ObjectMessage, ObjectRequest, ObjectResponse, PutObject } from './msg.ts';
 
@@ -14,7 +14,7 @@ const HEADER_BYTES = 200;
 const SINK_FILE = /\/CDC\d+\.\w+$/;
 const METADATA = /\/meta\/|\/metadata$|\.meta$/;
 
-interface Change extends Work {
+interface Change extends QueuedWork {
   readonly kind: 's3.change';
   readonly from: ProcessId;
   readonly request: Extract<ObjectRequest, { kind: 's3.put' | 's3.delete' }>;
@@ -78,7 +78,7 @@ export class ObjectStoreActor implements Actor {
     // It sets none.
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     const { from, request } = work as Change;
     const { id, path } = request;
     if (request.kind === 's3.delete') {
@@ -125,7 +125,7 @@ export class ObjectStoreActor implements Actor {
   }
 
   /** Files by table; `metadata` says how far each changefeed has written. */
-  parts(root: string): readonly TargetPart[] {
+  parts(root: string): readonly SinkTargetPart[] {
     const folders = new Map<string, number>();
     for (const path of this.paths(`${root}/`)) {
       const folder = path.slice(0, path.lastIndexOf('/'));

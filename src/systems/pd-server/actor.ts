@@ -1,6 +1,6 @@
 import type { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { ForwardingContext } from '../../sim/forwarding-context.ts';
 import type { EtcdMember } from '../etcd/member.ts';
 import type { PdActor } from '../pd/index.ts';
@@ -96,7 +96,7 @@ export class PdServer implements Actor {
     });
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     this.turn(ctx, (_, etcd) => this.etcd.written(work, etcd));
   }
 

@@ -5,7 +5,7 @@ import type { ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../mo
 import type { Region } from '../../model/region.ts';
 import type { StepDownReason } from '../../model/words/servers.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import type { EtcdResponse } from '../etcd/msg.ts';
 import { PdDisk, isPdWork } from './disk.ts';
 import type { Known, PdWork } from './disk.ts';
@@ -208,7 +208,7 @@ export class PdActor implements Actor {
     }
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     assert(isPdWork(work), `not PD's work: ${work.kind}`);
     this.onSaved(work, 0, ctx);
   }

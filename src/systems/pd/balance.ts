@@ -2,9 +2,9 @@ import type { PdSchedulerName } from '../../model/config.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { PRIORITY } from '../../model/operator-priority.ts';
 import type { Priority } from '../../model/operator-priority.ts';
-import { isSatisfied, mayReplace } from '../../model/placement/fit.ts';
-import { isSpecialUse } from '../../model/placement/labels.ts';
-import { isJoint, peerOnStore } from '../../model/region.ts';
+import { areAllRulesSatisfied, mayReplaceReplica } from '../../model/placement/fit.ts';
+import { isSpecialUseStore } from '../../model/placement/labels.ts';
+import { isInJointConsensus, peerOnStore } from '../../model/region.ts';
 import type { Advice, ClusterInfo } from './cluster-info.ts';
 import {
   factsOf,
@@ -77,7 +77,7 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
   const targets = ranked(
     info,
     scores,
-    (each) => takesReplicas(each) && !isSpecialUse(each) && !info.isLowOnSpace(each.store),
+    (each) => takesReplicas(each) && !isSpecialUseStore(each) && !info.isLowOnSpace(each.store),
   );
   const raised = new Map(targets.map((store) => [store, info.score(store, margin(store))]));
   for (const from of sources) {
@@ -171,7 +171,7 @@ function ranked(
 }
 
 function isFree(info: ClusterInfo, { region }: RegionRow, priority?: Priority): boolean {
-  return !info.busy(region.id, priority) && !isJoint(region);
+  return !info.busy(region.id, priority) && !isInJointConsensus(region);
 }
 
 /** The Region has a replica on `from`. The checks that fail most often come first. */
@@ -180,7 +180,12 @@ function mayMove(info: ClusterInfo, row: RegionRow, from: StoreId, to: StoreId):
   if (peerOnStore(region, to) !== null) return false;
   const fit = info.fit(row);
   const [replica, target] = [memberOn(fit, from), factsOf(info, to)];
-  if (replica === undefined || target === undefined || !mayReplace(fit, replica, target) || !isSatisfied(fit))
+  if (
+    replica === undefined ||
+    target === undefined ||
+    !mayReplaceReplica(fit, replica, target) ||
+    !areAllRulesSatisfied(fit)
+  )
     return false;
   if (!isFree(info, row) || !isHealthy(info, row) || info.flow(region.id).hotDegree > 0) return false;
   return sizeOf(row) > EMPTY_MIB || info.regions.length < EMPTY_MOVES_BELOW;

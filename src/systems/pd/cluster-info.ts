@@ -2,10 +2,10 @@ import type { PdConfig } from '../../model/config.ts';
 import type { PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Priority } from '../../model/operator-priority.ts';
 import type { RegionFit, Replica } from '../../model/placement/fit.ts';
-import { fitRegion, mayReplace } from '../../model/placement/fit.ts';
+import { fitRegion, mayReplaceReplica } from '../../model/placement/fit.ts';
 import { isTiFlash } from '../../model/placement/labels.ts';
-import type { RuleList } from '../../model/placement/rules.ts';
-import { allowsLeader, replicaCountOf, rulesFor } from '../../model/placement/rules.ts';
+import type { RulesByKeyRange } from '../../model/placement/rules.ts';
+import { allowsLeader, replicaCountOf, rulesForRange } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import { peerOnStore, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
@@ -50,7 +50,7 @@ export interface ClusterInfo {
   /** In key order. */
   readonly regions: readonly RegionRow[];
   readonly operators: readonly Operator[];
-  readonly rules: RuleList;
+  readonly rules: RulesByKeyRange;
   /** Counted when it is first asked for: it takes a pass over all Regions. */
   load(): Load;
   /** Which replica serves which rule. */
@@ -128,7 +128,7 @@ function add(counts: Map<StoreId, number>, store: StoreId, by: number): void {
 
 /** Where replicas are equally well placed, those are kept that answer, stay and are not behind; then the leader, then those on emptier stores. */
 export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
-  const rules = rulesFor(info.rules, row.region);
+  const rules = rulesForRange(info.rules, row.region);
   const members = row.region.peers.map((peer): Member => {
     const store = peer.storeId;
     const facts = factsOf(info, store) ?? { ...UNKNOWN_STORE, store };
@@ -201,8 +201,8 @@ export function takesLeaders(facts: StoreFacts): boolean {
 }
 
 /** Whether a store takes leaders, and the Region's rules allow it one. A Region that is yet to be split has no rules. */
-export function mayLead(list: RuleList, region: Region, facts: StoreFacts): boolean {
-  const rules = rulesFor(list, region);
+export function mayLead(list: RulesByKeyRange, region: Region, facts: StoreFacts): boolean {
+  const rules = rulesForRange(list, region);
   return takesLeaders(facts) && (rules.length === 0 || allowsLeader(rules, facts));
 }
 
@@ -225,5 +225,5 @@ export function mayBalanceLeader(info: ClusterInfo, row: RegionRow, store: Store
   if (!canLead(info, row, store)) return false;
   const fit = info.fit(row);
   const [from, to] = [memberOn(fit, row.leaderStore), memberOn(fit, store)];
-  return from !== undefined && to !== undefined && mayReplace(fit, from, to);
+  return from !== undefined && to !== undefined && mayReplaceReplica(fit, from, to);
 }

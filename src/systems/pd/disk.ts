@@ -6,7 +6,7 @@ import type { Region } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Work } from '../../sim/actor.ts';
+import type { QueuedWork } from '../../sim/actor.ts';
 
 export interface StoreRecord {
   readonly store: StoreId;
@@ -119,7 +119,7 @@ export class PdDisk {
   }
 }
 
-export function isPdWork(work: Work): work is PdWork {
+export function isPdWork(work: QueuedWork): work is PdWork {
   return work.kind.startsWith('pd.save-');
 }
 

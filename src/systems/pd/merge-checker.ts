@@ -1,8 +1,8 @@
 import { decodeRawKey } from '../../model/key.ts';
-import { isSatisfied } from '../../model/placement/fit.ts';
-import { replicaCountOf, rulesFor } from '../../model/placement/rules.ts';
+import { areAllRulesSatisfied } from '../../model/placement/fit.ts';
+import { replicaCountOf, rulesForRange } from '../../model/placement/rules.ts';
 import { tableOfBoundary } from '../../model/record-key.ts';
-import { isJoint, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
+import { isInJointConsensus, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import type { Advice, ClusterInfo } from './cluster-info.ts';
@@ -62,7 +62,7 @@ function whyNotMerge(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
 function whyNotInto(target: RegionRow, row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { id, peers } = target.region;
   if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
-  if (rulesFor(info.rules, target.region) !== rulesFor(info.rules, row.region))
+  if (rulesForRange(info.rules, target.region) !== rulesForRange(info.rules, row.region))
     return ['rest.other-rules', id];
   if (!info.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
   // Else the source would bring a replica to a store that is being emptied.
@@ -80,15 +80,15 @@ function tableOf({ region }: RegionRow): string {
 function whyUnfit(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { region } = row;
   if (info.busy(region.id)) return ['rest.busy', region.id];
-  if (isJoint(region)) return ['rest.joint-state', region.id];
+  if (isInJointConsensus(region)) return ['rest.joint-state', region.id];
   if (row.leaderStore === 0) return ['rest.no-leader', region.id];
   if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(info, storeId) !== 'up'))
     return ['rest.unhealthy', region.id];
-  const rules = rulesFor(info.rules, region);
+  const rules = rulesForRange(info.rules, region);
   const wanted = replicaCountOf(rules);
   if (rules.length > 0 && region.peers.length !== wanted)
     return ['rest.replicas', region.id, region.peers.length, wanted];
-  if (!isSatisfied(info.fit(row))) return ['rest.rules-unmet', region.id];
+  if (!areAllRulesSatisfied(info.fit(row))) return ['rest.rules-unmet', region.id];
   if (!region.peers.every(staysVoter)) return ['rest.learner', region.id];
   return info.flow(region.id).hotDegree > 0 ? ['rest.hot', region.id] : null;
 }

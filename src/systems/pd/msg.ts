@@ -4,7 +4,7 @@ import type { Labels } from '../../model/placement/labels.ts';
 import type { DiskSpec } from '../../model/placement/store-spec.ts';
 import type { Region, RegionEpoch } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { StepFailure } from '../../model/words/operators.ts';
+import type { OperatorStepFailure } from '../../model/words/operators.ts';
 import type { NoTimestampReason } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { RecoveryMessage } from './recovery-msg.ts';
@@ -125,7 +125,7 @@ export interface OperatorStepFailed extends Message {
   readonly kind: 'pd.operator-step-failed';
   readonly operator: number;
   readonly region: RegionId;
-  readonly reason: StepFailure;
+  readonly reason: OperatorStepFailure;
 }
 
 /** A leader asks for ids before it proposes a split. */

@@ -1,7 +1,7 @@
 import type { PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import { decodeRawKey, describeBoundary } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
-import { isJoint, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
+import { isInJointConsensus, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
 import type { RegionTable } from '../../model/region-table.ts';
 import type { CancelStatement, OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
@@ -107,9 +107,9 @@ export function refusal(
     case 'change-peer':
       return changePeerRefusal(region, step.change, step.store);
     case 'enter-joint':
-      return isJoint(region) ? ['no.stable-peers', regionId] : null;
+      return isInJointConsensus(region) ? ['no.stable-peers', regionId] : null;
     case 'leave-joint':
-      return isJoint(region) ? null : ['no.joint-state', regionId];
+      return isInJointConsensus(region) ? null : ['no.joint-state', regionId];
   }
 }
 
@@ -122,7 +122,8 @@ function mergeRefusal(source: Region, target: Region): RefusalStatement | null {
   if (source.id === target.id) return ['no.merge-into-itself', source.id];
   if (!rangesTouch(source, target) && !rangesTouch(target, source))
     return ['no.adjacent-regions', source.id, target.id];
-  if (isJoint(source) || isJoint(target)) return ['no.stable-peers', isJoint(source) ? source.id : target.id];
+  if (isInJointConsensus(source) || isInJointConsensus(target))
+    return ['no.stable-peers', isInJointConsensus(source) ? source.id : target.id];
   // PD moves the source's replicas to the target's stores first; learners are nothing to merge.
   const learner = [source, target].find(({ peers }) => !peers.every(staysVoter));
   return learner === undefined ? null : ['no.learners', learner.id];
@@ -168,7 +169,7 @@ export function progress(operator: Operator, table: RegionTable<RegionRow>): Pro
     case 'enter-joint':
       return hasEnteredJoint(region, step) ? FINISHED : unfinished(origin, region);
     case 'leave-joint':
-      return isJoint(region) ? RUNNING : FINISHED;
+      return isInJointConsensus(region) ? RUNNING : FINISHED;
   }
 }
 

@@ -1,7 +1,7 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { RegionFit } from '../../model/placement/fit.ts';
-import type { RuleList } from '../../model/placement/rules.ts';
+import type { RulesByKeyRange } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import { peerOnStore } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
@@ -176,7 +176,7 @@ export class Picture {
     return facts !== undefined && mayLead(this.rules(stores), region, facts);
   }
 
-  private rules(stores: ClusterInfo['stores']): RuleList {
+  private rules(stores: ClusterInfo['stores']): RulesByKeyRange {
     return rulesNow(this.placement, this.maxReplicas, (this.schedule.settings.maxReplicas ?? 0) > 0, stores);
   }
 

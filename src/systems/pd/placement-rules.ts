@@ -1,12 +1,12 @@
 import type { ZoneId } from '../../model/ids.ts';
-import type { Isolation, RuleList } from '../../model/placement/rules.ts';
+import type { Isolation, RulesByKeyRange } from '../../model/placement/rules.ts';
 import { defaultRule, isDefaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
 import type { StoreFacts } from './store-book.ts';
 
 /** Where a cluster's replicas are to be. Frozen. */
 export interface Placement {
   /** All rules; absent: PD makes the default rule. */
-  readonly rules?: RuleList | undefined;
+  readonly rules?: RulesByKeyRange | undefined;
   /** Of that default rule. */
   readonly isolation: Isolation;
   readonly leaderZone?: ZoneId | undefined;
@@ -20,7 +20,7 @@ export function rulesNow(
   maxReplicas: number,
   changed: boolean,
   stores: readonly StoreFacts[],
-): RuleList {
+): RulesByKeyRange {
   if (rules !== undefined)
     return !changed
       ? rules

@@ -1,6 +1,6 @@
 import type { PeerId, StoreId } from '../../model/ids.ts';
 import type { Peer, Region } from '../../model/region.ts';
-import { isJoint, peerOnStore, staysVoter } from '../../model/region.ts';
+import { isInJointConsensus, peerOnStore, staysVoter } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Order, Placed, Step } from './msg.ts';
 
@@ -30,7 +30,7 @@ export function orderRefusal(
   knows: (store: StoreId) => boolean,
 ): RefusalStatement | null {
   const id = region.id;
-  if (isJoint(region)) return ['no.stable-peers', id];
+  if (isInJointConsensus(region)) return ['no.stable-peers', id];
   const { arriving, leaving } = storesOfOrder(order);
   if (leaving !== null) {
     const peer = peerOnStore(region, leaving);

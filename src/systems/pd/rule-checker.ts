@@ -1,10 +1,10 @@
 import type { StoreId } from '../../model/ids.ts';
 import { storesToAdd, storesToImprove, storesToReplace } from '../../model/placement/choose.ts';
 import type { RegionFit, RuleFit } from '../../model/placement/fit.ts';
-import { isRuleSatisfied, mayReplace } from '../../model/placement/fit.ts';
-import { isSpecialUse, keepsIsolationLevel } from '../../model/placement/labels.ts';
+import { isRuleSatisfied, mayReplaceReplica } from '../../model/placement/fit.ts';
+import { isSpecialUseStore, keepsIsolationLevel } from '../../model/placement/labels.ts';
 import { ruleBoundsIn, ruleName } from '../../model/placement/rules.ts';
-import { isJoint, peerOnStore } from '../../model/region.ts';
+import { isInJointConsensus, peerOnStore } from '../../model/region.ts';
 import type { Advice, ClusterInfo, Member, Proposal } from './cluster-info.ts';
 import { canLead, isHealthy, isProposal, sizeOf, takesReplicas } from './cluster-info.ts';
 import type { Order } from './msg.ts';
@@ -32,7 +32,7 @@ interface Check {
 export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   const { region, leaderStore } = row;
   if (leaderStore === 0) return ['rest.no-leader', region.id];
-  if (isJoint(region)) return ['rest.joint-state', region.id];
+  if (isInJointConsensus(region)) return ['rest.joint-state', region.id];
   const splitKeys = ruleBoundsIn(info.rules, region);
   if (splitKeys.length > 0)
     return propose(row, { type: 'split', splitKeys }, ['operator.split-by-rule', region.id]);
@@ -42,7 +42,7 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
     (each) =>
       each.state !== 'down' &&
       !each.leaving &&
-      !isSpecialUse(each) &&
+      !isSpecialUseStore(each) &&
       peerOnStore(region, each.store) === null,
   );
   const full = others.filter(({ store }) => info.isLowOnSpace(store));
@@ -135,7 +135,10 @@ function checkOrphans(check: Check): Advice | null {
     .find(({ state, role }) => state !== 'up' && role !== 'learner');
   const spare = orphans.find(
     (each) =>
-      silent !== undefined && each.role === 'learner' && takesReplicas(each) && mayReplace(fit, silent, each),
+      silent !== undefined &&
+      each.role === 'learner' &&
+      takesReplicas(each) &&
+      mayReplaceReplica(fit, silent, each),
   );
   if (spare !== undefined && !spare.pending) return promote(row, spare);
   // One spare is enough (tikv/pd#4045), and a learner that leaves or is down is none.

@@ -1,4 +1,4 @@
-import type { Context, Work } from '../../sim/actor.ts';
+import type { Context, QueuedWork } from '../../sim/actor.ts';
 import { ForwardingContext } from '../../sim/forwarding-context.ts';
 import type { PdWork } from './disk.ts';
 import type { Election } from './election.ts';
@@ -12,7 +12,7 @@ export class SavingContext extends ForwardingContext {
     this.election = election;
   }
 
-  override write(work: Work, bytes: number): void {
+  override write(work: QueuedWork, bytes: number): void {
     this.election.save(work as PdWork, bytes, this.ctx);
   }
 }

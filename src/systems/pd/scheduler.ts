@@ -2,7 +2,7 @@ import type { PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import { PRIORITY, priorityOf } from '../../model/operator-priority.ts';
 import type { Priority } from '../../model/operator-priority.ts';
 import type { Region } from '../../model/region.ts';
-import { isJoint, sameEpoch } from '../../model/region.ts';
+import { isInJointConsensus, sameEpoch } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
@@ -212,7 +212,8 @@ export class Scheduler {
   /** Nobody sees to a Region in a joint state: get it out (PD's joint state checker). */
   private checkJoint(region: RegionId, world: SchedulerWorld, ctx: Context): void {
     const row = world.regions.table.byId(region);
-    if (!world.leavesJointStates || row === null || row.leaderStore === 0 || !isJoint(row.region)) return;
+    if (!world.leavesJointStates || row === null || row.leaderStore === 0 || !isInJointConsensus(row.region))
+      return;
     const id = ++this.lastId;
     ctx.sometimes('pd.joint-state-without-operator', true, region);
     const says = ['operator.leave-joint-state', region] as const;

@@ -1,6 +1,6 @@
 import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
-import { isSatisfied } from '../../model/placement/fit.ts';
+import { areAllRulesSatisfied } from '../../model/placement/fit.ts';
 import type { Region } from '../../model/region.ts';
 import { staysVoter } from '../../model/region.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
@@ -242,7 +242,7 @@ export class PdState {
     const info = picture.info(this.around(nowUs), nowUs);
     const needsRepair = (row: RegionRow): boolean =>
       row.region.peers.some(({ storeId }) => stateOf(info, storeId) === 'down') ||
-      (row.leaderStore !== 0 && !isSatisfied(info.fit(row)));
+      (row.leaderStore !== 0 && !areAllRulesSatisfied(info.fit(row)));
     return info.regions.some(
       (row) => touchesLeaving(info, row) || (picture.keepsReplicas && needsRepair(row)),
     );

@@ -1,11 +1,11 @@
 import { hash32 } from '../../base/hash.ts';
 import type { RecoveryEvent } from '../../model/events/recovery.ts';
-import { encodeRawKey, RAW_END } from '../../model/key.ts';
+import { encodeRawKey, RAW_KEYS_END } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { sizeOf } from '../../model/value.ts';
+import { simulatedSizeOf } from '../../model/value.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
 import type { RawScan, RawScanResponse, ScannedRow, Unrouted } from '../tikv/msg.ts';
@@ -45,7 +45,10 @@ export interface BrState {
 }
 
 export function brStart({ startKey, endKey }: BrOptions): BrState {
-  const range = { startKey: encodeRawKey(startKey), endKey: endKey === '' ? RAW_END : encodeRawKey(endKey) };
+  const range = {
+    startKey: encodeRawKey(startKey),
+    endKey: endKey === '' ? RAW_KEYS_END : encodeRawKey(endKey),
+  };
   return { meta: { ...range, backupTs: TS_ZERO, files: [] }, keys: 0, bytes: 0, sum: 0, clusterSum: null };
 }
 
@@ -110,7 +113,7 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
 }
 
 function bytesOfRows(rows: readonly ScannedRow[]): number {
-  return rows.reduce((bytes, { key, value }) => bytes + key.length + sizeOf(value), 0);
+  return rows.reduce((bytes, { key, value }) => bytes + key.length + simulatedSizeOf(value), 0);
 }
 
 /** The same in any order, and however the rows are divided into Regions. */

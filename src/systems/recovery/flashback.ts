@@ -1,4 +1,4 @@
-import { nameOfJob } from '../../model/catalogue.ts';
+import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -72,7 +72,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     jobs: readonly CommittedDdlJob[],
   ): ToolError | null {
     const job = jobs.find(({ ts }) => ts === primaryTs);
-    return job === undefined ? null : ['tool.job-under-way', ...nameOfJob(job), secondaryTs];
+    return job === undefined ? null : ['tool.job-under-way', ...ddlVerbAndTable(job), secondaryTs];
   }
 
   protected work(reply: Reply, context: CaptureContext): void {

@@ -1,4 +1,4 @@
-import type { ChangedRow } from '../../formats/row-change.ts';
+import type { KeyValueChange } from '../../formats/row-change.ts';
 import { withTableDefinition, rowChangeOf } from '../../formats/row-change.ts';
 import { idempotentStatement } from '../../formats/sql.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
@@ -7,14 +7,14 @@ import { TS_MAX } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** A change that takes another one back: the key holds `oldValue`, and shall hold `value`. Null: no row. */
-export type Inverse = Required<Pick<ChangedRow, 'key' | 'value' | 'oldValue' | 'ts'>>;
+export type Inverse = Required<Pick<KeyValueChange, 'key' | 'value' | 'oldValue' | 'ts'>>;
 
 /**
  * The transactions that take `changes` back, which are in the order of their commits. None where these cancel each other out.
  * Collapsed, each writes at most `batch` keys.
  */
 export function inversesOf(
-  changes: readonly ChangedRow[],
+  changes: readonly KeyValueChange[],
   mode: UndoMode,
   batch: number,
 ): readonly (readonly Inverse[])[] {

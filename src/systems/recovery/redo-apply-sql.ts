@@ -1,8 +1,8 @@
 import type { RedoRow } from '../../formats/redo-log.ts';
 import { withTableDefinition, rowChangeOf } from '../../formats/row-change.ts';
 import type { RowChange } from '../../formats/row-change.ts';
-import { statementsOf } from '../../formats/sql.ts';
-import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import { sqlStatementsForTxns } from '../../formats/sql.ts';
+import { ACCOUNTS_ONLY_HISTORY } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -48,7 +48,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
   protected override write(batch: readonly RedoRow[], context: CaptureContext): void {
     const { database, rules } = this.options;
     const safeMode = ruleOn(rules, 'R-REDO-SAFE-MODE');
-    const statements = statementsOf(txnsOf(batch), { ...database, safeMode }, TS_ZERO);
+    const statements = sqlStatementsForTxns(txnsOf(batch), { ...database, safeMode }, TS_ZERO);
     const changes = batch.map(({ key, commitTs: ts }) => ({ key, ts }));
     const content = { changefeed: this.changefeed, statements, changes };
     this.request = databaseRequest(database);
@@ -99,7 +99,8 @@ function txnsOf(batch: readonly RedoRow[]) {
   const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();
   for (const { key, value, commitTs, table, inserted, oldValue = inserted ? null : value } of batch) {
     const logged = { key, value, oldValue, ts: commitTs };
-    const row = table === undefined ? withTableDefinition(logged, ACCOUNTS_ONLY) : { ...logged, table };
+    const row =
+      table === undefined ? withTableDefinition(logged, ACCOUNTS_ONLY_HISTORY) : { ...logged, table };
     const change = row && rowChangeOf(row);
     if (change === null) continue;
     const name = `${commitTs} ${change.tableId}`;

@@ -3,7 +3,7 @@ import {
   changefeedOfFolder,
   isDdlFile,
   isMetaFile,
-  maxTsOf,
+  maxCommitTsOfFile,
   mergeMeta,
   readDdlJob,
   readMeta,
@@ -13,7 +13,7 @@ import { changefeedDdlFields, encodeJob } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { jobKey } from '../../model/record-key.ts';
+import { ddlJobKey } from '../../model/record-key.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
@@ -104,13 +104,13 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     if (metaFiles.length === 0) {
       const limit = ruleOn(rules, 'R-REDO-APPLY-ALL') ? TS_MAX : meta.resolvedTs;
       const logFiles = this.state.logFiles.filter((path) => {
-        const newest = maxTsOf(path) ?? TS_ZERO;
+        const newest = maxCommitTsOfFile(path) ?? TS_ZERO;
         if (isDdlFile(path)) return newest >= meta.checkpointTs && newest <= meta.resolvedTs;
         return newest > meta.checkpointTs && newest <= limit;
       });
       const ddl = logFiles.find(isDdlFile);
       if (drill && ddl !== undefined) {
-        this.giveUp('refused', ['tool.drill-ddl', maxTsOf(ddl) ?? TS_ZERO], context);
+        this.giveUp('refused', ['tool.drill-ddl', maxCommitTsOfFile(ddl) ?? TS_ZERO], context);
         return;
       }
       this.update({ logFiles });
@@ -186,7 +186,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
   protected execute(job: CommittedDdlJob, context: CaptureContext): void {
     this.transact(
       [],
-      [{ op: 'put', key: jobKey(job.version), value: encodeJob(job), sourceTs: job.ts }],
+      [{ op: 'put', key: ddlJobKey(job.version), value: encodeJob(job), sourceTs: job.ts }],
       context,
     );
   }

@@ -3,7 +3,7 @@ import type { RecoveryEvent } from '../../model/events/recovery.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { rangeContains } from '../../model/region.ts';
-import { sizeOf } from '../../model/value.ts';
+import { simulatedSizeOf } from '../../model/value.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import { REQUEST_BYTES } from '../ticdc/redo/store.ts';
 import type { RawPair, RawWrite, Unrouted } from '../tikv/msg.ts';
@@ -115,7 +115,7 @@ export class Restore extends Br<BrOptions, RestoreState> {
         sourceTs,
         ...(expireS === 0 ? {} : { ttlS: Math.max(1, expireS - nowS(context)) }),
       });
-      bytes += key.length + sizeOf(value);
+      bytes += key.length + simulatedSizeOf(value);
     }
     this.update({ sent: pairs.length });
     const body: Unrouted<RawWrite> = { kind: 'raw.write', pairs };

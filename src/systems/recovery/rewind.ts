@@ -1,7 +1,7 @@
 import { decodeJob } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { jobKey } from '../../model/record-key.ts';
+import { ddlJobKey } from '../../model/record-key.ts';
 import { FLASHBACK_SYNCPOINTS_MAX, readSyncpoint } from '../../model/recovery.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
@@ -90,7 +90,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     else {
       this.state = { ...this.state, step: 'rows' };
       const newest = readIndexRow(reply.values[0] ?? null).slice(-FLASHBACK_SYNCPOINTS_MAX);
-      const jobs = Array.from({ length: schemaVersion }, (_, i) => jobKey(i + 1));
+      const jobs = Array.from({ length: schemaVersion }, (_, i) => ddlJobKey(i + 1));
       this.transact([...jobs, ...newest.map((ms) => pointKey(changefeed, ms))], [], context);
     }
   }

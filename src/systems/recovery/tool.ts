@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import type { RawDelays, RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawKvDelays, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { RecoveryEvent } from '../../model/events/recovery.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { RecoveryPhase, RecoveryToolName } from '../../model/recovery.ts';
@@ -31,7 +31,7 @@ export interface ToolOptions {
   readonly config: SystemConfig;
   readonly rules: RuleSet;
   /** Absent: for all spans. */
-  readonly safeIntervalFor?: RawDelays['safeIntervalFor'] | undefined;
+  readonly safeIntervalFor?: RawKvDelays['safeIntervalFor'] | undefined;
 }
 
 /** The answer to what a tool asked last. */

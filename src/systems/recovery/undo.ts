@@ -1,4 +1,4 @@
-import { nameOfJob } from '../../model/catalogue.ts';
+import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { UndoRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -117,7 +117,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   /** The proposal has no inverse of a schema change. One with the commit ts of the syncpoint may have been executed after it. */
   protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly CommittedDdlJob[]): ToolError | null {
     const job = jobs.find(({ ts }) => ts >= primaryTs);
-    return job === undefined ? null : ['tool.no-inverse', ...nameOfJob(job), job.ts, primaryTs];
+    return job === undefined ? null : ['tool.no-inverse', ...ddlVerbAndTable(job), job.ts, primaryTs];
   }
 
   protected work(reply: Reply, context: CaptureContext): void {

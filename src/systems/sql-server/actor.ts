@@ -1,15 +1,15 @@
 import { must, unreachable } from '../../base/assert.ts';
 import { hash32 } from '../../base/hash.ts';
 import { SharedLog } from '../../base/shared-log.ts';
-import { createStatements, ddlStatement } from '../../formats/ddl.ts';
+import { createSchemaStatements, ddlStatement } from '../../formats/ddl.ts';
 import type { SqlRow } from '../../formats/sql.ts';
-import { changefeedDdlFields, nameOfJob } from '../../model/catalogue.ts';
-import type { SqlTableRow, TargetPart } from '../../model/frame.ts';
+import { changefeedDdlFields, ddlVerbAndTable } from '../../model/catalogue.ts';
+import type { SqlTableRow, SinkTargetPart } from '../../model/frame.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { injectedWriteError } from '../../sim/refusal.ts';
 import { enqueued, nextToGrant, rowsOf } from './locks.ts';
 import type { LockQueue, RowLocks } from './locks.ts';
@@ -42,7 +42,7 @@ interface LockTimeout extends Timer {
   readonly id: number;
 }
 
-interface Commit extends Work {
+interface Commit extends QueuedWork {
   readonly kind: 'sql.commit';
   readonly from: ProcessId;
   readonly request: ExecuteTxn;
@@ -50,7 +50,7 @@ interface Commit extends Work {
 }
 
 /** A step of the first schema change of a table is over: as a timer its work, as a write its commit. */
-interface Step extends Timer, Work {
+interface Step extends Timer, QueuedWork {
   readonly kind: 'sql.step';
   readonly table: string;
 }
@@ -92,7 +92,7 @@ export class SqlServerActor implements Actor {
 
   /** `initial`: the tables that it begins with, empty. */
   constructor(
-    readonly initial: readonly Table[] = [ACCOUNTS],
+    readonly initial: readonly Table[] = [ACCOUNTS_TABLE],
     private readonly tidb = false,
   ) {
     this.tables = new Map(initial.map((table) => [table.name, emptyTable(table)]));
@@ -137,7 +137,7 @@ export class SqlServerActor implements Actor {
     else ctx.write(step, job.request.bytes);
   }
 
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     const done = work as Commit | Step;
     if (done.kind === 'sql.commit') {
       answer(done.from, done.request, { error: this.commit(done, ctx) }, ctx);
@@ -174,7 +174,7 @@ export class SqlServerActor implements Actor {
     const missing = tables.filter(({ name }) => !this.tables.has(name));
     if (missing.length === 0) return;
     this.tables = new Map([...this.tables, ...missing.map((each) => [each.name, emptyTable(each)] as const)]);
-    for (const statement of createStatements(missing)) this.keep([statement], { isDdl: true });
+    for (const statement of createSchemaStatements(missing)) this.keep([statement], { isDdl: true });
   }
 
   /** Every transaction that took effect, in order. */
@@ -196,7 +196,7 @@ export class SqlServerActor implements Actor {
     }));
   }
 
-  parts(): readonly TargetPart[] {
+  parts(): readonly SinkTargetPart[] {
     return [...this.tables]
       .filter(([, { rows }]) => rows.size > 0)
       .map(([name, { rows }]) => ({ name, count: rows.size, upToTs: TS_ZERO }));
@@ -373,7 +373,7 @@ export class SqlServerActor implements Actor {
 }
 
 function tableOf({ request }: Job): string {
-  return nameOfJob(request.job)[1];
+  return ddlVerbAndTable(request.job)[1];
 }
 
 function answer(to: ProcessId, { id }: SqlRequest, says: Partial<ExecuteTxnResponse>, ctx: Context): void {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Result } from '../../base/result.ts';
 import { digestOfRows, evaluateQuery } from '../../checks/streaming/oracle.ts';
-import { defineView, planOf } from '../../model/streaming/plan.ts';
+import { defineView, planSelect } from '../../model/streaming/plan.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import type { Row } from '../../model/streaming/spec.ts';
 import { parseSelect } from '../../model/streaming/sql.ts';
@@ -37,7 +37,7 @@ test.each([
   'SELECT b.balance FROM t a JOIN t b ON a.note = b.note',
 ])('%s, kept up to date, equals the query over the whole table', (sql) => {
   const select = valueOf(parseSelect(sql, 'bank'));
-  const plan = valueOf(planOf(select, [TABLE]));
+  const plan = valueOf(planSelect(select, [TABLE]));
   const holds = fc.property(upserts, (steps) => {
     const table = new Map<number, Row>();
     const operators = new Operators(plan);

@@ -1,4 +1,4 @@
-import { databaseOf } from '../../model/streaming/spec.ts';
+import { databaseOfView } from '../../model/streaming/spec.ts';
 import type { CommitScope, ViewName } from '../../model/streaming/spec.ts';
 import { upstreamsOf } from './version.ts';
 import type { StoredView, Version } from './version.ts';
@@ -17,7 +17,7 @@ export function groupsOf(views: readonly StoredView[], scope: CommitScope): Stor
 function belongTogether(earlier: StoredView, view: StoredView, scope: CommitScope): boolean {
   if (scope === 'global' || scope === 'view') return scope === 'global';
   return (
-    databaseOf(earlier.name) === databaseOf(view.name) &&
+    databaseOfView(earlier.name) === databaseOfView(view.name) &&
     (scope === 'database' || view.plan.inputs.includes(earlier.name))
   );
 }
@@ -25,7 +25,7 @@ function belongTogether(earlier: StoredView, view: StoredView, scope: CommitScop
 /** An epoch means the same cut in both. Else the reader takes what is committed, and nobody waits for it. */
 export function isTied(upstream: StoredView, reader: StoredView, { params }: Version): boolean {
   if (reader.lost.includes(upstream.name)) return false;
-  return params.scope === 'global' || databaseOf(upstream.name) === databaseOf(reader.name);
+  return params.scope === 'global' || databaseOfView(upstream.name) === databaseOfView(reader.name);
 }
 
 export function tiedUpstreams(view: StoredView, version: Version): StoredView[] {

@@ -1,8 +1,8 @@
-import { copyOf } from '../../base/copy.ts';
+import { deepCopyState } from '../../base/copy.ts';
 import type { RuleSet } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
-import type { Context, Work } from '../../sim/actor.ts';
+import type { Context, QueuedWork } from '../../sim/actor.ts';
 
 /** What every process of a cluster is started with. */
 export interface Env {
@@ -15,7 +15,7 @@ export interface Env {
 export abstract class StreamServer {
   constructor(readonly env: Env) {}
 
-  written(_work: Work, _ctx: Context): void {
+  written(_work: QueuedWork, _ctx: Context): void {
     // Only meta has a disk.
   }
 
@@ -24,6 +24,6 @@ export abstract class StreamServer {
   }
 
   clone(): this {
-    return copyOf(this);
+    return deepCopyState(this);
   }
 }

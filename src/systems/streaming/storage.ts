@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { storageOf } from '../../model/streaming/spec.ts';
+import { storageProcessOf } from '../../model/streaming/spec.ts';
 import type { Epoch, FeedPosition, StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Context } from '../../sim/actor.ts';
@@ -113,12 +113,12 @@ export class StorageClient {
     if (attempt === undefined) return;
     if (attempt.sent) return this.retry(attempt, ctx);
     this.requests.set(timer.id, { ...attempt, sent: true });
-    ctx.send(storageOf(this.spec.id), attempt.request);
+    ctx.send(storageProcessOf(this.spec.id), attempt.request);
     ctx.setTimer(ATTEMPT_US, timer);
   }
 
   disconnected(peer: ProcessId, ctx: Context): void {
-    if (peer !== storageOf(this.spec.id)) return;
+    if (peer !== storageProcessOf(this.spec.id)) return;
     for (const attempt of [...this.requests.values()]) if (attempt.sent) this.retry(attempt, ctx);
   }
 

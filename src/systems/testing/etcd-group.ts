@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { World } from '../../sim/world.ts';
 import { EtcdMember } from '../etcd/member.ts';
 import { EtcdMembers } from '../etcd/msg.ts';
@@ -26,7 +26,7 @@ class MemberHost implements Actor {
   timer(_timer: Timer, ctx: Context): void {
     this.member.timer(ctx);
   }
-  written(work: Work, ctx: Context): void {
+  written(work: QueuedWork, ctx: Context): void {
     this.member.written(work, ctx);
   }
   worked(): void {}

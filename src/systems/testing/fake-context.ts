@@ -1,9 +1,9 @@
 import { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { RequestEvent } from '../../model/request.ts';
-import { type LimitId, limitIn, type LoweredLimits } from '../../model/server-limits.ts';
+import { type LimitId, serverLimitValue, type LoweredLimits } from '../../model/server-limits.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
-import type { Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 
 /**
  * A {@link Context} for tests of one actor without a world: it records every effect, and time stands still
@@ -17,10 +17,10 @@ export class FakeContext implements Context {
   limits: LoweredLimits = {};
   readonly sent: { readonly to: ProcessId; readonly message: Message }[] = [];
   readonly timers: { readonly atUs: number; readonly timer: Timer }[] = [];
-  readonly writes: { readonly work: Work; readonly bytes: number }[] = [];
+  readonly writes: { readonly work: QueuedWork; readonly bytes: number }[] = [];
   readonly queued: {
     readonly lane: string;
-    readonly work: Work;
+    readonly work: QueuedWork;
     readonly costUs: number;
     readonly tag: string;
   }[] = [];
@@ -59,11 +59,11 @@ export class FakeContext implements Context {
     this.timers.push({ atUs: this.nowUs + delayUs, timer });
   }
 
-  write(work: Work, bytes: number): void {
+  write(work: QueuedWork, bytes: number): void {
     this.writes.push({ work, bytes });
   }
 
-  enqueue(lane: string, work: Work, costUs: number, tag = ''): void {
+  enqueue(lane: string, work: QueuedWork, costUs: number, tag = ''): void {
     this.queued.push({ lane, work, costUs, tag });
   }
 
@@ -76,7 +76,7 @@ export class FakeContext implements Context {
   }
 
   limit(id: LimitId): number {
-    return limitIn(this.limits, id);
+    return serverLimitValue(this.limits, id);
   }
 
   reaches(id: LimitId, count: number): boolean {
@@ -96,7 +96,7 @@ export class FakeContext implements Context {
     return taken.map((entry) => entry.message);
   }
 
-  takeWrites(): Work[] {
+  takeWrites(): QueuedWork[] {
     return this.writes.splice(0).map((entry) => entry.work);
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PdSchedulerName } from '../../model/config.ts';
-import { isJoint } from '../../model/region.ts';
+import { isInJointConsensus } from '../../model/region.ts';
 import type { PdActor } from '../pd/index.ts';
 import type { RemoveOperator, SwitchScheduler } from '../pd/msg.ts';
 import { counter, TEST_CONFIG } from './mini-cluster.ts';
@@ -114,7 +114,7 @@ describe('balance-region', () => {
     expect(
       pd(c)
         .state.regions()
-        .some((route) => isJoint(route.region)),
+        .some((route) => isInJointConsensus(route.region)),
     ).toBe(false);
     expect(c.count('workload.finished')).toBe(1);
   });

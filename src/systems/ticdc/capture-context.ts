@@ -1,5 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
-import type { RawDelays, RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawKvDelays, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { Context } from '../../sim/actor.ts';
@@ -19,7 +19,7 @@ export interface Env {
   readonly config: SystemConfig;
   readonly rules: RuleSet;
   /** Absent: for all spans. */
-  readonly safeIntervalFor?: RawDelays['safeIntervalFor'] | undefined;
+  readonly safeIntervalFor?: RawKvDelays['safeIntervalFor'] | undefined;
   /** The tables that the run began with; absent where schemas never change. */
   readonly tables?: readonly Table[] | undefined;
 }

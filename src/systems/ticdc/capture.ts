@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { EtcdMembers } from '../etcd/msg.ts';
 import type { EtcdResponse, EtcdWatchEvents } from '../etcd/msg.ts';
 import { PdMembers } from '../pd/msg.ts';
@@ -175,9 +175,9 @@ export class CaptureActor implements Actor {
     }
   }
 
-  written(_work: Work, _ctx: Context): void {}
+  written(_work: QueuedWork, _ctx: Context): void {}
 
-  worked(_lane: string, _work: Work, _ctx: Context): void {}
+  worked(_lane: string, _work: QueuedWork, _ctx: Context): void {}
 
   disconnected(peer: ProcessId, ctx: Context): void {
     const context = this.context(ctx);

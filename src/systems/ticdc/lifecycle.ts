@@ -1,4 +1,4 @@
-import { alreadyHas } from '../../base/already-has.ts';
+import { isNoOpChange } from '../../base/already-has.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { GcManager } from './gc-manager.ts';
@@ -131,7 +131,7 @@ export class Lifecycle {
     if (change === undefined) return null;
     this.updates.delete(spec.id);
     // The operator repeats an order until etcd shows it.
-    if (alreadyHas(spec, change)) return null;
+    if (isNoOpChange(spec, change)) return null;
     // A barrier beyond the checkpoint says nothing of the tables that a new filter adds.
     const isStale = change.filter !== undefined && reached.barrier !== reached.checkpoint;
     return {

@@ -1,4 +1,4 @@
-import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_HISTORY } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
@@ -40,7 +40,7 @@ export interface Schemas {
   readonly barrier: Ts;
 }
 
-const UNCHANGING: Schemas = { catalogue: ACCOUNTS_ONLY, resolved: TS_MAX, barrier: TS_MAX };
+const UNCHANGING: Schemas = { catalogue: ACCOUNTS_ONLY_HISTORY, resolved: TS_MAX, barrier: TS_MAX };
 
 /**
  * One span's pipeline on one capture:

@@ -1,6 +1,6 @@
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { KeyRange, RegionEpoch } from '../../model/region.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { Message } from '../../sim/actor.ts';
 import { BACKOFFS } from './backoff.ts';
 import type { Backoff } from './backoff.ts';
@@ -35,7 +35,7 @@ export interface Answer extends Message {
   readonly request: number;
   readonly call: number;
   /** It will never be carried out. */
-  readonly never?: Failure;
+  readonly never?: ClientFailure;
 }
 
 /**

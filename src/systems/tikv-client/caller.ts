@@ -2,7 +2,7 @@ import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { Answer, Call } from './call.ts';
 import type { ClientTimer } from './client.ts';
@@ -36,14 +36,14 @@ export interface ClientHost {
   /** True when a second attempt would be another operation. */
   onceOnly(caller: Caller): boolean;
   onAnswered(call: Call, answer: Answer, ctx: Context): void;
-  onGaveUp(call: Call, error: Failure, ctx: Context): void;
+  onGaveUp(call: Call, error: ClientFailure, ctx: Context): void;
   /** The keys of the call are not in one Region: it ended without being sent. `range` is that of its first key. */
   onScattered(call: Call, range: KeyRange, ctx: Context): void;
   onTs(caller: number, ts: Ts, ctx: Context): void;
   /** PD had no timestamp before the caller's deadline. */
   onNoTs(caller: number, ctx: Context): void;
   /** An attempt failed and another follows. */
-  onRetry(call: Call, error: Failure, ctx: Context): void;
+  onRetry(call: Call, error: ClientFailure, ctx: Context): void;
   /** Hands `timer` back to the client after `us`. */
   wake(us: number, timer: ClientTimer, ctx: Context): void;
   /** Where the next attempt goes, and with which `fields` in its message; null when no replica is left to try. Absent: to `leader`. */

@@ -5,7 +5,7 @@ import type { ScanRegionsResponse } from '../pd/msg.ts';
 import { FakeContext } from '../testing/fake-context.ts';
 import type { Caller, ClientHost } from './caller.ts';
 import { Calls } from './calls.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 
 const REGION: Region = {
   id: 1,
@@ -29,7 +29,7 @@ function twoCalls(deadlineUs: number) {
   const ctx = new FakeContext('client-1');
   const calls = new Calls();
   const slot: Caller = { index: 0, request: 1, deadlineUs, undetermined: false, calls: [] };
-  const gaveUp: Failure[] = [];
+  const gaveUp: ClientFailure[] = [];
   let lastId = 0;
   const owner: ClientHost = {
     process: 'client-1',

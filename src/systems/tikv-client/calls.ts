@@ -3,7 +3,7 @@ import { InFlightMap } from '../../base/in-flight.ts';
 import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { RegionError } from '../tikv/msg.ts';
@@ -238,7 +238,7 @@ export class Calls {
     return store === null ? null : { ...choice, store };
   }
 
-  private onFailedRpc(call: Call, error: Failure, host: ClientHost, ctx: Context): void {
+  private onFailedRpc(call: Call, error: ClientFailure, host: ClientHost, ctx: Context): void {
     refundWait(call, host, ctx);
     this.stores.onSilent(call.store, error[0] === 'failure.timed-out' ? host.client.rpcTimeoutUs : 0, ctx);
     this.onUndetermined(call, error, onRpcFailed(call, this.routes), host, ctx);
@@ -247,7 +247,7 @@ export class Calls {
   /** The attempt is over, and may have been carried out. */
   private onUndetermined(
     call: Call,
-    error: Failure,
+    error: ClientFailure,
     backoff: Backoff | null,
     host: ClientHost,
     ctx: Context,
@@ -263,7 +263,13 @@ export class Calls {
     else this.retry(call, error, backoff, host, ctx);
   }
 
-  private retry(call: Call, error: Failure, backoff: Backoff | null, host: ClientHost, ctx: Context): void {
+  private retry(
+    call: Call,
+    error: ClientFailure,
+    backoff: Backoff | null,
+    host: ClientHost,
+    ctx: Context,
+  ): void {
     call.attempts++;
     host.onRetry(call, error, ctx);
     if (backoff === null) {
@@ -284,7 +290,7 @@ export class Calls {
     host.wake(waitUs, timer, ctx);
   }
 
-  private giveUp(call: Call, error: Failure, host: ClientHost, ctx: Context): void {
+  private giveUp(call: Call, error: ClientFailure, host: ClientHost, ctx: Context): void {
     this.close(call, host);
     host.onGaveUp(call, error, ctx);
   }

@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { KvGet } from '../tikv/msg.ts';
 
 /** Which replica a read asks next (client-go: internal/locate/replica_selector.go, nextForReplicaReadMixed). */
@@ -20,7 +20,7 @@ export interface Attempt {
   readonly store: StoreId;
   readonly mode: NonNullable<KvGet['mode']>;
   /** What came of it, once that is known. */
-  readonly failure?: Failure;
+  readonly failure?: ClientFailure;
 }
 
 /** Each counts for more than all below it together. */

@@ -1,5 +1,5 @@
 import { sameEpoch } from '../../model/region.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { RegionError } from '../tikv/msg.ts';
 import type { Backoff } from './backoff.ts';
 import type { Call } from './call.ts';
@@ -77,7 +77,7 @@ function tryElsewhere(call: Call, before: number, routes: Routes): void {
 }
 
 /** A Region error in full, for a person. */
-export function failureOf(error: RegionError): Failure {
+export function failureOf(error: RegionError): ClientFailure {
   switch (error.type) {
     case 'NotLeader':
       return ['failure.not-leader', error.region, error.leaderStore];

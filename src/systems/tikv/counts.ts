@@ -1,5 +1,5 @@
 import type { StoreId } from '../../model/ids.ts';
-import { isJoint, isVoter, staysVoter } from '../../model/region.ts';
+import { isInJointConsensus, isVoter, staysVoter } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { VoterAnswer, QuorumRoundRow } from '../../model/waits.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
@@ -61,7 +61,7 @@ function rowOf(s: Store, { region, raft }: Peer, count: Count): QuorumRoundRow {
 function votersOf(region: Region): StoreId[][] {
   const incoming = region.peers.filter(staysVoter);
   const outgoing = region.peers.filter(({ role }) => role === 'voter' || role === 'demoting');
-  return (isJoint(region) ? [outgoing, incoming] : [incoming]).map((half) =>
+  return (isInJointConsensus(region) ? [outgoing, incoming] : [incoming]).map((half) =>
     half.map(({ storeId }) => storeId),
   );
 }

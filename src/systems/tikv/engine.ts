@@ -2,7 +2,7 @@ import type { StringPool } from '../../base/string-pool.ts';
 import { decodeRawValue, decodeTsSuffix, expiryOfRawValue, stripTs } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
-import { sizeOf } from '../../model/value.ts';
+import { simulatedSizeOf } from '../../model/value.ts';
 import type { ColumnFamily } from './txn-records.ts';
 import type { KvSnapshot } from './raftstore/observers.ts';
 import { VersionedTree } from './versioned-tree.ts';
@@ -154,7 +154,7 @@ export class KvEngine {
       from.scanCf(cf, range.startKey, range.endKey, (key, value) => {
         tree.set(key, value);
         entries++;
-        bytes += key.length + sizeOf(value);
+        bytes += key.length + simulatedSizeOf(value);
         return true;
       });
     }

@@ -1,8 +1,8 @@
-import { sizeOf } from '../../model/value.ts';
+import { simulatedSizeOf } from '../../model/value.ts';
 import type { Context } from '../../sim/actor.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Failure } from '../../model/words/clients.ts';
+import type { ClientFailure } from '../../model/words/clients.ts';
 import type { Caller, RawGetResponse, RawWriteResponse, RegionError } from './msg.ts';
 import type { Peer } from './raftstore/peer.ts';
 
@@ -31,7 +31,7 @@ export function answerGet(
   const value = found?.value ?? null;
   const response: RawGetResponse = {
     kind: 'raw.get-response',
-    bytes: 32 + sizeOf(value),
+    bytes: 32 + simulatedSizeOf(value),
     request: to.request,
     call: to.call,
     value,
@@ -48,7 +48,7 @@ export const NEVER_BYTES = 96;
 export function answerNever(
   kind: 'raw.write-response' | 'raw.get-response' | 'raw.cas-response',
   to: Caller,
-  never: Failure,
+  never: ClientFailure,
   ctx: Context,
 ): void {
   const { request, call } = to;

@@ -9,7 +9,7 @@ import {
 import type { KeyRange } from '../../model/region.ts';
 import { minTs, TS_MAX } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { sizeOf } from '../../model/value.ts';
+import { simulatedSizeOf } from '../../model/value.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { GetGcSafePoint } from '../pd/msg.ts';
 import type { KvEngine } from './engine.ts';
@@ -103,7 +103,11 @@ function rawGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts, wallMs: nu
     lastKey = key;
     const dead = decodeRawValue(storageValue) === null || expired(expiryOfRawValue(storageValue), wallMs);
     if (decodeTsSuffix(storageKey) < safePoint && (!newest || dead))
-      garbage.push({ cf: 'default', key: storageKey, bytes: storageKey.length + sizeOf(storageValue) });
+      garbage.push({
+        cf: 'default',
+        key: storageKey,
+        bytes: storageKey.length + simulatedSizeOf(storageValue),
+      });
     return true;
   });
   return garbage;
@@ -137,7 +141,7 @@ function txnGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts): Garbage[]
     if (record.type !== 'put' || record.shortValue !== null) return true;
     const key = versionKey(encodedKey, record.startTs);
     const value = engine.getCf('default', key);
-    if (value !== null) garbage.push({ cf: 'default', key, bytes: key.length + sizeOf(value) });
+    if (value !== null) garbage.push({ cf: 'default', key, bytes: key.length + simulatedSizeOf(value) });
     return true;
   });
   return garbage;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createChecks } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';
-import { isJoint } from '../../model/region.ts';
+import { isInJointConsensus } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { EventOf } from '../../model/trace.ts';
 import { counter, MiniCluster, TEST_CONFIG } from '../testing/mini-cluster.ts';
@@ -144,7 +144,7 @@ describe('the members of a Region', () => {
     c.world.external(() => c.world.kill('store-3'));
     c.world.external(() => c.world.restart('store-3'));
     const region = c.regionOn(3, 1);
-    expect(region !== null && isJoint(region)).toBe(true);
+    expect(region !== null && isInJointConsensus(region)).toBe(true);
     expect(c.store(3).detail(1, 1, 0, c.world.now)?.status.config).toMatchObject({
       outgoing: [1, 2, 3],
       learnersNext: [2],

@@ -1,7 +1,7 @@
 import type { CaptureId, ChangefeedId, PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region, RegionEpoch } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { BusyReason, Failure } from '../../model/words/clients.ts';
+import type { BusyReason, ClientFailure } from '../../model/words/clients.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { TxnMessage } from './txn/msg.ts';
@@ -218,7 +218,7 @@ export interface RawWriteResponse extends Message {
   readonly ts: Ts;
   readonly error: RegionError | null;
   /** It will never be carried out, wherever it is sent; absent: it may be. */
-  readonly never?: Failure;
+  readonly never?: ClientFailure;
 }
 
 export interface RawGet extends Message {
@@ -238,7 +238,7 @@ export interface RawGetResponse extends Message {
   readonly ts: Ts;
   readonly error: RegionError | null;
   /** It will never be carried out, wherever it is sent; absent: it may be. */
-  readonly never?: Failure;
+  readonly never?: ClientFailure;
 }
 
 /** Several keys of one Region, read at one moment. */
@@ -258,7 +258,7 @@ export interface RawBatchGetResponse extends Message {
   /** One for each key asked for, in that order. */
   readonly found: readonly RawFound[];
   readonly error: RegionError | null;
-  readonly never?: Failure;
+  readonly never?: ClientFailure;
 }
 
 /** `value` null: absent; `ts` then is that of the tombstone or of the version that expired, or TS_ZERO. */
@@ -296,7 +296,7 @@ export interface RawScanResponse extends Message {
   /** Why the flush before a backup failed. There are no rows then. */
   readonly flushError?: BusyReason;
   readonly error: RegionError | null;
-  readonly never?: Failure;
+  readonly never?: ClientFailure;
 }
 
 export interface ScannedRow {
@@ -330,7 +330,7 @@ export interface RawCasResponse extends Message {
   readonly ts: Ts;
   readonly error: RegionError | null;
   /** It will never be carried out, wherever it is sent; absent: it may be. */
-  readonly never?: Failure;
+  readonly never?: ClientFailure;
 }
 
 /* ---- change data: the event feed ------------------------------------------------------------------------ */

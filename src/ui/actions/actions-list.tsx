@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import { isZone, messageOf } from '../base/refs.ts';
+import { isZoneRef, messageOfRef } from '../base/refs.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
-import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
+import { isButtonDisabled, nameOfVerb } from '../narration/verbs.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { offersFor } from '../offers/offers.ts';
-import { isRedundant } from '../offers/redundant.ts';
+import { isRedundantAction } from '../offers/redundant.ts';
 import { describeEntity } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
@@ -15,9 +15,9 @@ import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { OfferGroups } from './offer-groups.tsx';
-import { OfferItems } from './offer-items.tsx';
-import { clientVerbsIn, takeVerb } from './take-verb.ts';
+import { GroupedOfferMenuItems } from './offer-groups.tsx';
+import { OfferMenuItems } from './offer-items.tsx';
+import { clientMenuVerbs, runVerbButtonAction } from './take-verb.ts';
 
 const GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
 /** A narrower window may have no room for the menu on either side of the pointer. */
@@ -41,14 +41,15 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
   // The menu keeps its target and its frame while the run plays on.
   const [target] = useState(wanted);
   const [frame] = useState(() => frameWithMessage(store.getState(), target));
-  const verbs = given ?? (target === CLIENT_REF ? clientVerbsIn(store.getState()) : []);
+  const verbs = given ?? (target === CLIENT_REF ? clientMenuVerbs(store.getState()) : []);
   const named = useRealIds();
   if (frame === null) return null;
   const offers = offersFor(frame, target).toSorted(
     (a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group),
   );
   const name = named(describeEntity(frame, target)?.name ?? '');
-  const isGrouped = verbs.length + offers.filter((offer) => !isRedundant(offer, frame)).length > LISTED_MAX;
+  const isGrouped =
+    verbs.length + offers.filter((offer) => !isRedundantAction(offer, frame)).length > LISTED_MAX;
   return (
     <Menu
       label={say.menu.title(name)}
@@ -65,8 +66,8 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
           data-more-verb={verb.id}
           data-action={JSON.stringify(verb.action)}
           title={verb.action === null ? verb.why : undefined}
-          disabled={isDisabled(verb)}
-          onSelect={() => void takeVerb(controller, verb.id)}
+          disabled={isButtonDisabled(verb)}
+          onSelect={() => void runVerbButtonAction(controller, verb.id)}
         >
           {nameOfVerb(verb)}
           <small className="text-2xs text-ink-3">{verb.action === null ? verb.why : verb.target}</small>
@@ -76,11 +77,11 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
       <MenuLabel className="menu-subject px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">
         {name}
       </MenuLabel>
-      {!isZone(target) && (
+      {!isZoneRef(target) && (
         <MenuItem
           className="menu-item"
           onSelect={() => {
-            seekToMessageFlight(controller, messageOf(target));
+            seekToMessageFlight(controller, messageOfRef(target));
             controller.select(target);
             showTool(controller, 'inspector');
           }}
@@ -105,7 +106,11 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
         </MenuItem>
       )}
       {offers.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
-      {isGrouped ? <OfferGroups offers={offers} frame={frame} /> : <OfferItems offers={offers} />}
+      {isGrouped ? (
+        <GroupedOfferMenuItems offers={offers} frame={frame} />
+      ) : (
+        <OfferMenuItems offers={offers} />
+      )}
     </Menu>
   );
 }

@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import { messageOf } from '../base/refs.ts';
+import { messageOfRef } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
@@ -32,7 +32,7 @@ export function ActionsMenu({
     const byKeyboard = !event.isTrusted || ('pointerType' in event && event.pointerType === '');
     setOpened({ target, at: { x: event.clientX, y: event.clientY }, byKeyboard });
     // Pause and select a message in flight, or the message would be gone before the user has chosen an action.
-    if (messageOf(target) === null) return;
+    if (messageOfRef(target) === null) return;
     controller.pause();
     controller.select(target);
   };

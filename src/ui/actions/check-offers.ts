@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { Action } from '../../model/command.ts';
 import type { Offer } from '../offers/offer.ts';
-import { actionToCheck, withRefusals } from '../offers/refusals.ts';
+import { actionToCheck, markRefusedActions } from '../offers/refusals.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 
 /** Asks the engine which of the offered actions it would refuse at its current time, and returns them with the reasons. */
 export async function checkOffers<O extends Offer>(page: Page, offers: readonly O[]): Promise<readonly O[]> {
-  const refusals = await refusalsOf(page, offers.map(actionToCheck));
+  const refusals = await fetchActionRefusals(page, offers.map(actionToCheck));
   const { frame } = page.store.getState();
-  return frame === null ? offers : withRefusals(frame, offers, refusals);
+  return frame === null ? offers : markRefusedActions(frame, offers, refusals);
 }
 
-export async function refusalsOf({ engine, store }: Page, actions: readonly Action[]) {
+export async function fetchActionRefusals({ engine, store }: Page, actions: readonly Action[]) {
   const answers = await engine.impossible(actions);
   const { arrows } = store.getState();
   // Actions on a message that has arrived but is still drawn stay enabled: a click rewinds to when the message was in flight.
@@ -30,7 +30,7 @@ export function useCheckedOffers<O extends Offer>(offers: readonly O[]): readonl
   const page = usePage();
   const [judged, setJudged] = useState<readonly O[] | null>(null);
   useEffect(() => {
-    const take = (next: readonly O[]) => setJudged((last) => (samePlain(last, next) ? last : next));
+    const take = (next: readonly O[]) => setJudged((last) => (isDeepEqual(last, next) ? last : next));
     const ask = () => {
       if (page.store.getState().phase === 'ready') checkOffers(page, offers).then(take, page.crashed);
     };

@@ -2,16 +2,16 @@ import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
 import { localizedStorySearch } from '../base/story-search.ts';
 import { say } from '../strings/index.ts';
-import { type Choice, searchTextOf } from './choices.ts';
+import { type PaletteChoice, searchTextOf } from './choices.ts';
 import { parseTypedAction } from './form/entries.ts';
 import { useCheckedOffers } from './check-offers.ts';
-import { rank } from './palette-rank.ts';
+import { paletteMatchScore } from './palette-rank.ts';
 
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
 
 interface Props {
-  readonly choices: readonly Choice[];
+  readonly choices: readonly PaletteChoice[];
   readonly placeholder: string;
   readonly onTyped: (text: string) => void;
   readonly onClose: () => void;
@@ -31,7 +31,7 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
   const filter = useFilter(entries, text);
   // Stories come last: a word in some description must not take Enter away from a command of that name.
-  const groups = (Object.keys(say.palette.groups) as Choice['group'][]).toSorted(
+  const groups = (Object.keys(say.palette.groups) as PaletteChoice['group'][]).toSorted(
     (a, b) => Number(a === 'stories') - Number(b === 'stories'),
   );
 
@@ -95,14 +95,14 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
 }
 
 /** Returns the choices, with the engine's reason filled in for each offered action that it would refuse. */
-function useVerdicts(choices: readonly Choice[]): readonly Choice[] {
+function useVerdicts(choices: readonly PaletteChoice[]): readonly PaletteChoice[] {
   const offers = useMemo(() => choices.flatMap(({ offer }) => offer ?? []), [choices]);
   const reasons = new Map(useCheckedOffers(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
   return choices.map((choice) => ({ ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible }));
 }
 
 /** Returns the palette's ranking function: stories are ranked by the library's search, and other rows by their text. */
-function useFilter(choices: readonly Choice[], text: string): typeof rank {
+function useFilter(choices: readonly PaletteChoice[], text: string): typeof paletteMatchScore {
   const [search] = useState(localizedStorySearch);
   return useMemo(() => {
     // Enter on a mistyped action must not open a story that has one of its words.
@@ -110,6 +110,7 @@ function useFilter(choices: readonly Choice[], text: string): typeof rank {
     const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
     const stories = choices.filter(({ group }) => group === 'stories');
     const ofStory = new Map(stories.map((story) => [searchTextOf(story), scores.get(story.hint) ?? 0]));
-    return (value, sought) => (value === TYPED ? 1 : (ofStory.get(value) ?? rank(value, sought)));
+    return (value, sought) =>
+      value === TYPED ? 1 : (ofStory.get(value) ?? paletteMatchScore(value, sought));
   }, [choices, search, text]);
 }

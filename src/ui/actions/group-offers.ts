@@ -1,12 +1,12 @@
 import type { Frame } from '../../model/frame.ts';
-import { isReady, type Offer } from '../offers/offer.ts';
+import { isOneClickAction, type Offer } from '../offers/offer.ts';
 import { processDisplayName } from '../offers/process-offers.ts';
 import { menu as inEnglish } from '../strings/en/menu.ts';
 import { lazyStrings, say } from '../strings/index.ts';
 
 export const menuStrings = () => lazyStrings('menu', inEnglish);
 
-export interface Group<Row> {
+export interface ActionMenuGroup<Row> {
   /** The name of the entity that the group's actions apply to. */
   readonly title: string;
   readonly lines: readonly {
@@ -20,10 +20,10 @@ export interface Group<Row> {
  * Groups a menu's actions by target entity, and within a group into lines by kind of action, in order of first appearance. An item's name
  * omits what the title and label already say.
  */
-export function groupOffers<Row extends { readonly offer: Offer }>(
+export function groupOffersByTarget<Row extends { readonly offer: Offer }>(
   rows: readonly Row[],
   frame: Frame,
-): readonly Group<Row>[] {
+): readonly ActionMenuGroup<Row>[] {
   const groups = new Map<string, Map<string, { name: string; row: Row }[]>>();
   let title = '';
   for (const row of rows) {
@@ -42,7 +42,7 @@ export function groupOffers<Row extends { readonly offer: Offer }>(
 }
 
 function thingOf(offer: Offer, frame: Frame): string | null {
-  const action = isReady(offer) ? offer.action : offer.example;
+  const action = isOneClickAction(offer) ? offer.action : offer.example;
   const { region, store, process, changefeed, reader }: Readonly<Record<string, unknown>> =
     action.do === 'fault' ? action.with : { ...action };
   if (typeof region === 'number') return say.tide.region(region);
@@ -59,12 +59,12 @@ function shortWordsOf(offer: Offer): readonly [label: string, name: string] | nu
   const { labels } = say.offers;
   const store = say.map.storeName;
   const { detail = offer.words } = offer;
-  const action = isReady(offer) ? offer.action : offer.example;
+  const action = isOneClickAction(offer) ? offer.action : offer.example;
   switch (action.do) {
     case 'hotRegion':
       return offer.asks === 'region' ? null : [lines.load, names.hot];
     case 'splitRegion':
-      return [lines.split, isReady(offer) ? names.middle : names.atKey];
+      return [lines.split, isOneClickAction(offer) ? names.middle : names.atKey];
     case 'mergeRegion':
       return action.target === undefined ? null : [lines.merge, say.tide.region(action.target)];
     case 'transferLeader':
@@ -103,7 +103,7 @@ function shortWordsOf(offer: Offer): readonly [label: string, name: string] | nu
     case 'fault':
       if (action.fault === 'stall-disk') return [lines.disk, names.stall];
       if (action.fault === 'slow-disk')
-        return [lines.disk, isReady(offer) ? labels['slow-disk'] : names.slowBy];
+        return [lines.disk, isOneClickAction(offer) ? labels['slow-disk'] : names.slowBy];
       if (action.fault === 'clock-skew') return [lines.clock, names.skew];
       return action.fault === 'target-error' ? [lines.error, detail] : null;
     default:

@@ -2,16 +2,16 @@ import { useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { Offer } from '../offers/offer.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { groupOffers, menuStrings } from './group-offers.ts';
-import { OfferItem, useOfferRows } from './offer-items.tsx';
+import { groupOffersByTarget, menuStrings } from './group-offers.ts';
+import { OfferMenuItem, useOfferMenuRows } from './offer-items.tsx';
 import './offer-groups.css';
 
 /**
  * The actions of a long menu, as titled groups of short names. A footer shows the focused action's full text, and the reason if it is
  * refused.
  */
-export function OfferGroups({ offers, frame }: { offers: readonly Offer[]; frame: Frame }) {
-  const rows = useOfferRows(offers);
+export function GroupedOfferMenuItems({ offers, frame }: { offers: readonly Offer[]; frame: Frame }) {
+  const rows = useOfferMenuRows(offers);
   const named = useRealIds();
   const [focused, setFocused] = useState<string | null>(null);
   const offer = rows.find(({ key }) => key === focused)?.offer;
@@ -19,7 +19,7 @@ export function OfferGroups({ offers, frame }: { offers: readonly Offer[]; frame
   return (
     <>
       <div className="offer-groups" onBlur={() => setFocused(null)}>
-        {groupOffers(rows, frame).map(({ title, lines }) => (
+        {groupOffersByTarget(rows, frame).map(({ title, lines }) => (
           <div key={title} className="offer-group">
             <b aria-hidden="true">{named(title)}</b>
             {lines.map(({ label, items }) => (
@@ -27,7 +27,12 @@ export function OfferGroups({ offers, frame }: { offers: readonly Offer[]; frame
                 {label !== '' && <small aria-hidden="true">{named(label)}</small>}
                 <div>
                   {items.map(({ name, row }) => (
-                    <OfferItem key={row.key} row={row} shortName={name} onFocus={() => setFocused(row.key)} />
+                    <OfferMenuItem
+                      key={row.key}
+                      row={row}
+                      shortName={name}
+                      onFocus={() => setFocused(row.key)}
+                    />
                   ))}
                 </div>
               </div>

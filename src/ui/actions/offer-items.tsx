@@ -1,14 +1,14 @@
 import { Fragment, useState } from 'react';
-import { formerLabel } from '../offers/former-label.ts';
-import { isReady, type Offer } from '../offers/offer.ts';
-import { isRedundant } from '../offers/redundant.ts';
+import { legacyMenuLabel } from '../offers/former-label.ts';
+import { isOneClickAction, type Offer } from '../offers/offer.ts';
+import { isRedundantAction } from '../offers/redundant.ts';
 import { usePage } from '../state/context.ts';
 import { MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { useCheckedOffers } from './check-offers.ts';
 import { takeOffer } from './take-offer.ts';
 
-export interface OfferRow {
+export interface OfferMenuRow {
   readonly key: string;
   readonly offer: Offer;
   readonly isOmitted: boolean;
@@ -16,7 +16,7 @@ export interface OfferRow {
 }
 
 /** Returns the menu's rows, frozen when the menu opened; only the engine's refusals are updated. */
-export function useOfferRows(given: readonly Offer[]): readonly OfferRow[] {
+export function useOfferMenuRows(given: readonly Offer[]): readonly OfferMenuRow[] {
   const { store } = usePage();
   const [offers] = useState(given);
   const judged = useCheckedOffers(offers);
@@ -24,14 +24,14 @@ export function useOfferRows(given: readonly Offer[]): readonly OfferRow[] {
   return offers.map((offer, i) => ({
     key: JSON.stringify(offer.action) + offer.words,
     offer: judged?.[i] ?? offer,
-    isOmitted: frame !== null && isRedundant(offer, frame),
+    isOmitted: frame !== null && isRedundantAction(offer, frame),
     isJudged: judged !== null,
   }));
 }
 
 /** The actions of a short menu as a plain list, with a separator between groups. */
-export function OfferItems({ offers }: { offers: readonly Offer[] }) {
-  const rows = useOfferRows(offers);
+export function OfferMenuItems({ offers }: { offers: readonly Offer[] }) {
+  const rows = useOfferMenuRows(offers);
   return rows.map((row, i) => {
     const above = rows.findLast(({ isOmitted }, place) => place < i && !isOmitted) ?? row;
     return (
@@ -39,7 +39,7 @@ export function OfferItems({ offers }: { offers: readonly Offer[] }) {
         {!row.isOmitted && above.offer.group !== row.offer.group && (
           <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
         )}
-        <OfferItem row={row} />
+        <OfferMenuItem row={row} />
       </Fragment>
     );
   });
@@ -49,12 +49,12 @@ export function OfferItems({ offers }: { offers: readonly Offer[] }) {
  * One action in a menu. With a `shortName`, only that name is visible and the menu shows the rest for the focused item, so a refused item
  * can still take the focus. The demo driver reads the text from the first child, and the reason from the only `span`.
  */
-export function OfferItem({
+export function OfferMenuItem({
   row: { offer, isOmitted, isJudged },
   shortName,
   onFocus,
 }: {
-  row: OfferRow;
+  row: OfferMenuRow;
   shortName?: string;
   onFocus?: () => void;
 }) {
@@ -64,8 +64,8 @@ export function OfferItem({
   const isRefused = offer.impossible !== '';
   const isShort = shortName !== undefined;
   const data = {
-    'data-action': isReady(offer) ? JSON.stringify(offer.action) : undefined,
-    'data-formerly': named(formerLabel(offer)),
+    'data-action': isOneClickAction(offer) ? JSON.stringify(offer.action) : undefined,
+    'data-formerly': named(legacyMenuLabel(offer)),
   };
   const reason = isRefused && (
     <span className={isShort ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>

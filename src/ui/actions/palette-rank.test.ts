@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rank } from './palette-rank.ts';
+import { paletteMatchScore } from './palette-rank.ts';
 
 const LOSSY =
   'Lose messages on the link zone 1 – Recovery site\tfault id=lossy-az-1-dr fault=lossy-link\tlinks';
@@ -9,20 +9,20 @@ const TRANSFER = 'Transfer leader of Region 2 to store 1\ttransferLeader region=
 
 describe('rank', () => {
   it('does not take letters strewn over a line for a word', () => {
-    expect(rank(LOSSY, 'glossary')).toBe(0);
-    expect(rank(GLOSSARY, 'glossary')).toBe(1);
-    expect(rank(TRANSFER, 'rules')).toBe(0);
+    expect(paletteMatchScore(LOSSY, 'glossary')).toBe(0);
+    expect(paletteMatchScore(GLOSSARY, 'glossary')).toBe(1);
+    expect(paletteMatchScore(TRANSFER, 'rules')).toBe(0);
   });
 
   it('puts the beginning before the middle, and the words before what stands behind them', () => {
     const sought = ['kill', 'store 2', 'ore 2', '2 kill', 'process=store-2', 'kill store-2'];
-    const ranks = sought.map((text) => rank(KILL, text));
+    const ranks = sought.map((text) => paletteMatchScore(KILL, text));
     expect(ranks).toEqual(ranks.toSorted((a, b) => b - a));
     expect(ranks.at(-1)).toBeGreaterThan(0);
-    expect(rank(KILL, 'store 2')).toBeGreaterThan(rank(TRANSFER, 'store 2'));
+    expect(paletteMatchScore(KILL, 'store 2')).toBeGreaterThan(paletteMatchScore(TRANSFER, 'store 2'));
   });
 
   it('fits everything as long as nothing is typed', () => {
-    expect(rank(LOSSY, ' ')).toBe(1);
+    expect(paletteMatchScore(LOSSY, ' ')).toBe(1);
   });
 });

@@ -2,7 +2,7 @@
  * Scores a palette row against the search text, from 0 (no match) to 1 (best). `value` is the row's label, then a tab and extra search
  * terms.
  */
-export function rank(value: string, sought: string): number {
+export function paletteMatchScore(value: string, sought: string): number {
   const text = value.toLowerCase();
   const wanted = sought.trim().toLowerCase();
   if (text.startsWith(wanted)) return 1;

@@ -2,10 +2,10 @@ import { useState } from 'react';
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { TOOLS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
-import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
+import { isButtonDisabled, nameOfVerb } from '../narration/verbs.ts';
 import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
-import { isRedundant } from '../offers/redundant.ts';
+import { isRedundantAction } from '../offers/redundant.ts';
 import { refTo } from '../base/refs.ts';
 import { TOOL_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
@@ -19,12 +19,12 @@ import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
 import { ChoiceList } from './choice-list.tsx';
-import { type Choice, choiceOf, declaredChoices } from './choices.ts';
+import { type PaletteChoice, paletteChoiceForOffer, choicesForAllActionKinds } from './choices.ts';
 import { takeOffer } from './take-offer.ts';
-import { allVerbsIn, takeVerb } from './take-verb.ts';
+import { allButtonAndMenuVerbs, runVerbButtonAction } from './take-verb.ts';
 
 /** The command palette: a searchable list of everything that can be done at the moment it opens. It also accepts any action typed as text. */
-export function Palette() {
+export function CommandPalette() {
   const page = usePage();
   const close = () => page.store.setState({ paletteOpen: false });
   const [choices] = useState(() => makeEntries(page, close));
@@ -46,7 +46,7 @@ function questionsOf({ store, controller }: Page): (readonly [words: string, run
 }
 
 /** Returns all rows of the palette, with the actions on the selected entity first. */
-function makeEntries(page: Page, close: () => void): readonly Choice[] {
+function makeEntries(page: Page, close: () => void): readonly PaletteChoice[] {
   const { store, controller } = page;
   const { frame, selection } = store.getState();
   const take = (offer: Offer) => {
@@ -54,7 +54,12 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
     takeOffer(page, offer);
   };
   const ask = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
-  const plain = (group: Choice['group'], words: string, hint: string, run: () => void): Choice => ({
+  const plain = (
+    group: PaletteChoice['group'],
+    words: string,
+    hint: string,
+    run: () => void,
+  ): PaletteChoice => ({
     words,
     hint,
     impossible: '',
@@ -64,19 +69,21 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
       run();
     },
   });
-  const matters = (offer: Offer) => frame !== null && !isRedundant(offer, frame);
+  const matters = (offer: Offer) => frame !== null && !isRedundantAction(offer, frame);
   const own = frame === null || selection === null ? [] : offersFor(frame, selection);
   const others = frame === null ? [] : allOffers(frame).filter((offer) => !own.includes(offer));
   return [
-    ...own.filter(matters).map((offer): Choice => ({ ...choiceOf(offer, take), group: 'selection' })),
-    ...allVerbsIn(store.getState()).map((verb) => ({
+    ...own
+      .filter(matters)
+      .map((offer): PaletteChoice => ({ ...paletteChoiceForOffer(offer, take), group: 'selection' })),
+    ...allButtonAndMenuVerbs(store.getState()).map((verb) => ({
       ...plain(
         'verbs',
         nameOfVerb(verb),
         verb.action === null ? '' : formatAction(verb.action),
-        () => void takeVerb(controller, verb.id),
+        () => void runVerbButtonAction(controller, verb.id),
       ),
-      impossible: verb.action === null && isDisabled(verb) ? verb.why : '',
+      impossible: verb.action === null && isButtonDisabled(verb) ? verb.why : '',
     })),
     plain('time', say.timeline.play, 'Space', () => controller.play()),
     plain('time', say.timeline.pause, 'Space', () => controller.pause()),
@@ -88,8 +95,8 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...questionsOf(page).map(([words, run]) => plain('go', words, '', run)),
-    ...others.filter(matters).map((offer) => choiceOf(offer, take)),
-    ...(frame === null ? [] : declaredChoices(take, ask)),
+    ...others.filter(matters).map((offer) => paletteChoiceForOffer(offer, take)),
+    ...(frame === null ? [] : choicesForAllActionKinds(take, ask)),
     ...TOOLS.map((id) =>
       plain('go', say.palette.show(say.dock.tools[id]), TOOL_KEYS[id] ?? '', () => showTool(controller, id)),
     ),

@@ -1,12 +1,12 @@
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import { refTo } from '../base/refs.ts';
 import { clientVerb } from '../narration/client-verb.ts';
 import { verbsFor } from '../narration/design-verbs/table.ts';
 import type { Episode } from '../narration/episode.ts';
-import type { Highlights } from '../narration/highlights.ts';
+import type { ActionHighlights } from '../narration/highlights.ts';
 import { narrate } from '../narration/narrate.ts';
-import { chosenRegion, nameOfVerb, defaultVerbs } from '../narration/verbs.ts';
+import { actionTargetRegion, nameOfVerb, defaultVerbs } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { applyClickActions } from '../state/apply-click.ts';
@@ -32,41 +32,44 @@ export function isRegionChanging(episode: Episode | null, now: number): boolean 
  * Returns the four actions that have their own button (verbs), and those of the More menu: default buttons that the story's design has
  * displaced, and the transaction and client actions.
  */
-export function verbsIn(
+export function buttonAndMenuVerbs(
   state: UiState,
-  transfer: Highlights['transfer'],
+  transfer: ActionHighlights['transfer'],
   willWait = false,
 ): { readonly shown: readonly Verb[]; readonly more: readonly Verb[] } {
   const { scenario, frame, selection, lastRegion, changefeed } = state;
   if (scenario === null || frame === null) return { shown: [], more: [] };
-  const region = chosenRegion(frame, selection, lastRegion);
+  const region = actionTargetRegion(frame, selection, lastRegion);
   const usual = defaultVerbs(frame, region, selection, transfer, willWait);
   const shown = verbsFor(shownDesign(state), { scenario, frame, selection, changefeed, region, usual });
   const moved = usual.filter((verb) => shown.every(({ id }) => id !== verb.id));
   return {
     shown,
-    more: [...moved, ...txnVerbs(scenario, state.commands, frame, region), ...clientVerbsIn(state)],
+    more: [...moved, ...txnVerbs(scenario, state.commands, frame, region), ...clientMenuVerbs(state)],
   };
 }
 
-export function clientVerbsIn({
+export function clientMenuVerbs({
   scenario,
   commands,
   frame,
   selection,
   lastRegion,
 }: UiState): readonly Verb[] {
-  if (scenario === null || frame === null || isImported(scenario)) return [];
-  return [clientVerb(scenario, commands, frame, chosenRegion(frame, selection, lastRegion))];
+  if (scenario === null || frame === null || isImportedScenario(scenario)) return [];
+  return [clientVerb(scenario, commands, frame, actionTargetRegion(frame, selection, lastRegion))];
 }
 
-export function allVerbsIn(state: UiState): readonly Verb[] {
-  const { shown, more } = verbsIn(state, narrate(state, state.frame, state.cursor).highlights.transfer);
+export function allButtonAndMenuVerbs(state: UiState): readonly Verb[] {
+  const { shown, more } = buttonAndMenuVerbs(
+    state,
+    narrate(state, state.frame, state.cursor).highlights.transfer,
+  );
   return [...shown, ...more];
 }
 
 function verbIn(state: UiState, id: VerbId): Verb | undefined {
-  return allVerbsIn(state).find((verb) => verb.id === id);
+  return allButtonAndMenuVerbs(state).find((verb) => verb.id === id);
 }
 
 /** True for the story `aStoreDies`, whose load is too light to show what Split and Move leader cost without an extra write. */
@@ -78,7 +81,7 @@ export function needsTestWrite({ scenario }: UiState): boolean {
  * Runs the action of an action button (verb), or shows why it cannot run. If the action was only possible earlier, the run is rewound
  * first.
  */
-export async function takeVerb(controller: Controller, id: VerbId): Promise<void> {
+export async function runVerbButtonAction(controller: Controller, id: VerbId): Promise<void> {
   const verb = verbIn(controller.store.getState(), id);
   const wayBack = verb?.action === null ? verb.wayBack : undefined;
   if (wayBack === undefined) {
@@ -102,7 +105,7 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   const { frame, selection, lastRegion } = store.getState();
   if (frame === null) return;
   // Remember the chosen Region: after a split or a merge another Region is in the middle, but the user still means this one.
-  store.setState({ lastRegion: chosenRegion(frame, selection, lastRegion) ?? null });
+  store.setState({ lastRegion: actionTargetRegion(frame, selection, lastRegion) ?? null });
   let verb = verbIn(store.getState(), id);
   for (
     let at = store.getState().cursor;

@@ -2,12 +2,12 @@ import { ChevronDown } from 'lucide-react';
 import { memo, Suspense, useRef, useState } from 'react';
 import type { RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { refTo, regionOf } from '../base/refs.ts';
+import { refTo, regionOfRef } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { takeVerb } from './take-verb.ts';
-import { ICONS } from './verb-icons.tsx';
-import { isDisabled, nameOfVerb, VERBS } from '../narration/verbs.ts';
+import { runVerbButtonAction } from './take-verb.ts';
+import { VERB_BUTTON_ICONS } from './verb-icons.tsx';
+import { isButtonDisabled, nameOfVerb, VERBS } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
@@ -18,7 +18,7 @@ const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.t
  * The four main action buttons (verbs), in fixed positions, and a More menu with all other actions. Those in `more` come first in that
  * menu.
  */
-export function Verbs({
+export function VerbButtonBar({
   verbs,
   more,
   chosen,
@@ -34,14 +34,14 @@ export function Verbs({
   const clicks = useRef(Promise.resolve());
   const take = ({ id }: Verb) => {
     onPreview(null);
-    clicks.current = clicks.current.then(() => takeVerb(controller, id));
+    clicks.current = clicks.current.then(() => runVerbButtonAction(controller, id));
   };
   const { selection } = store.getState();
   const leader =
     chosen === undefined
       ? null
       : refTo.peer(chosen.id, chosen.leader === 0 ? (chosen.stores[0] ?? 0) : chosen.leader);
-  const isGone = regionOf(selection) !== null && regionOf(selection) !== chosen?.id;
+  const isGone = regionOfRef(selection) !== null && regionOfRef(selection) !== chosen?.id;
   const target = isGone || verbs.length === 0 ? leader : (selection ?? leader);
   return (
     <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
@@ -58,7 +58,7 @@ export function Verbs({
           className="story-verb"
           data-verb={verb.id}
           data-action={JSON.stringify(verb.action)}
-          aria-disabled={isDisabled(verb)}
+          aria-disabled={isButtonDisabled(verb)}
           title={verb.action === null ? verb.why : undefined}
           onClick={() => take(verb)}
           onPointerEnter={({ pointerType }) => onPreview(pointerType === 'mouse' ? verb.id : null)}
@@ -67,7 +67,7 @@ export function Verbs({
           onBlur={() => onPreview(null)}
         >
           <svg viewBox="0 0 24 18" aria-hidden="true">
-            {ICONS[verb.id]}
+            {VERB_BUTTON_ICONS[verb.id]}
           </svg>
           <b>{nameOfVerb(verb)}</b>{' '}
           <small className="truncate" title={verb.action === null ? undefined : verb.target}>

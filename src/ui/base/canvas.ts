@@ -1,16 +1,16 @@
 import type { Rect } from './geometry.ts';
 
 /** The 2D canvas context that painters draw on. Coordinates are CSS pixels; the caller has set the scale. */
-export type Brush = CanvasRenderingContext2D;
+export type CanvasContext = CanvasRenderingContext2D;
 
-export function roundRect(ctx: Brush, box: Rect, radius: number): void {
+export function roundRect(ctx: CanvasContext, box: Rect, radius: number): void {
   ctx.beginPath();
   // A box with no room left has a negative size, and a negative radius throws.
   ctx.roundRect(box.x, box.y, box.w, box.h, Math.max(0, Math.min(radius, box.w / 2, box.h / 2)));
 }
 
 /** Strokes a rounded rectangle inside `box`, so that a 1 px stroke falls on whole pixels. */
-export function strokeRound(ctx: Brush, box: Rect, radius: number, width = 1): void {
+export function strokeRound(ctx: CanvasContext, box: Rect, radius: number, width = 1): void {
   const inset = width / 2;
   ctx.lineWidth = width;
   roundRect(ctx, { x: box.x + inset, y: box.y + inset, w: box.w - width, h: box.h - width }, radius - inset);
@@ -18,7 +18,7 @@ export function strokeRound(ctx: Brush, box: Rect, radius: number, width = 1): v
 }
 
 /** Draws diagonal lines over a box, so that a server that is down can be recognised without colour. */
-export function hatch(ctx: Brush, box: Rect, radius: number, colour: string, gap = 6): void {
+export function hatch(ctx: CanvasContext, box: Rect, radius: number, colour: string, gap = 6): void {
   ctx.save();
   roundRect(ctx, box, radius);
   ctx.clip();

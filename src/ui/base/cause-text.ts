@@ -3,8 +3,8 @@ import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
-import type { CauseStatement, ChainLink } from '../../model/words/causes.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
+import type { CauseStatement, WaitChainLink } from '../../model/words/causes.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 import { withZoneNames } from './zone-name.ts';
@@ -13,14 +13,14 @@ import { withZoneNames } from './zone-name.ts';
 export function describeCause(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
   const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
-  const words = withDisplayNames(withNodeNames(tell(named)));
-  return withZoneNames(withAccountNames(words), frame);
+  const words = withDisplayNames(replaceNodeIds(tell(named)));
+  return withZoneNames(replaceAccountKeys(words), frame);
 }
 
-export function withAccountNames(words: string): string {
+export function replaceAccountKeys(words: string): string {
   return words.replaceAll(/“([^“”]+)”/g, (quoted, key: string) => {
     const record = parseRecordKey(key);
-    return record?.table === ACCOUNTS.id ? say.txn.account(record.handle) : quoted;
+    return record?.table === ACCOUNTS_TABLE.id ? say.txn.account(record.handle) : quoted;
   });
 }
 
@@ -28,7 +28,7 @@ export function withAccountNames(words: string): string {
  * Replaces the ids of compute nodes and downstream stores in a text by the names in the cluster diagram, which shows a node by its number
  * and the downstream cluster as one bar.
  */
-export function withNodeNames(words: string): string {
+export function replaceNodeIds(words: string): string {
   return words.replaceAll(/(?<![\w-])(?:[\w-]+-compute|r-store)-\d+(?![\w#-])/g, say.story.process);
 }
 
@@ -36,7 +36,7 @@ export function withNodeNames(words: string): string {
  * Returns why a materialized view is late: the links of the cause's chain within the view's own cluster, then the root cause. A root cause
  * that is itself a view is left out, since it would repeat the last link.
  */
-export function viewDelayChain({ chain, says }: Cause): readonly (ChainLink | CauseStatement)[] {
+export function viewDelayChain({ chain, says }: Cause): readonly (WaitChainLink | CauseStatement)[] {
   const own = chain.filter(([kind]) => kind.startsWith('late.'));
   return own.length > 0 && says[0].startsWith('cause.view-') ? own : [...own, says];
 }

@@ -10,8 +10,8 @@ export interface DrawingArea extends Size {
 }
 
 /** The largest font size of a picture's labels, in pixels. A picture reaches it in full-screen mode. */
-export const EM_MAX = 30;
+export const LABEL_FONT_MAX_PX = 30;
 
 export function drawingAreaOf({ w, h }: Size, hasLabels: boolean): DrawingArea {
-  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, EM_MAX) : w / 30 };
+  return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, LABEL_FONT_MAX_PX) : w / 30 };
 }

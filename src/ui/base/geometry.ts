@@ -38,7 +38,7 @@ export function clamp(value: number, low: number, high: number): number {
 }
 
 /** Below this page width the chart goes under the cluster diagram. `story.css` has the same breakpoint. */
-export const PHONE_PX = 700;
+export const PHONE_BREAKPOINT_PX = 700;
 
 export function inflateRect({ x, y, w, h }: Rect, by: number): Rect {
   return rect(x - by, y - by, w + 2 * by, h + 2 * by);

@@ -24,7 +24,7 @@ export const upstreamRegions: (rows: Frame['regions']) => readonly RegionRow[] =
 );
 
 /** Zones that hold a store of the upstream cluster, in the order of the document. */
-export function storeZones({ azs: zones, stores }: Frame): Frame['azs'] {
+export function zonesWithStores({ azs: zones, stores }: Frame): Frame['azs'] {
   return zones.filter(({ id }) =>
     stores.some(({ az: zone, cluster }) => zone === id && cluster === 'upstream'),
   );
@@ -50,18 +50,21 @@ export const peersByStore: (rows: Frame['peers']) => ReadonlyMap<StoreId, readon
   },
 );
 
-export function deliveryOf({ outcome }: Frame, changefeed: string | null | undefined): Delivery | undefined {
+export function changefeedDeliveryOf(
+  { outcome }: Frame,
+  changefeed: string | null | undefined,
+): Delivery | undefined {
   return outcome.delivery.find(({ id, kind }) => kind === 'changefeed' && id === changefeed);
 }
 
 /** Returns a changefeed's lag in µs, the same value everywhere on the page; null if the changefeed has ended or does not exist. */
-export function lagUsOf(frame: Frame, changefeed: string | null | undefined): number | null {
-  const lagMs = deliveryOf(frame, changefeed)?.lagMs ?? null;
+export function changefeedLagUs(frame: Frame, changefeed: string | null | undefined): number | null {
+  const lagMs = changefeedDeliveryOf(frame, changefeed)?.lagMs ?? null;
   return lagMs === null ? null : Math.round(lagMs * US_PER_MS);
 }
 
 /** The Regions that serve no write now, whether or not anybody writes to them. */
-export function stoppedRegions({ outcome }: Frame): { id: RegionId; hasMajority: boolean }[] {
+export function unavailableRegions({ outcome }: Frame): { id: RegionId; hasMajority: boolean }[] {
   return outcome.service.gaps.flatMap(({ untilMs, cause, regions }) =>
     untilMs === null && (cause === 'no-majority' || cause === 'no-leader')
       ? regions.map((id) => ({ id, hasMajority: cause === 'no-leader' }))
@@ -76,7 +79,7 @@ export function voterCountOf({ regions }: Frame, id: RegionId): number | null {
 }
 
 /** True if a changefeed or view has no checkpoint yet, and nothing is blocking its first one. */
-export function isStarting(delivery: Delivery | undefined): boolean {
+export function awaitsFirstCheckpoint(delivery: Delivery | undefined): boolean {
   return delivery?.starting === true && delivery.cause === null;
 }
 
@@ -84,7 +87,7 @@ export function isStarting(delivery: Delivery | undefined): boolean {
  * Returns the word for data that the downstream cluster lacks after a disaster: 'missing' until a recovery has begun, then 'lost'. The
  * recovery method may lose more, or less, than was missing.
  */
-export function lossWord({ way }: RecoveryReport): 'missing' | 'lost' {
+export function missingOrLostLabel({ way }: RecoveryReport): 'missing' | 'lost' {
   return way === null ? 'missing' : 'lost';
 }
 
@@ -99,6 +102,6 @@ export function shownChangefeed(frame: Frame, scenario: ScenarioDoc, chosen: str
 }
 
 /** The Regions whose leader has prepared a merge, and so refuses writes. */
-export function frozenRegions({ peers }: Pick<Frame, 'peers'>): readonly RegionId[] {
+export function regionsFrozenByMerge({ peers }: Pick<Frame, 'peers'>): readonly RegionId[] {
   return peers.flatMap(({ region, role, note }) => (role === 'leader' && note === 'merging' ? region : []));
 }

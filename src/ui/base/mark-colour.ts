@@ -1,8 +1,8 @@
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { Palette } from '../theme/palette.ts';
 
 /** Returns the colour of a kind of timeline mark, which is the same in every picture that shows marks. */
-export function markColour(kind: MarkRow['kind'], colours: Palette): string {
+export function markColour(kind: TimeAxisMark['kind'], colours: Palette): string {
   switch (kind) {
     case 'violation':
       return colours.bad;

@@ -1,13 +1,13 @@
 import type { Palette } from '../theme/palette.ts';
 import { roundRect } from './canvas.ts';
-import type { Brush } from './canvas.ts';
+import type { CanvasContext } from './canvas.ts';
 import type { Point } from './geometry.ts';
-import { cssFont, fit, textWidth } from './text-width.ts';
+import { cssFont, fitTextToWidth, textWidth } from './text-width.ts';
 import type { Font } from './text-width.ts';
 
 /** The canvas context, colours and scale with which the cluster diagram, the resolved-ts view and the chart are painted. */
 export interface Pen {
-  readonly ctx: Brush;
+  readonly ctx: CanvasContext;
   readonly colours: Palette;
   /** The scale factor of text: 1 on a page of 1440 × 900. */
   readonly unit: number;
@@ -34,18 +34,18 @@ function fontOf({ unit }: Pen, { size = 13, weight = 400, mono = false }: TextSt
   return { px: Math.max(11, Math.round(size * unit * 2) / 2), weight, mono };
 }
 
-export function widthOf(pen: Pen, words: string, lettering: TextStyle): number {
+export function penTextWidth(pen: Pen, words: string, lettering: TextStyle): number {
   return textWidth(words, fontOf(pen, lettering));
 }
 
 /** Returns the height of the glyphs, without line spacing. The height is that of Chinese glyphs, which are the tallest. */
-export function heightOf(pen: Pen, lettering: TextStyle): number {
+export function penTextHeight(pen: Pen, lettering: TextStyle): number {
   return 0.9 * fontOf(pen, lettering).px;
 }
 
 /** As much of `words` as fits into `width`, with an ellipsis. */
-export function shortened(pen: Pen, words: string, width: number, lettering: TextStyle): string {
-  return fit(words, fontOf(pen, lettering), width);
+export function truncateToWidth(pen: Pen, words: string, width: number, lettering: TextStyle): string {
+  return fitTextToWidth(words, fontOf(pen, lettering), width);
 }
 
 /** Draws one line of text, vertically centred on `y`. */
@@ -69,7 +69,7 @@ export function drawPill(pen: Pen, words: string, right: number, y: number): voi
   const { ctx, colours, unit } = pen;
   const lettering = { colour: colours.onInk, weight: 600, align: 'right' } as const;
   const h = Math.max(17, 22 * unit);
-  const w = widthOf(pen, words, lettering) + h;
+  const w = penTextWidth(pen, words, lettering) + h;
   roundRect(ctx, { x: right - w, y: y - h / 2, w, h }, h);
   ctx.fillStyle = colours.accent;
   ctx.fill();

@@ -1,7 +1,7 @@
-import type { FlightRow, Frame } from '../../model/frame.ts';
+import type { InFlightMessageRow, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
-import type { LagId, WriteId } from '../../model/waterfall.ts';
+import type { LagSampleRef, WriteId } from '../../model/waterfall.ts';
 
 /** Builds the string references that identify entities on the page (`region:3`, `peer:3@2`, `store:2` …). */
 export const refTo = {
@@ -18,7 +18,7 @@ export const refTo = {
   txn: ({ name, startTs }: { readonly name: string | null; readonly startTs: number }): EntityRef =>
     `txn:${name ?? startTs}`,
   write: ({ request, at }: WriteId): EntityRef => `write:${request}@${at}`,
-  lag: ({ id, at }: LagId): EntityRef => `lag:${id}@${at}`,
+  lag: ({ id, at }: LagSampleRef): EntityRef => `lag:${id}@${at}`,
   message: (id: number): EntityRef => `message:${id}`,
   zone: (id: string): EntityRef => `az:${id}`,
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
@@ -35,64 +35,64 @@ export function drawnRefs(ref: EntityRef, frame: Pick<Frame, 'targets'> | null):
 }
 
 /** The changefeed that a reference names, by its id or by its target; null for other things. */
-export function changefeedOf(ref: EntityRef, frame: Pick<Frame, 'targets'> | null): string | null {
+export function changefeedOfRef(ref: EntityRef, frame: Pick<Frame, 'targets'> | null): string | null {
   const target = frame?.targets.find(({ process }) => refTo.process(process) === ref);
   return /^changefeed:(.+)$/.exec(ref)?.[1] ?? target?.changefeed ?? null;
 }
 
 /** The Region a reference is about, null for other things. */
-export function regionOf(ref: EntityRef | null): RegionId | null {
+export function regionOfRef(ref: EntityRef | null): RegionId | null {
   const match = /^(?:region:(\d+)|peer:(\d+)@\d+)$/.exec(ref ?? '');
   return match === null ? null : Number(match[1] ?? match[2]);
 }
 
-export function storeOf(ref: EntityRef | null): StoreId | null {
+export function storeOfRef(ref: EntityRef | null): StoreId | null {
   const match = /^(?:store:(\d+)|peer:\d+@(\d+))$/.exec(ref ?? '');
   return match === null ? null : Number(match[1] ?? match[2]);
 }
 
 /** The process a reference is about (a store's own process for `store:2`), null for others. */
-export function processOf(ref: EntityRef | null, frame: Frame | null): ProcessId | null {
-  const store = ref?.startsWith('store:') === true ? storeOf(ref) : null;
+export function processOfRef(ref: EntityRef | null, frame: Frame | null): ProcessId | null {
+  const store = ref?.startsWith('store:') === true ? storeOfRef(ref) : null;
   if (store !== null) return frame?.stores.find((row) => row.id === store)?.process ?? null;
   const match = /^(?:process|capture):(.+)$/.exec(ref ?? '');
   return match?.[1] ?? null;
 }
 
 /** The name or start ts of the transaction that a reference is about; null for other things. */
-export function txnOf(ref: EntityRef | null): string | null {
+export function txnOfRef(ref: EntityRef | null): string | null {
   return /^txn:(.+)$/.exec(ref ?? '')?.[1] ?? null;
 }
 
-export function writeOf(ref: EntityRef | null): WriteId | null {
+export function writeOfRef(ref: EntityRef | null): WriteId | null {
   const match = /^write:(\d+)@(\d+)$/.exec(ref ?? '');
   return match && { request: Number(match[1]), at: Number(match[2]) };
 }
 
-export function lagOf(ref: EntityRef | null): LagId | null {
+export function lagOfRef(ref: EntityRef | null): LagSampleRef | null {
   const match = /^lag:(.+)@(\d+)$/.exec(ref ?? '');
   return match && { id: match[1] ?? '', at: Number(match[2]) };
 }
 
 /** True if the reference names a write or a lag, for which the inspector shows a waterfall chart instead of a description. */
-export function hasWaterfall(ref: EntityRef | null): boolean {
-  return (writeOf(ref) ?? lagOf(ref)) !== null;
+export function hasWaterfallChart(ref: EntityRef | null): boolean {
+  return (writeOfRef(ref) ?? lagOfRef(ref)) !== null;
 }
 
 /** The materialized view that a reference names, with its cluster; null for other things, and for a view that is gone. */
-export function viewOf(ref: EntityRef | null, { streams }: Pick<Frame, 'streams'>) {
+export function viewOfRef(ref: EntityRef | null, { streams }: Pick<Frame, 'streams'>) {
   const all = streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
   return all.find(({ stream, view }) => refTo.view(stream.id, view.name) === ref) ?? null;
 }
 
 /** Returns the id of the message that a reference names, or null. All rows of a batch share the batch's id. */
-export function messageOf(ref: EntityRef | null): number | null {
+export function messageOfRef(ref: EntityRef | null): number | null {
   const match = /^message:(\d+)/.exec(ref ?? '');
   return match === null ? null : Number(match[1]);
 }
 
 /** Returns the in-flight message that a reference names; null if the frame does not have that message (any more). */
-export function flightOf(ref: EntityRef | null, frame: Frame): FlightRow | null {
+export function inFlightMessageOfRef(ref: EntityRef | null, frame: Frame): InFlightMessageRow | null {
   return frame.flights.find((row) => refTo.message(row.id) === ref) ?? null;
 }
 
@@ -101,13 +101,13 @@ export function flightOf(ref: EntityRef | null, frame: Frame): FlightRow | null 
  * present.
  */
 export function existsInFrame(ref: EntityRef, frame: Frame): boolean {
-  const region = regionOf(ref);
+  const region = regionOfRef(ref);
   if (region !== null) return frame.regions.some((row) => row.id === region);
-  const store = storeOf(ref);
+  const store = storeOfRef(ref);
   if (store !== null) return frame.stores.some((row) => row.id === store);
   return true;
 }
 
-export function isZone(ref: EntityRef): boolean {
+export function isZoneRef(ref: EntityRef): boolean {
   return ref.startsWith(refTo.zone(''));
 }

@@ -1,4 +1,4 @@
-import type { FlightRow, Frame, PeerRow, RegionRow, StoreRow } from '../../model/frame.ts';
+import type { InFlightMessageRow, Frame, PeerRow, RegionRow, StoreRow } from '../../model/frame.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
@@ -175,7 +175,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
 }
 
 /** A test fixture: an in-flight message from store 1 to store 2, about Region 1. */
-export function flightRow(change: Partial<FlightRow> = {}): FlightRow {
+export function flightRow(change: Partial<InFlightMessageRow> = {}): InFlightMessageRow {
   return {
     id: 7,
     from: 'store-1',

@@ -49,7 +49,7 @@ export function textWidth(text: string, font: Font): number {
 }
 
 /** `text`, or as much of it as fits into `width` with an ellipsis; '' when not even that does. */
-export function fit(text: string, font: Font, width: number): string {
+export function fitTextToWidth(text: string, font: Font, width: number): string {
   if (textWidth(text, font) <= width) return text;
   let longest = '';
   for (let length = 1; length < text.length; length++) {

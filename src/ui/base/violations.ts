@@ -1,13 +1,13 @@
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 
 /** The first violation of one check, and the number of that check's violations. */
 export interface FirstViolation {
-  readonly mark: MarkRow;
+  readonly mark: TimeAxisMark;
   readonly times: number;
 }
 
 /** Groups violations into one entry per check, so that a guarantee that every write violates is reported once. */
-export function firstViolations(marks: readonly MarkRow[]): readonly FirstViolation[] {
+export function firstViolations(marks: readonly TimeAxisMark[]): readonly FirstViolation[] {
   const found = new Map<string, FirstViolation>();
   for (const mark of marks) {
     if (mark.kind !== 'violation') continue;

@@ -1,10 +1,10 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { RunIllustration, BreakSides } from './run-both.ts';
+import type { RunIllustration, RuleComparisonSides } from './run-both.ts';
 import { say } from '../strings/index.ts';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
-import { ReceiptMark } from '../causes/receipt-mark.tsx';
+import { ReceiptView } from '../causes/receipt-mark.tsx';
 import { WaitChainPicture } from './wait-chain-picture.tsx';
 import './breaking.css';
 
@@ -12,7 +12,7 @@ import './breaking.css';
  * Shows the run with a safety rule on beside the run with it off. `share` is how much has been played, from 0 to 1; the verdicts appear at
  * 1.
  */
-export function BothRuns({ halves, share }: { halves: BreakSides; share: number }) {
+export function RunsWithAndWithoutRule({ halves, share }: { halves: RuleComparisonSides; share: number }) {
   return (
     <div className="breaking-sides" data-playing={share < 1 || undefined}>
       <Side side="safe" {...{ halves, share }} />
@@ -27,7 +27,7 @@ function Side({
   share,
 }: {
   side: 'safe' | 'broken';
-  halves: BreakSides;
+  halves: RuleComparisonSides;
   share: number;
 }): ReactNode {
   const isSafe = side === 'safe';
@@ -50,7 +50,7 @@ function Side({
           <OutcomeBadge run={judged} inHeader />
         </span>
       </div>
-      {receipt !== null && <ReceiptMark receipt={receipt} />}
+      {receipt !== null && <ReceiptView receipt={receipt} />}
       <CauseMark {...{ cause, share }} isBroken={!isSafe} />
     </section>
   );

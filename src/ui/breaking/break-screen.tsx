@@ -5,32 +5,37 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import { openHunt, showBrokenRule } from '../state/navigate.ts';
 import { bugShownBy } from '../state/real-bugs.ts';
 import { ruleById } from '../state/rules.ts';
-import { choicesKeptFor } from '../state/viewpoint.ts';
+import { viewChoicesKeptFor } from '../state/viewpoint.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
-import { Sentence } from '../widgets/sentence.tsx';
+import { HeadlineSentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import type { BreakResult, BreakSides } from './run-both.ts';
+import type { BrokenRuleResult, RuleComparisonSides } from './run-both.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
 import { unitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
 import './breaking.css';
 import { PAGE_HOST } from '../state/page-host.ts';
-import { BothRuns } from './both-runs.tsx';
+import { RunsWithAndWithoutRule } from './both-runs.tsx';
 import { LeaveButton, NextButton } from './foot-buttons.tsx';
-import { openScenarioFor, useBreakResult, useReportReady, type BreakState } from './use-break-result.ts';
+import {
+  currentScenarioIfForRule,
+  useBrokenRuleResult,
+  useSignalRuleScreenReady,
+  type BrokenRuleLoadState,
+} from './use-break-result.ts';
 import { PAUSED } from '../state/playback.ts';
 import type { Fork } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
-import { ForkView } from './fork/fork-view.tsx';
+import { FailureForkView } from './fork/fork-view.tsx';
 import { forkStrings } from './fork/describe-fork.ts';
-import { headlineOf } from './headline.ts';
-import { useFork } from './fork/use-fork.ts';
+import { failureHeadline } from './headline.ts';
+import { useFailureForkSearch } from './fork/use-fork.ts';
 
 /** How long the two runs play on screen: enough for a viewer to take both in, and no longer. */
 const PLAYS_MS = 5_000;
 
 interface BreakProps {
-  /** The id of the rule to turn off, or `WHY_IT_BROKE` to find the rule that would prevent the open run's failure. */
+  /** The id of the rule to turn off, or `EXPLAIN_ANY_VIOLATION` to find the rule that would prevent the open run's failure. */
   readonly rule: string;
   /** `header` replaces the page's header, and `onward` replaces the buttons that lead to other screens. */
   readonly header?: ReactNode;
@@ -38,20 +43,20 @@ interface BreakProps {
 }
 
 /** The "Now break it" screen, which shows what breaks when one protocol rule is turned off, and why. */
-export function BreakScreen({ rule: id, header, onward }: BreakProps) {
+export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const given = ruleById(id);
   // Playback pauses, but a running seek continues, so that Back finds the run at the seek's target.
   useEffect(() => page.store.setState(PAUSED), [page, given]);
-  const state = useBreakResult(given);
+  const state = useBrokenRuleResult(given);
   const both = 'both' in state ? state.both : null;
   const halves = playable(both);
   const rule = both === null ? given : both.rule;
-  const search = useFork(both);
+  const search = useFailureForkSearch(both);
   const fork = typeof search === 'number' ? null : search;
-  useReportReady(id, both === null ? !('share' in state) : fork !== null);
+  useSignalRuleScreenReady(id, both === null ? !('share' in state) : fork !== null);
   const { share, again } = usePlayed(halves);
-  const open = useUi((all) => openScenarioFor(all, given));
+  const open = useUi((all) => currentScenarioIfForRule(all, given));
   const ownCaption = useUi((all) => all.ownCaption);
   const venue = useDisplayMode();
   const story = open ?? libraryDoc(given?.story ?? '');
@@ -64,7 +69,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
       showBrokenRule(page.store, null);
       return page.controller.seek(at ?? damage.at);
     }
-    const kept = choicesKeptFor(scenario, page.store.getState());
+    const kept = viewChoicesKeptFor(scenario, page.store.getState());
     await page.openDocument(scenario, { ...kept, at: at ?? damage.at, selection: null });
     if (page.store.getState().scenario === scenario) page.store.setState({ ruleLeft: id });
   };
@@ -78,7 +83,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
         data-view="breaking"
         aria-label={say.breaking.screen}
       >
-        <Sentence words={ownCaption ?? captionOf(state, story, fork, given !== null)} />
+        <HeadlineSentence words={ownCaption ?? captionOf(state, story, fork, given !== null)} />
         <div className="breaking-body">
           {'share' in state && (
             <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
@@ -132,7 +137,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   );
 }
 
-type ExplanationProps = Omit<ComponentProps<typeof ForkView>, 'fork'> & {
+type ExplanationProps = Omit<ComponentProps<typeof FailureForkView>, 'fork'> & {
   search: Fork | number;
   share: number;
 };
@@ -141,14 +146,14 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
   const { halves } = props.both;
   return (
     <>
-      {halves !== null && <BothRuns halves={halves} share={share} />}
+      {halves !== null && <RunsWithAndWithoutRule halves={halves} share={share} />}
       {typeof search === 'number' ? (
         <label className="breaking-search">
           {forkStrings().searching}
           <progress value={search} className="breaking-progress" />
         </label>
       ) : (
-        <ForkView fork={search} {...props} />
+        <FailureForkView fork={search} {...props} />
       )}
     </>
   );
@@ -158,7 +163,7 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
  * Returns the runs with and without the rule if their pictures are animated, else null. A chain of waits is a still picture, so its
  * verdicts appear at once.
  */
-function playable(both: BreakResult | null): BreakSides | null {
+function playable(both: BrokenRuleResult | null): RuleComparisonSides | null {
   const halves = both?.halves ?? null;
   return halves?.broken.cause.is === 'line' ? null : halves;
 }
@@ -169,7 +174,7 @@ function Header({ story, rule }: { story: ScenarioDoc | null; rule: string }) {
 }
 
 function captionOf(
-  state: BreakState,
+  state: BrokenRuleLoadState,
   story: ScenarioDoc | null,
   fork: Fork | null,
   hasRule: boolean,
@@ -178,11 +183,11 @@ function captionOf(
   if ('error' in state) return failed(state.error);
   if ('share' in state) return hasRule ? working : searching;
   if (state.both === null) return (hasRule ? held : unbroken)(((story?.untilUs ?? 0) / 1e6).toFixed(1));
-  return headlineOf(state.both, fork);
+  return failureHeadline(state.both, fork);
 }
 
 /** Animates the runs with and without the rule together, up to the violation. With reduced motion it jumps to the end. */
-function usePlayed(halves: BreakSides | null): { share: number; again: () => void } {
+function usePlayed(halves: RuleComparisonSides | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
   const [replays, setReplays] = useState(0);
   const [part, setPart] = useState(0);

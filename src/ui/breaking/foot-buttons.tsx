@@ -1,11 +1,11 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showBrokenRule } from '../state/navigate.ts';
 import { bugShownBy } from '../state/real-bugs.ts';
 import type { RealBug } from '../state/real-bugs.ts';
-import { ruleAfter } from '../state/rules.ts';
+import { nextBreakableRule } from '../state/rules.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { NextBugButton, PlayFixedButton } from '../widgets/real-bug.tsx';
@@ -27,7 +27,10 @@ export function LeaveButton({ rule }: { rule: RuleSpec | null }) {
     commands: state.commands,
     ruleLeft: state.ruleLeft,
   }));
-  if (bug !== null && (ruleLeft === rule?.id || samePlain({ ...scenario, commands }, libraryDoc(bug.story))))
+  if (
+    bug !== null &&
+    (ruleLeft === rule?.id || isDeepEqual({ ...scenario, commands }, libraryDoc(bug.story)))
+  )
     return <PlayFixedButton bug={bug} />;
   return (
     <button type="button" className="btn" onClick={() => showBrokenRule(store, null)} title="Esc">
@@ -42,7 +45,11 @@ export function NextButton({ rule }: { rule: RuleSpec | null }) {
   if (rule === null) return null;
   if (bug !== null) return <NextBugButton bug={bug} />;
   return (
-    <button type="button" className="btn btn-ink" onClick={() => showBrokenRule(store, ruleAfter(rule).id)}>
+    <button
+      type="button"
+      className="btn btn-ink"
+      onClick={() => showBrokenRule(store, nextBreakableRule(rule).id)}
+    >
       {say.breaking.next}
     </button>
   );

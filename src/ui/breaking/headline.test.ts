@@ -3,17 +3,18 @@ import { ms } from '../../model/fork-testing.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { equalityReceipt } from '../causes/receipt-data.ts';
 import { stripMarkup } from '../narration/markup.ts';
-import { headlineOf } from './headline.ts';
-import { bothWith, forkWith } from './testing.ts';
+import { failureHeadline } from './headline.ts';
+import { makeTestBrokenRuleResult, makeTestFork } from './testing.ts';
 
-const headline = (...given: Parameters<typeof bothWith>) => stripMarkup(headlineOf(bothWith(...given), null));
+const headline = (...given: Parameters<typeof makeTestBrokenRuleResult>) =>
+  stripMarkup(failureHeadline(makeTestBrokenRuleResult(...given), null));
 
 test('the headline blames the rule, unless there is none or the run fails with it too', () => {
   expect(headline()).toMatch(/^Without the rule, .*read/);
   expect(headline({ rule: null })).toMatch(/^In this run, .*read/);
-  expect(stripMarkup(headlineOf(bothWith(), forkWith([], { ending: 'harmed' })))).toBe(
-    'This run fails with the rule, too.',
-  );
+  expect(
+    stripMarkup(failureHeadline(makeTestBrokenRuleResult(), makeTestFork([], { ending: 'harmed' }))),
+  ).toBe('This run fails with the rule, too.');
 });
 
 test('it counts the wrong rows, and gives a wrong sum beside the right one', () => {

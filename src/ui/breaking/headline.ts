@@ -2,10 +2,10 @@ import type { Fork, TimedViolation } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { say, translateCheck } from '../strings/index.ts';
 import { KeyValueFormatter, stripQuoteMarks } from './fork/quotes.ts';
-import type { BreakResult } from './run-both.ts';
+import type { BrokenRuleResult } from './run-both.ts';
 
 /** Returns one sentence that says what went wrong. `fork` arrives later, and may show that the rule does not help. */
-export function headlineOf(both: BreakResult, fork: Fork | null): string {
+export function failureHeadline(both: BrokenRuleResult, fork: Fork | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
   const damage = damageWords(both, new KeyValueFormatter(both, fork));
   if (both.rule === null) return inSpite(damage);
@@ -13,7 +13,7 @@ export function headlineOf(both: BreakResult, fork: Fork | null): string {
 }
 
 function damageWords(
-  { scenario, damage, lostWrites, receipt, guarantee }: BreakResult,
+  { scenario, damage, lostWrites, receipt, guarantee }: BrokenRuleResult,
   quotes: KeyValueFormatter,
 ): string {
   if (lostWrites > 0) return say.breaking.writesLost(lostWrites, disksLostIn(scenario, damage));

@@ -2,14 +2,14 @@ import type { TimedViolation } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isProgressViolation } from '../causes/receipt-promises.ts';
 import type { ReceiptQuery } from '../causes/receipt.ts';
-import { hasTrait } from '../subjects/for-story.ts';
+import { pictureHasTrait } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
 
 /**
  * What is drawn to illustrate a violation: a picture of `subject` at the time `at` when the runs with and without the rule diverge, or the
  * chain of a changefeed's waits.
  */
-export type Illustration =
+export type ViolationIllustration =
   | { readonly is: 'picture'; readonly subject: Subject; readonly at: SimTime }
   | { readonly is: 'line' };
 
@@ -31,18 +31,18 @@ const UNPICTURED = [
 ];
 
 /** Chooses the illustration for the violation `damage`; null if no picture explains it. `before` has the violations up to that one. */
-export function illustrationOf(
+export function chooseIllustration(
   story: Subject,
   damage: TimedViolation,
   question: ReceiptQuery,
   before: readonly TimedViolation[],
   rule = '',
-): Illustration | null {
+): ViolationIllustration | null {
   if (UNPICTURED.includes(rule)) return null;
   for (const { at, says } of before)
     if (says[0] === 'state-machine-safety.other-command')
       return { is: 'picture', subject: { is: 'log', region: says[1], line: says[3] }, at };
-  const picture = (subject: Subject): Illustration => ({ is: 'picture', subject, at: damage.at });
+  const picture = (subject: Subject): ViolationIllustration => ({ is: 'picture', subject, at: damage.at });
   // A syncpoint that is wrong when it is written shows in the picture as rows that cross it.
   if (story.is === 'histories' && rule === 'R-SYNCPOINT-KEEP') return picture(story);
   if (question.is === 'rows') return null;
@@ -50,5 +50,5 @@ export function illustrationOf(
   if (question.is === 'sum') return picture({ is: 'accounts' });
   if (story.is === 'clocks' && question.is === 'read') return picture({ is: 'clocks', key: question.key });
   const isOfLeaders = before.some(({ says }) => OF_LEADERS.some((start) => says[0].startsWith(start)));
-  return !isOfLeaders && hasTrait(story, 'damage') ? picture(story) : null;
+  return !isOfLeaders && pictureHasTrait(story, 'damage') ? picture(story) : null;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { ms, traceOf, violationOf } from '../../model/fork-testing.ts';
+import { ms, parseTestTrace, testViolation } from '../../model/fork-testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { advanceTo, findViolation, traceKindsNeeded } from './run-both.ts';
 
@@ -11,7 +11,7 @@ function scripted(violations: string[] = [], end = Infinity) {
   const lines = violations.map((each) =>
     each.replace(/ (.*)\.(.*)/, ' - check.violated check=$1 says=["$1.$2"]'),
   );
-  const { records } = traceOf(lines.join('\n'));
+  const { records } = parseTestTrace(lines.join('\n'));
   const clock = { at: 0 };
   const engine = {
     advance(to: number) {
@@ -35,7 +35,7 @@ describe('the search for a violation', () => {
   async function search(
     violations: string[],
     end = Infinity,
-    anyway = [violationOf(0, 'bank-sum.other-sum')],
+    anyway = [testViolation(0, 'bank-sum.other-sum')],
   ) {
     const { clock, engine } = scripted(violations, end);
     const shares: number[] = [];

@@ -1,17 +1,17 @@
 import { must } from '../../base/assert.ts';
-import { ms, violationOf } from '../../model/fork-testing.ts';
+import { ms, testViolation } from '../../model/fork-testing.ts';
 import type { EventCard, Fork } from '../../model/fork.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { GUARDED_RULES } from '../../scenario/rules/index.ts';
-import type { LabelledBar, LabelledHistory, LabelledMark } from './fork/history/labels.ts';
-import type { BreakResult } from './run-both.ts';
+import { CHECKED_RULES } from '../../scenario/rules/index.ts';
+import type { LabelledBar, LabelledRaceHistory, LabelledMark } from './fork/history/labels.ts';
+import type { BrokenRuleResult } from './run-both.ts';
 
 /** Builders of failure explanations for tests. All times are given in ms. */
 
-const STALE_READ = violationOf(1000, 'linearizability.read', 'a', 'client-1', 'old', 0);
+const STALE_READ = testViolation(1000, 'linearizability.read', 'a', 'client-1', 'old', 0);
 
-export function forkWith(cards: readonly EventCard[], more: Partial<Fork> = {}): Fork {
+export function makeTestFork(cards: readonly EventCard[], more: Partial<Fork> = {}): Fork {
   const needs = { all: [], commands: [], isProved: true };
   return {
     cards,
@@ -25,14 +25,14 @@ export function forkWith(cards: readonly EventCard[], more: Partial<Fork> = {}):
   };
 }
 
-export function bothWith(
-  more: Partial<BreakResult> = {},
+export function makeTestBrokenRuleResult(
+  more: Partial<BrokenRuleResult> = {},
   commands: readonly ScenarioCommand[] = [],
-): BreakResult {
+): BrokenRuleResult {
   return {
     scenario: { ...must(libraryDoc('one-write'), 'the story'), commands },
     rule: must(
-      GUARDED_RULES.find(({ id }) => id === 'R-FLUSH-LEADER'),
+      CHECKED_RULES.find(({ id }) => id === 'R-FLUSH-LEADER'),
       'the rule',
     ),
     searched: { tried: [], untried: 0 },
@@ -48,7 +48,7 @@ export function bothWith(
   };
 }
 
-export function barOf(
+export function makeTestBar(
   lane: string,
   from: number,
   to: number | null,
@@ -66,7 +66,7 @@ export function barOf(
 }
 
 /** Steps at 100, 200 and 300 ms on the lanes `store-1`, `store-2` and `store-1`, and the violation at the last of them. */
-export function historyWith(more: Partial<LabelledHistory> = {}): LabelledHistory {
+export function makeTestRaceHistory(more: Partial<LabelledRaceHistory> = {}): LabelledRaceHistory {
   const lanes = ['store-1', 'store-2'].map((id) => ({ id, name: id }));
   const moments = [0, 1, 2].map((card) => ({
     at: ms(100 * (card + 1)),
@@ -76,8 +76,8 @@ export function historyWith(more: Partial<LabelledHistory> = {}): LabelledHistor
   return { lanes, moments, end: ms(300), bars: [], marks: [], flights: [], overlaps: [], saved: [], ...more };
 }
 
-/** The mark of one of the three steps of `historyWith`. */
-export function markOf(card: number, more: Partial<LabelledMark> = {}): LabelledMark {
-  const { at, process } = must(historyWith().moments[card], 'a step');
+/** The mark of one of the three steps of `makeTestRaceHistory`. */
+export function makeTestMark(card: number, more: Partial<LabelledMark> = {}): LabelledMark {
+  const { at, process } = must(makeTestRaceHistory().moments[card], 'a step');
   return { lane: process, at, card, look: 'event', label: '', bar: null, ...more };
 }

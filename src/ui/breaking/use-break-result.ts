@@ -1,26 +1,26 @@
 import { useEffect, useState } from 'react';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { withBatchEnd } from '../state/continuation.ts';
-import { runWithAndWithout } from './run-both.ts';
-import type { BreakResult } from './run-both.ts';
+import { withHeadlessEndTime } from '../state/continuation.ts';
+import { runWithAndWithoutRule } from './run-both.ts';
+import type { BrokenRuleResult } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage } from '../state/context.ts';
 import { tell } from '../strings/index.ts';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isScenarioForRule, withAndWithoutRule } from '../../scenario/rules/with-and-without.ts';
 import type { UiState } from '../state/store.ts';
 
-export type BreakState =
+export type BrokenRuleLoadState =
   | { readonly share: number }
-  | { readonly both: BreakResult | null }
+  | { readonly both: BrokenRuleResult | null }
   | { readonly error: string };
 
 /** Caches the last result, so that returning to the screen does not run the scenarios again. */
-let last: { readonly key: unknown; readonly both: BreakResult | null } | null = null;
+let last: { readonly key: unknown; readonly both: BrokenRuleResult | null } | null = null;
 
 /** Returns the open run's scenario if it is about the rule, or was opened for that rule; else null. */
-export function openScenarioFor(
+export function currentScenarioIfForRule(
   { scenario, ruleLeft, huntLeft }: UiState,
   rule: RuleSpec | null,
 ): ScenarioDoc | null {
@@ -34,22 +34,25 @@ export function openScenarioFor(
  * Computes the runs with and without the rule. They start from the open run, with the user's actions, if that is about the rule, and
  * otherwise from the rule's story. If `rule` is null, the rule is searched for in the open run.
  */
-export function useBreakResult(rule: RuleSpec | null): BreakState {
+export function useBrokenRuleResult(rule: RuleSpec | null): BrokenRuleLoadState {
   const page = usePage();
-  const [state, setState] = useState<BreakState>({ share: 0 });
+  const [state, setState] = useState<BrokenRuleLoadState>({ share: 0 });
   useEffect(() => {
     const work = new AbortController();
     const { signal } = work;
     const compute = async () => {
       const ui = page.store.getState();
       // A lesson uses the unchanged story, because the user's commands may have removed the violation.
-      const isOpen = rule === null || (openScenarioFor(ui, rule) !== null && ui.screen.kind === 'break');
+      const isOpen =
+        rule === null || (currentScenarioIfForRule(ui, rule) !== null && ui.screen.kind === 'break');
       const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
-      const scenario = isOpen ? withBatchEnd(await page.engine.document(), brokenAt) : libraryDoc(rule.story);
+      const scenario = isOpen
+        ? withHeadlessEndTime(await page.engine.document(), brokenAt)
+        : libraryDoc(rule.story);
       if (scenario === null || signal.aborted) return;
       const key = rule === null ? [scenario] : [rule.id, withAndWithoutRule(rule, scenario)];
-      if (last !== null && samePlain(last.key, key)) return setState({ both: last.both });
-      const done = await runWithAndWithout(
+      if (last !== null && isDeepEqual(last.key, key)) return setState({ both: last.both });
+      const done = await runWithAndWithoutRule(
         () => page.startSpareEngine(signal),
         rule,
         scenario,
@@ -67,7 +70,7 @@ export function useBreakResult(rule: RuleSpec | null): BreakState {
 }
 
 /** Reports to `idle()` that everything on a rule's screen has been computed. */
-export function useReportReady(rule: string, isReady: boolean): void {
+export function useSignalRuleScreenReady(rule: string, isReady: boolean): void {
   const { store } = usePage();
   useEffect(() => {
     if (!isReady) return undefined;

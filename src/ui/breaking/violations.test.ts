@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { ms, traceOf, violationOf } from '../../model/fork-testing.ts';
+import { ms, parseTestTrace, testViolation } from '../../model/fork-testing.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import {
   violationToShow,
-  fullExtentAt,
-  isPrevented,
-  isFinalChoice,
+  timeOfFullViolation,
+  isPreventedByRule,
+  canStopViolationSearch,
   lostWritesIn,
-  violationsOf,
+  violationsInTrace,
 } from './violations.ts';
 
-const READ = violationOf(10, 'linearizability.read');
-const rows = (more: number) => violationOf(10, 'checkpoint-soundness.lacks', 'cf', 50, 'a', 40, null, more);
-const TORN = violationOf(10, 'txn-atomicity.carried-in-part');
-const LOST_DDL = violationOf(10, 'ddl-complete.lost');
-const TWO_NUMBERS = violationOf(10, 'causality.earlier', 'a', 40, 1, 50);
-const TWO_LEADERS = violationOf(10, 'election-safety.two-leaders');
+const READ = testViolation(10, 'linearizability.read');
+const rows = (more: number) => testViolation(10, 'checkpoint-soundness.lacks', 'cf', 50, 'a', 40, null, more);
+const TORN = testViolation(10, 'txn-atomicity.carried-in-part');
+const LOST_DDL = testViolation(10, 'ddl-complete.lost');
+const TWO_NUMBERS = testViolation(10, 'causality.earlier', 'a', 40, 1, 50);
+const TWO_LEADERS = testViolation(10, 'election-safety.two-leaders');
 
 describe('the violation that the screen shows', () => {
   const BY_RANK = [READ, rows(0), TORN, LOST_DDL, TWO_NUMBERS, TWO_LEADERS];
@@ -28,8 +28,8 @@ describe('the violation that the screen shows', () => {
   );
 
   test("is a target's wrong table rather than its wrong message", () => {
-    const table = violationOf(20, 'target-contents.differs');
-    expect(violationToShow([violationOf(10, 'target-contents.untrue'), table], [])).toBe(table);
+    const table = testViolation(20, 'target-contents.differs');
+    expect(violationToShow([testViolation(10, 'target-contents.untrue'), table], [])).toBe(table);
   });
 
   test('is an internal invariant only if the rule guards it', () => {
@@ -37,7 +37,7 @@ describe('the violation that the screen shows', () => {
   });
 
   test('is a diverged log rather than another invariant, guarded or not', () => {
-    const log = violationOf(20, 'state-machine-safety.other-command');
+    const log = testViolation(20, 'state-machine-safety.other-command');
     expect(violationToShow([TWO_LEADERS, log], ['election-safety'])).toBe(log);
   });
 
@@ -48,25 +48,28 @@ describe('the violation that the screen shows', () => {
 });
 
 test('the search for a violation ends at a wrong read, 3 s after a torn transaction, and otherwise goes on', () => {
-  expect([fullExtentAt(READ), fullExtentAt(TORN)]).toEqual([ms(10), ms(3010)]);
-  expect([isFinalChoice(READ, ms(10)), isFinalChoice(TORN, ms(3010))]).toEqual([true, true]);
+  expect([timeOfFullViolation(READ), timeOfFullViolation(TORN)]).toEqual([ms(10), ms(3010)]);
+  expect([canStopViolationSearch(READ, ms(10)), canStopViolationSearch(TORN, ms(3010))]).toEqual([
+    true,
+    true,
+  ]);
   expect([
-    isFinalChoice(TORN, ms(3009)),
-    isFinalChoice(rows(0), ms(9000)),
-    isFinalChoice(null, ms(9000)),
+    canStopViolationSearch(TORN, ms(3009)),
+    canStopViolationSearch(rows(0), ms(9000)),
+    canStopViolationSearch(null, ms(9000)),
   ]).toEqual([false, false, false]);
 });
 
 test('a rule prevents a violation unless the same check fails with it, at most a second later', () => {
   const again = (time: number) => [TORN, { ...READ, at: ms(time) }];
-  expect([5, 1010, 1011].map((time) => isPrevented(READ, again(time)))).toEqual([false, false, true]);
+  expect([5, 1010, 1011].map((time) => isPreventedByRule(READ, again(time)))).toEqual([false, false, true]);
 });
 
 test("the violations are read from a trace's records", () => {
-  const { records } = traceOf(
+  const { records } = parseTestTrace(
     '5 a ts.led\n10 - check.violated check=linearizability says=["linearizability.read"]',
   );
-  expect(violationsOf(records)).toEqual([READ]);
+  expect(violationsInTrace(records)).toEqual([READ]);
 });
 
 test('the writes that each unsafe recovery has lost add up', () => {

@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { isOrderViolation } from '../causes/receipt-promises.ts';
-import { receiptTopicOf } from '../causes/receipt.ts';
+import { receiptTypeForViolation } from '../causes/receipt.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { TimedViolation } from '../../model/fork.ts';
 
@@ -35,7 +35,7 @@ const SEEN = [
 const TORN_US = 3_000_000;
 
 function rankOf(says: ViolationStatement): number {
-  const topic = receiptTopicOf(says);
+  const topic = receiptTypeForViolation(says);
   if (says[0] === 'checkpoint-soundness.lacks') return RANK.rows;
   if (topic === 'copied-sum') return RANK.torn;
   if (topic !== 'promise' || says[0] === 'target-contents.differs') return RANK.harm;
@@ -44,18 +44,18 @@ function rankOf(says: ViolationStatement): number {
 }
 
 /** Returns the time that a run must reach to show a violation's full extent. */
-export function fullExtentAt({ at, says }: TimedViolation): SimTime {
+export function timeOfFullViolation({ at, says }: TimedViolation): SimTime {
   return rankOf(says) === RANK.torn ? at + TORN_US : at;
 }
 
 /** True if no later violation could rank better than `found`, so that the search can stop. */
-export function isFinalChoice(found: TimedViolation | null, now: SimTime): boolean {
+export function canStopViolationSearch(found: TimedViolation | null, now: SimTime): boolean {
   if (found === null) return false;
   const rank = rankOf(found.says);
-  return rank === RANK.harm || (rank === RANK.torn && now >= fullExtentAt(found));
+  return rank === RANK.harm || (rank === RANK.torn && now >= timeOfFullViolation(found));
 }
 
-export function violationsOf(records: readonly TraceRecord[]): TimedViolation[] {
+export function violationsInTrace(records: readonly TraceRecord[]): TimedViolation[] {
   return records.flatMap(({ at, event }) =>
     event.kind === 'check.violated' ? [{ at, check: event.check, says: event.says }] : [],
   );
@@ -65,7 +65,10 @@ export function violationsOf(records: readonly TraceRecord[]): TimedViolation[] 
  * True if the rule prevents a violation: the run with the rule, whose first violations are `remaining`, does not break the same check by
  * about the same time.
  */
-export function isPrevented({ check, at }: TimedViolation, remaining: readonly TimedViolation[]): boolean {
+export function isPreventedByRule(
+  { check, at }: TimedViolation,
+  remaining: readonly TimedViolation[],
+): boolean {
   return !remaining.some((each) => each.check === check && each.at <= at + VIOLATION_GRACE_US);
 }
 

@@ -4,19 +4,19 @@ import { tinykeys } from 'tinykeys';
 import { US_PER_S } from '../../model/time.ts';
 import { newScenario, presetScenario, PRESETS } from '../../scenario/builder/presets.ts';
 import { isPreset } from '../../scenario/layouts/presets.ts';
-import { CATALOGUE, GROUPS } from '../../scenario/library/catalogue.ts';
+import { CATALOGUE, STORY_TOPICS } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { scenarioSentence } from './sentence.ts';
 import { BuilderSession } from './session.ts';
 import { nextStepFrom, RUN_LENGTHS_US } from './steps.ts';
 import { widthInLetters, seconds } from '../strings/format.ts';
-import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
+import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { huntHere, showBrokenRule, tryEveryFailure } from '../state/navigate.ts';
-import { isBroken } from '../state/rules.ts';
+import { huntHere, showBrokenRule, compareLayoutsWithOpenRun } from '../state/navigate.ts';
+import { runHasFindings } from '../state/rules.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
 import type { BuilderStart } from '../state/screen.ts';
-import { piecesOf, stripMarkup } from '../narration/markup.ts';
+import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
@@ -24,9 +24,9 @@ import { unitStyle, useDisplayMode, useWindowSize } from '../widgets/use-display
 import { BuilderContext, useBuilder } from './context.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
 import { WorkloadCard } from './workload-card.tsx';
-import { JsonSheet } from './sheets.tsx';
+import { ScenarioJsonDialog } from './sheets.tsx';
 import { Timeline } from './timeline.tsx';
-import { Zones } from './zones.tsx';
+import { ZonesEditor } from './zones.tsx';
 import './builder.css';
 
 /** Matches leading punctuation. A line may break after a button, so the punctuation that follows a button is rendered together with it. */
@@ -74,12 +74,12 @@ export function BuilderScreen({ from }: { from: BuilderStart }) {
 function WhyButton() {
   const { store } = usePage();
   const { session } = useBuilder();
-  if (!useUi(isBroken)) return null;
+  if (!useUi(runHasFindings)) return null;
   return (
     <button
       type="button"
       className="btn btn-ink max-sm:px-2"
-      onClick={() => void session.settled().then(() => showBrokenRule(store, WHY_IT_BROKE))}
+      onClick={() => void session.settled().then(() => showBrokenRule(store, EXPLAIN_ANY_VIOLATION))}
     >
       {say.breaking.why}
     </button>
@@ -114,7 +114,7 @@ function Header() {
             {preset === 'empty' ? words.emptyCluster : say.layouts.presets[preset]}
           </option>
         ))}
-        {GROUPS.map((group) => (
+        {STORY_TOPICS.map((group) => (
           <optgroup key={group} label={say.stories.groups[group]}>
             {CATALOGUE.filter((listing) => listing.group === group).map(({ id }) => (
               <option key={id} value={id}>
@@ -157,7 +157,7 @@ function Header() {
       <button
         type="button"
         className="btn max-sm:px-2"
-        onClick={() => void session.settled().then(() => tryEveryFailure(page))}
+        onClick={() => void session.settled().then(() => compareLayoutsWithOpenRun(page))}
       >
         {say.layouts.tryEveryFailure}
       </button>
@@ -183,7 +183,7 @@ function Header() {
       {!isWide && (
         <div className="flex shrink-0 flex-wrap gap-1 border-b border-line bg-panel px-2 py-1">{tools}</div>
       )}
-      {showsJson && <JsonSheet onClose={() => setShowsJson(false)} />}
+      {showsJson && <ScenarioJsonDialog onClose={() => setShowsJson(false)} />}
     </>
   );
 }
@@ -191,7 +191,7 @@ function Header() {
 function Body() {
   const { scenario, isRunning } = useBuilder();
   const sentence = scenarioSentence(scenario);
-  const pieces = piecesOf(sentence);
+  const pieces = parseMarkup(sentence);
   return (
     <main
       className="story builder"
@@ -225,7 +225,7 @@ function Body() {
       </p>
       <div className="builder-stage">
         <WorkloadCard />
-        <Zones />
+        <ZonesEditor />
         <ChangefeedsCard />
       </div>
       <Timeline />

@@ -1,6 +1,6 @@
 import { initialTables } from '../../model/catalogue.ts';
 import { filterAccepts } from '../../model/table-filter.ts';
-import { targetOf, TARGETS } from '../../scenario/builder/changefeeds.ts';
+import { sinkKindOf, TARGETS } from '../../scenario/builder/changefeeds.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
 import { ROUND_TRIP_STEPS_US } from './steps.ts';
@@ -60,7 +60,7 @@ function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
           <EditButton
             key={target}
             edit={{ do: 'target', changefeed, target }}
-            aria-pressed={target === targetOf(spec)}
+            aria-pressed={target === sinkKindOf(spec)}
           >
             {words.targets[target]}
           </EditButton>

@@ -4,13 +4,13 @@ import { rect } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
-import { lagsUntil } from '../chart/lag.ts';
+import { lagSamplesUntil } from '../chart/lag.ts';
 import { latencyLayers, comparisonLineStyle } from '../chart/latency.ts';
 import { logScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import { useColours } from '../chart/use-colours.ts';
-import { tickMs } from '../strings/format.ts';
+import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import { useBuilder } from './context.ts';
@@ -20,7 +20,7 @@ import type { FinishedRun } from './session.ts';
 const MARGIN = { left: 48, bottom: 18, right: 8 };
 /** Padding of the plot in pixels. The top has room for the flags that mark commands. */
 const PADDING = { top: 26, bottom: 4 };
-const GRID = { tickPx: 14, label: (us: number) => tickMs(us / 1_000) };
+const GRID = { tickPx: 14, label: (us: number) => formatAxisTickMs(us / 1_000) };
 
 export function timeAxisFor({ w, h }: Size, until: SimTime): TimeAxis {
   const box = rect(
@@ -72,7 +72,7 @@ function layersOf(run: FinishedRun, former: FinishedRun | null, colours: Palette
 }
 
 function lagsOf({ journal }: FinishedRun): Sample[][] {
-  return journal.lags.map((curve) => lagsUntil(curve, journal.to));
+  return journal.lags.map((curve) => lagSamplesUntil(curve, journal.to));
 }
 
 /** Returns one logarithmic scale that fits the write latencies and changefeed lags of all `runs`. */

@@ -1,6 +1,6 @@
 import { Minus, Plus, X } from 'lucide-react';
 import { type ComponentProps, useEffect, useRef, useState } from 'react';
-import { type Edit, refusalOf } from '../../scenario/builder/edits.ts';
+import { type Edit, editRefusalOf } from '../../scenario/builder/edits.ts';
 import { say } from '../strings/index.ts';
 import { nextStepFrom, nearestStepIndex } from './steps.ts';
 import { useBuilder } from './context.ts';
@@ -9,7 +9,7 @@ import { useBuilder } from './context.ts';
 export function EditButton({ edit, children, ...rest }: { edit: Edit } & ComponentProps<'button'>) {
   const { scenario, session } = useBuilder();
   const isChosen = rest['aria-pressed'] === true;
-  const refusal = isChosen ? null : refusalOf(scenario, edit);
+  const refusal = isChosen ? null : editRefusalOf(scenario, edit);
   return (
     <button
       type="button"

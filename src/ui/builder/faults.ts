@@ -1,11 +1,11 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
-import { citiesAmong } from '../../scenario/builder/cities.ts';
+import { citiesOfZones } from '../../scenario/builder/cities.ts';
 import { shownZones } from '../../scenario/builder/distances.ts';
 import type { Edit } from '../../scenario/builder/edits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isReady, type ReadyOffer } from '../offers/offer.ts';
+import { isOneClickAction, type ReadyOffer } from '../offers/offer.ts';
 import { allOffers } from '../offers/offers.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { say } from '../strings/index.ts';
@@ -24,7 +24,7 @@ const CHIPS = {
 } as const satisfies Record<string, readonly string[]>;
 
 export type FaultChip = keyof typeof CHIPS;
-export const CHIP_IDS: readonly FaultChip[] = [
+export const FAULT_CHIP_IDS: readonly FaultChip[] = [
   'kill',
   'cut',
   'slow',
@@ -64,7 +64,7 @@ export function chipMenuItems(
 
 function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): readonly ChipMenuItem[] {
   const running = processes.filter(({ kind, health }) => kind !== 'client' && health !== 'down');
-  return citiesAmong(scenario, shownZones(scenario))
+  return citiesOfZones(scenario, shownZones(scenario))
     .filter(({ zones }) => running.some(({ az }) => zones.includes(az)))
     .map(({ id: city }) => ({
       words: say.builder.lose(cityName(city)),
@@ -104,7 +104,7 @@ function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: Si
 export function offersForChip(chip: FaultChip, frame: Frame): readonly ReadyOffer[] {
   const rank = ({ action }: ReadyOffer): number => kindsOf(chip).indexOf(kindOf(action));
   return allOffers(frame)
-    .filter(isReady)
+    .filter(isOneClickAction)
     .filter((offer) => rank(offer) >= 0)
     .sort((a, b) => rank(a) - rank(b));
 }

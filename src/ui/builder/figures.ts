@@ -1,7 +1,7 @@
-import { furthestBehind, type Outcome } from '../../model/outcome.ts';
+import { mostLaggingDelivery, type Outcome } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { citiesAmong } from '../../scenario/builder/cities.ts';
-import { briefDuration, bytesPerS, count, seconds } from '../strings/format.ts';
+import { citiesOfZones } from '../../scenario/builder/cities.ts';
+import { briefDuration, bytesPerS, formatCount, seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { FinishedRun } from './session.ts';
 
@@ -23,9 +23,9 @@ export const METRIC_FORMATTERS = {
   lost: ({ outcome }) => {
     const { offered, lost } = outcome.service;
     if (lost === 0 && isStopped(outcome)) return say.builder.notKnown;
-    return offered === 0 ? null : count(lost);
+    return offered === 0 ? null : formatCount(lost);
   },
-  lag: ({ outcome }) => spanOf(furthestBehind(outcome.delivery, 'changefeed')?.lagMs),
+  lag: ({ outcome }) => spanOf(mostLaggingDelivery(outcome.delivery, 'changefeed')?.lagMs),
   zones: (run) =>
     trafficBetween(
       run,
@@ -34,7 +34,7 @@ export const METRIC_FORMATTERS = {
   cities: (run) =>
     trafficBetween(
       run,
-      citiesAmong(run.scenario, run.scenario.cluster.azs).map(({ zones }) => zones),
+      citiesOfZones(run.scenario, run.scenario.cluster.azs).map(({ zones }) => zones),
     ),
 } satisfies Record<string, (run: Run) => string | null>;
 

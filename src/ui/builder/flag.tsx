@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { TimeAxis } from '../chart/chart.ts';
-import { xOf } from '../chart/time-scale.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
@@ -38,7 +38,7 @@ export function CommandFlag({ command, index, axis, place, draggedTo, handlers, 
   return (
     <div
       className="builder-flag"
-      style={{ left: xOf(axis, at) }}
+      style={{ left: xOfTime(axis, at) }}
       data-refused={refusal !== undefined || undefined}
     >
       <button

@@ -1,4 +1,4 @@
-import { endsTooSoon } from '../../scenario/document/divergence.ts';
+import { endsBeforeChangeShows } from '../../scenario/document/divergence.ts';
 import { describeDifference } from '../narration/describe-difference.ts';
 import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
@@ -37,7 +37,9 @@ export function Legend() {
 export function LastEditSummary() {
   const { effects, sideEffect, isRunning, drawn, former } = useBuilder();
   const isTooSoon =
-    drawn !== null && former !== null && endsTooSoon(former.scenario, drawn.scenario, drawn.outcome);
+    drawn !== null &&
+    former !== null &&
+    endsBeforeChangeShows(former.scenario, drawn.scenario, drawn.outcome);
   const isKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">

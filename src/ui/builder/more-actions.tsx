@@ -2,32 +2,32 @@ import { useState } from 'react';
 import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
 import { ChoiceList } from '../actions/choice-list.tsx';
-import { choiceOf, declaredChoices } from '../actions/choices.ts';
+import { paletteChoiceForOffer, choicesForAllActionKinds } from '../actions/choices.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
 import { parseTypedAction } from '../actions/form/entries.ts';
 import { formStrings } from '../actions/form/fields.ts';
-import { refusalsOf } from '../actions/check-offers.ts';
-import { isReady, type Offer, type FormRequest } from '../offers/offer.ts';
+import { fetchActionRefusals } from '../actions/check-offers.ts';
+import { isOneClickAction, type Offer, type FormRequest } from '../offers/offer.ts';
 import { balanceOffers } from '../offers/store-offers.ts';
 import { tableOffers } from '../offers/table-offers.ts';
 import { usePage } from '../state/context.ts';
 import { useBuilder } from './context.ts';
 
 /** A search over all actions and faults that adds the chosen one as a command at `at`. The run must already be at that moment. */
-export function MoreActions({ at, onClose }: { at: SimTime; onClose: () => void }) {
+export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => void }) {
   const page = usePage();
   const { session } = useBuilder();
   const [question, setQuestion] = useState<FormRequest | null>(null);
   const add = (action: Action) => session.edit({ do: 'addCommand', command: { at, ...action } });
   const submit = async (action: Action) => {
-    const [refusal = null] = await refusalsOf(page, [action]);
+    const [refusal = null] = await fetchActionRefusals(page, [action]);
     if (refusal === null) add(action);
     return refusal;
   };
   if (question !== null) return <ActionForm question={question} onSubmit={submit} onClose={onClose} />;
 
   const take = (offer: Offer) => {
-    if (!isReady(offer)) return setQuestion(offer);
+    if (!isOneClickAction(offer)) return setQuestion(offer);
     for (const action of [offer.action, ...(offer.also ?? [])]) add(action);
     onClose();
   };
@@ -37,8 +37,8 @@ export function MoreActions({ at, onClose }: { at: SimTime; onClose: () => void 
   return (
     <ChoiceList
       choices={[
-        ...shortcuts.map((offer) => choiceOf(offer, take)),
-        ...declaredChoices(take, (action) => setQuestion({ action })),
+        ...shortcuts.map((offer) => paletteChoiceForOffer(offer, take)),
+        ...choicesForAllActionKinds(take, (action) => setQuestion({ action })),
       ]}
       placeholder={formStrings().search}
       onTyped={(text) => {

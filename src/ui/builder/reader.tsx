@@ -1,5 +1,5 @@
 import { BookOpen } from 'lucide-react';
-import { type ReaderReport, type ReadPolicy, readerProcess, REPLICA_READS } from '../../model/reads.ts';
+import { type ReaderReport, type ReadPolicy, readClientProcess, REPLICA_READS } from '../../model/reads.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { formatStaleness } from '../../model/words/amounts.ts';
 import { shownZones } from '../../scenario/builder/distances.ts';
@@ -23,8 +23,8 @@ interface ReaderProps {
 }
 
 /** A reading client, listed among the servers of its zone. Shows its read policy, and opens a card to change the policy. */
-export function ReaderItem({ reader, isOpen, setOpen }: ReaderProps) {
-  const process = readerProcess(reader.id);
+export function ReadClientItem({ reader, isOpen, setOpen }: ReaderProps) {
+  const process = readClientProcess(reader.id);
   const isDown = useUi(({ shown }) => shown?.processes.find(({ id }) => id === process)?.health === 'down');
   const name = say.builder.reader.name(reader.id);
   return (

@@ -1,9 +1,9 @@
 import { upstreamZones } from '../../scenario/builder/distances.ts';
-import { targetOf } from '../../scenario/builder/changefeeds.ts';
-import { loadOf } from '../../scenario/builder/load.ts';
+import { sinkKindOf } from '../../scenario/builder/changefeeds.ts';
+import { workloadPresetOf } from '../../scenario/builder/load.ts';
 import { CROSS_CITY_MIN_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { readersOf, withoutReaders } from '../../scenario/workloads/traits.ts';
+import { readWorkloadsOf, nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -16,9 +16,10 @@ export function scenarioSentence(scenario: ScenarioDoc): string {
     0,
     ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(scenario, a, b))),
   );
-  const threads = withoutReaders(scenario).reduce((sum, spec) => sum + spec.threads, 0);
-  const load = threads === 0 ? words.idle : words.load(threads, words.does[loadOf(scenario) ?? 'other']);
-  const readers = readersOf(scenario).length;
+  const threads = nonReadWorkloadsOf(scenario).reduce((sum, spec) => sum + spec.threads, 0);
+  const load =
+    threads === 0 ? words.idle : words.load(threads, words.does[workloadPresetOf(scenario) ?? 'other']);
+  const readers = readWorkloadsOf(scenario).length;
   return words.whole(
     words.cluster(
       zones.length,
@@ -35,6 +36,6 @@ function copyingWords({ cluster: { changefeeds } }: ScenarioDoc): string {
   const [first] = changefeeds;
   if (first === undefined) return words.uncopied;
   return changefeeds.length === 1
-    ? words.copied(words.targets[targetOf(first)])
+    ? words.copied(words.targets[sinkKindOf(first)])
     : words.changefeeds(changefeeds.length);
 }

@@ -1,22 +1,22 @@
 import { createStore } from 'zustand/vanilla';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import type { ReaderReport } from '../../model/reads.ts';
 import type { Report } from '../../model/report.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
-import type { Timers } from '../../model/timers.ts';
+import type { TimerPreset } from '../../model/timers.ts';
 import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
 import { editableCopy } from '../../scenario/builder/presets.ts';
 import { type SideEffect, sideEffectOf } from '../../scenario/builder/side-effects.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { momentWithTimers, withTimers } from '../../scenario/document/with-timers.ts';
+import { scaleTimeToTimers, withTimers } from '../../scenario/document/with-timers.ts';
 import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
 import { EMPTY_EDIT_HISTORY, UNDO_MAX } from '../state/edit-history.ts';
-import { choicesKeptFor } from '../state/viewpoint.ts';
+import { viewChoicesKeptFor } from '../state/viewpoint.ts';
 import type { Commands } from '../state/edit-history.ts';
 import { say } from '../strings/index.ts';
 import { withSubjectKept } from '../../scenario/library/subject-of.ts';
@@ -122,9 +122,9 @@ export class BuilderSession {
   }
 
   /** Converts the scenario to production or fast timers, and runs it to the corresponding moment. */
-  switchTimers(timers: Timers): void {
+  switchTimers(timers: TimerPreset): void {
     const { scenario, moment } = this.store.getState();
-    this.wanted = momentWithTimers(scenario, timers, moment);
+    this.wanted = scaleTimeToTimers(scenario, timers, moment);
     this.replace(withTimers(scenario, timers));
   }
 
@@ -220,7 +220,7 @@ export class BuilderSession {
     const loaded = await controller.load(scenario, {
       at: moment,
       selection: null,
-      ...choicesKeptFor(scenario, this.page.store.getState()),
+      ...viewChoicesKeptFor(scenario, this.page.store.getState()),
     });
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;
@@ -245,7 +245,7 @@ export class BuilderSession {
 /** Returns `commands` minus `others`. A duplicate command is removed only as often as it occurs in `others`. */
 function without(commands: Commands, others: Commands): Commands {
   return others.reduce<Commands>((left, other) => {
-    const index = left.findIndex((command) => samePlain(command, other));
+    const index = left.findIndex((command) => isDeepEqual(command, other));
     return index < 0 ? left : left.toSpliced(index, 1);
   }, commands);
 }

@@ -2,7 +2,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { upstreamZones } from '../../scenario/builder/distances.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { toSparse } from '../../scenario/document/sparse.ts';
+import { omitDefaults } from '../../scenario/document/sparse.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { saveFile } from '../base/file.ts';
 import { say } from '../strings/index.ts';
@@ -10,7 +10,7 @@ import { ModalDialog } from '../widgets/dialog.tsx';
 import { useBuilder } from './context.ts';
 
 /** A dialog that edits the round-trip time between each pair of zones, in milliseconds. */
-export function DistancesSheet({ onClose }: { onClose: () => void }) {
+export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
   const { scenario, session } = useBuilder();
   const zones = upstreamZones(scenario.cluster);
   const pairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
@@ -54,10 +54,10 @@ export function DistancesSheet({ onClose }: { onClose: () => void }) {
   );
 }
 
-export function JsonSheet({ onClose }: { onClose: () => void }) {
+export function ScenarioJsonDialog({ onClose }: { onClose: () => void }) {
   const { scenario } = useBuilder();
   const file = `${scenario.id}.raftide.json`;
-  const json = `${JSON.stringify(toSparse(scenario), null, 2)}\n`;
+  const json = `${JSON.stringify(omitDefaults(scenario), null, 2)}\n`;
   return (
     <ModalDialog title={say.builder.json} intro={say.builder.jsonIntro(file)} onClose={onClose}>
       <textarea

@@ -7,9 +7,9 @@ import { withDisplayNames } from '../../model/log.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import { type FaultChip, CHIP_IDS, type ChipMenuItem, chipMenuItems, offersForChip } from './faults.ts';
+import { type FaultChip, FAULT_CHIP_IDS, type ChipMenuItem, chipMenuItems, offersForChip } from './faults.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
-import { momentAt, xOf } from '../chart/time-scale.ts';
+import { timeAtX, xOfTime } from '../chart/time-scale.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
@@ -21,7 +21,7 @@ import { useBuilder } from './context.ts';
 import { CommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
 import { LastEditSummary, Legend } from './legend.tsx';
-import { MoreActions } from './more-actions.tsx';
+import { AddActionSearch } from './more-actions.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
 const OFFERS_SHOWN = 80;
@@ -45,7 +45,7 @@ export function Timeline() {
   const until = Math.max(moment, Math.min(scenario.untilUs, last + US_PER_S), last);
   const axis = timeAxisFor(size, until);
   const poles = commands.map((command) => ({
-    x: xOf(axis, command.at),
+    x: xOfTime(axis, command.at),
     name: withDisplayNames(withZoneNames(commandLabel(command, commands), scenario.cluster)),
   }));
   const flags = layoutFlags(poles, size.w);
@@ -53,7 +53,7 @@ export function Timeline() {
     clamp(Math.round(at / SNAP_GRID_US) * SNAP_GRID_US, 0, Math.min(until, scenario.untilUs - 1));
   const { dragged, draggable } = useTimeDrag<FaultChip | number>((clientX) => {
     const left = plot.current?.getBoundingClientRect().left ?? 0;
-    return snapped(momentAt(axis, clientX - left));
+    return snapped(timeAtX(axis, clientX - left));
   });
 
   // The possible actions depend on the run's state at `at`, so the run seeks there and stays while the menu is open.
@@ -106,15 +106,15 @@ export function Timeline() {
           />
         ))}
         {pending !== null && (
-          <div className="builder-flag" data-pending="" style={{ left: xOf(axis, pending) }}>
+          <div className="builder-flag" data-pending="" style={{ left: xOfTime(axis, pending) }}>
             <b>{seconds(pending)}</b>
           </div>
         )}
-        {open?.is === 'more' && <MoreActions at={open.at} onClose={close} />}
+        {open?.is === 'more' && <AddActionSearch at={open.at} onClose={close} />}
         {open !== null && open.is !== 'more' && (
           <Menu
             label={words.at(seconds(open.at))}
-            place={{ position: 'absolute', left: xOf(axis, open.at), top: 0 }}
+            place={{ position: 'absolute', left: xOfTime(axis, open.at), top: 0 }}
             side="top"
             byKeyboard
             className="max-h-[min(420px,var(--radix-dropdown-menu-content-available-height))] overflow-y-auto"
@@ -151,7 +151,7 @@ function Chips({ handlersOf }: { handlersOf: (chip: FaultChip) => ComponentProps
   return (
     <fieldset aria-label={words.drop}>
       <span>{words.drop}</span>
-      {CHIP_IDS.map((chip) => (
+      {FAULT_CHIP_IDS.map((chip) => (
         <button
           key={chip}
           type="button"

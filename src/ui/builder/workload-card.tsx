@@ -1,8 +1,8 @@
-import { cityPlanOf } from '../../scenario/builder/city-rules.ts';
+import { cityPlacementOf } from '../../scenario/builder/city-rules.ts';
 import { upstreamZones } from '../../scenario/builder/distances.ts';
-import { type Edit, refusalOf } from '../../scenario/builder/edits.ts';
-import { loadOf, LOADS, readPercentOf } from '../../scenario/builder/load.ts';
-import { withoutReaders } from '../../scenario/workloads/traits.ts';
+import { type Edit, editRefusalOf } from '../../scenario/builder/edits.ts';
+import { workloadPresetOf, WORKLOAD_PRESETS, readPercentOf } from '../../scenario/builder/load.ts';
+import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { say } from '../strings/index.ts';
 import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './steps.ts';
 import { zoneName } from '../base/zone-name.ts';
@@ -14,7 +14,7 @@ import { EditButton, Slider, Stepper } from './controls.tsx';
 export function WorkloadCard() {
   const { scenario, session } = useBuilder();
   const { cluster } = scenario;
-  const workload = withoutReaders(scenario);
+  const workload = nonReadWorkloadsOf(scenario);
   const words = say.builder;
   const zones = upstreamZones(cluster);
   const threads = workload[0]?.threads;
@@ -24,13 +24,17 @@ export function WorkloadCard() {
       <section data-card="load" aria-label={words.load} tabIndex={-1}>
         <h2>{words.load}</h2>
         <div className="builder-choices">
-          {LOADS.map((load) => (
-            <EditButton key={load} edit={{ do: 'load', load }} aria-pressed={load === loadOf(scenario)}>
+          {WORKLOAD_PRESETS.map((load) => (
+            <EditButton
+              key={load}
+              edit={{ do: 'load', load }}
+              aria-pressed={load === workloadPresetOf(scenario)}
+            >
               {words.loads[load]}
             </EditButton>
           ))}
         </div>
-        {loadOf(scenario) === null && (
+        {workloadPresetOf(scenario) === null && (
           <p className="builder-note">{words.ownLoad(workload.map(({ kind }) => kind).join(', '))}</p>
         )}
         {threads !== undefined && (
@@ -74,7 +78,7 @@ export function WorkloadCard() {
           value={cluster.splitKeys.length + 1}
           edit={(value) => ({ do: 'regions', value })}
         />
-        {cityPlanOf(scenario) === null ? (
+        {cityPlacementOf(scenario) === null ? (
           <Stepper
             name={words.replicas}
             value={cluster.replicas}
@@ -95,7 +99,7 @@ function Leaders() {
   const { scenario, session } = useBuilder();
   const { cluster } = scenario;
   const words = say.builder;
-  const plan = cityPlanOf(scenario);
+  const plan = cityPlacementOf(scenario);
   const choices: readonly { value: string; name: string; edit: Edit }[] = [
     { value: '', name: words.anyZone, edit: { do: 'leaders', zone: null } },
     ...(plan?.replicas ?? []).map(
@@ -119,7 +123,7 @@ function Leaders() {
         }}
       >
         {choices
-          .filter(({ edit }) => refusalOf(scenario, edit) === null)
+          .filter(({ edit }) => editRefusalOf(scenario, edit) === null)
           .map(({ value, name }) => (
             <option key={value} value={value}>
               {name}

@@ -2,15 +2,15 @@ import { Users } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ZoneRow, Frame, PeerRow } from '../../model/frame.ts';
 import { captureProcess, type StoreId } from '../../model/ids.ts';
-import { citiesAmong, cityOfZone } from '../../scenario/builder/cities.ts';
-import { cityPlanOf } from '../../scenario/builder/city-rules.ts';
+import { citiesOfZones, cityOfZone } from '../../scenario/builder/cities.ts';
+import { cityPlacementOf } from '../../scenario/builder/city-rules.ts';
 import { shownZones, upstreamZones } from '../../scenario/builder/distances.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
 import type { Edit } from '../../scenario/builder/edits.ts';
 import type { City } from '../../scenario/document/cities.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
-import { readersOf } from '../../scenario/workloads/traits.ts';
+import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { ROUND_TRIP_STEPS_US } from './steps.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { zoneName } from '../base/zone-name.ts';
@@ -19,8 +19,8 @@ import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
-import { ReaderItem } from './reader.tsx';
-import { DistancesSheet } from './sheets.tsx';
+import { ReadClientItem } from './reader.tsx';
+import { ZoneRoundTripsDialog } from './sheets.tsx';
 
 /** With more Regions than this, a store shows counts of its replicas and leaders instead of a cell for each Region. */
 const CELLS_MAX = 12;
@@ -29,20 +29,20 @@ const CELLS_MAX = 12;
  * A row for each zone, or for each city if the document has cities. The longer a row's round trip to the clients, the further right its
  * card.
  */
-export function Zones() {
+export function ZonesEditor() {
   const { scenario } = useBuilder();
   const [showsPairs, setShowsPairs] = useState(false);
   // The id of the read client whose card is open. Kept here, so that the card stays open when the client moves to another zone.
   const [opened, setOpened] = useState<string | null>(null);
   const words = say.builder;
   const zones = shownZones(scenario);
-  const cities = citiesAmong(scenario, zones);
+  const cities = citiesOfZones(scenario, zones);
   const card = (zone: ZoneRow) => (
     <ZoneCard key={zone.id} zone={zone} cities={cities}>
-      {readersOf(scenario)
+      {readWorkloadsOf(scenario)
         .filter((reader) => zoneOfReader(scenario, reader) === zone.id)
         .map((reader) => (
-          <ReaderItem
+          <ReadClientItem
             key={reader.id}
             reader={reader}
             isOpen={reader.id === opened}
@@ -92,7 +92,7 @@ export function Zones() {
           </Line>
         ))}
       </ol>
-      {showsPairs && <DistancesSheet onClose={() => setShowsPairs(false)} />}
+      {showsPairs && <ZoneRoundTripsDialog onClose={() => setShowsPairs(false)} />}
     </section>
   );
 }
@@ -134,7 +134,7 @@ function Line({ name, zones, edit, children }: LineProps) {
 function CityBox({ city, children }: { city: string; children: ReactNode }) {
   const words = say.builder;
   const name = cityName(city);
-  const replicas = cityPlanOf(useBuilder().scenario)?.replicas.find((each) => each.city === city);
+  const replicas = cityPlacementOf(useBuilder().scenario)?.replicas.find((each) => each.city === city);
   return (
     <div className="builder-city">
       <header>

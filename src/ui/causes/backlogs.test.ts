@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { testFrame } from '../base/testing.ts';
-import { notesOf } from './notes.ts';
+import { statusNotesInFrame } from './notes.ts';
 
 function notes(faults: readonly FaultStatement[], isReconnecting: boolean) {
   const links = [
@@ -10,7 +10,7 @@ function notes(faults: readonly FaultStatement[], isReconnecting: boolean) {
     ['store-1', 'store-3'],
     ['store-3', 'pd-1'],
   ] as const;
-  return notesOf({
+  return statusNotesInFrame({
     ...testFrame(),
     faults: faults.map((says, i) => ({ id: `${i}`, fault: '', since: 0, says })),
     backlogs: links.map(([from, to], i) => ({ from, to, messages: 1 << i, isReconnecting })),

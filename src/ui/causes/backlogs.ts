@@ -1,4 +1,4 @@
-import type { BacklogRow, Frame } from '../../model/frame.ts';
+import type { ConnectionBacklogRow, Frame } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 
@@ -16,7 +16,7 @@ export function messagesBehindCut(says: FaultStatement, network: Network): numbe
   if (says[0] !== 'fault.zone-cut-off' && says[0] !== 'fault.link-cut') return 0;
   const zoneOf = zonesOf(network);
   const isAt = (process: ProcessId, end: string) => end === process || end === zoneOf(process);
-  const crosses = ({ from, to }: BacklogRow) =>
+  const crosses = ({ from, to }: ConnectionBacklogRow) =>
     says[0] === 'fault.zone-cut-off'
       ? isAt(from, `az:${says[1]}`) !== isAt(to, `az:${says[1]}`)
       : (isAt(from, says[1]) && isAt(to, says[2])) || (isAt(from, says[2]) && isAt(to, says[1]));

@@ -9,7 +9,7 @@ import type { VoteDot } from './dots.tsx';
 const BAR_BELOW_PX = 21;
 
 /** A mark drawn in a replica's cell: a quorum count, a voter's answer, a timer or a lock. */
-export interface CellMark {
+export interface ReplicaCellMark {
   readonly is: 'count' | 'answer' | 'timer' | 'lock';
   /** Alternative labels, from the longest to the shortest. */
   readonly names: readonly string[];
@@ -19,12 +19,22 @@ export interface CellMark {
 }
 
 /** Returns a cell mark's full text, for a tooltip and a screen reader. */
-export function describeMark({ names, detail }: CellMark): string {
+export function describeMark({ names, detail }: ReplicaCellMark): string {
   return detail === '' ? (names[0] ?? '') : `${names[0]}: ${detail}`;
 }
 
 /** Shows as much of a mark as a replica's cell has room for: the vote circles first, then the name, then the detail. */
-export function CellMarkView({ mark, w, h, unit }: { mark: CellMark; w: number; h: number; unit: number }) {
+export function ReplicaCellMarkView({
+  mark,
+  w,
+  h,
+  unit,
+}: {
+  mark: ReplicaCellMark;
+  w: number;
+  h: number;
+  unit: number;
+}) {
   const { is, names, detail, dots, bar } = mark;
   const voters = dots.flat().length;
   const textH = bar === undefined ? h : h - 5;

@@ -1,29 +1,29 @@
 import type { Frame, PeerRow } from '../../model/frame.ts';
 
 import { storesById } from '../base/lookup.ts';
-import type { CellMark } from './cell-mark.tsx';
-import { answerMarkOf, quorumMarkOf } from './count.ts';
-import { causeLineOf } from './line.ts';
-import type { CauseLine } from './line.ts';
-import { timerMarkOf } from './timer.ts';
+import type { ReplicaCellMark } from './cell-mark.tsx';
+import { voterAnswerMark, quorumCountMark } from './count.ts';
+import { lineToRootCause } from './line.ts';
+import type { RootCauseLine } from './line.ts';
+import { timerCellMark } from './timer.ts';
 
-export type Lock = NonNullable<CauseLine['lock']>;
+export type BlockingLock = NonNullable<RootCauseLine['lock']>;
 
 /** Returns the locks that hold back a lagging resolved ts. */
-export function blockingLocks(frame: Frame): Lock[] {
-  return frame.regions.flatMap(({ cause }) => (cause && causeLineOf(frame, cause).lock) ?? []);
+export function blockingLocks(frame: Frame): BlockingLock[] {
+  return frame.regions.flatMap(({ cause }) => (cause && lineToRootCause(frame, cause).lock) ?? []);
 }
 
 /**
  * Returns the mark for a replica's cell: the replica's own quorum count, else its answer to another's request, else a lock, else its timer.
  * The timer's bar stays under any of them. `role` is the cell's text without a mark.
  */
-export function cellMarkOf(
+export function markForReplicaCell(
   frame: Frame,
   peer: PeerRow,
   role: string,
-  locks: readonly Lock[],
-): CellMark | null {
+  locks: readonly BlockingLock[],
+): ReplicaCellMark | null {
   if (frame.rounds.length + frame.timers.length + locks.length === 0) return null;
   const { region, store } = peer;
   const rounds = frame.rounds.filter((round) => round.region === region).sort((a, b) => b.since - a.since);
@@ -32,7 +32,7 @@ export function cellMarkOf(
   const owned = timers.filter(({ owner }) => owner === process);
   // Prefer a ban or lease timer: it explains why the election timer does not help.
   const own = owned.find(({ what }) => what !== 'election') ?? owned[0];
-  const timer = own === undefined ? null : timerMarkOf(own, timers);
+  const timer = own === undefined ? null : timerCellMark(own, timers);
 
   const asked = rounds.find(
     ({ asker, ended }) => asker === store && (ended === null || (ended.isWon && peer.role === 'leader')),
@@ -40,7 +40,7 @@ export function cellMarkOf(
   const answers = rounds.flatMap((round) => {
     const answer = round.asker === store ? undefined : round.answers.find((each) => each.store === store);
     const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
-    return answer !== undefined && isCurrent ? (answerMarkOf(round, answer) ?? []) : [];
+    return answer !== undefined && isCurrent ? (voterAnswerMark(round, answer) ?? []) : [];
   });
   // A lost quorum round stays visible only to show its refusals. Without any it would look unfinished, as if the store still heard nobody.
   const lost = rounds.find(
@@ -58,7 +58,8 @@ export function cellMarkOf(
   );
   const count = asked ?? (peer.role === 'leader' || hasYielded ? undefined : lost);
   const lock = locks.find((each) => each.region === region && each.store === store)?.mark;
-  const mark = (count === undefined ? undefined : quorumMarkOf(count, peer.term, role)) ?? answers[0] ?? lock;
+  const mark =
+    (count === undefined ? undefined : quorumCountMark(count, peer.term, role)) ?? answers[0] ?? lock;
   if (mark === undefined || timer?.bar === undefined) return mark ?? timer;
   return { ...mark, bar: timer.bar, detail: [mark.detail, timer.names[0]].filter(Boolean).join(' · ') };
 }

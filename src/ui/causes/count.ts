@@ -2,10 +2,10 @@ import type { StoreId } from '../../model/ids.ts';
 import type { VoterAnswer, QuorumRoundRow } from '../../model/waits.ts';
 import { say } from '../strings/index.ts';
 import type { VoteDot } from './dots.tsx';
-import type { CellMark } from './cell-mark.tsx';
+import type { ReplicaCellMark } from './cell-mark.tsx';
 
 /** Returns the quorum count shown at the store that asked for a quorum: a circle for each voter, in two groups for a joint configuration. */
-export function quorumMarkOf(round: QuorumRoundRow, askerTerm: number, role: string): CellMark {
+export function quorumCountMark(round: QuorumRoundRow, askerTerm: number, role: string): ReplicaCellMark {
   const { what, term, voters, answers, ended } = round;
   const words = say.causes.count;
   const dotOf = (store: StoreId): VoteDot => {
@@ -27,7 +27,10 @@ export function quorumMarkOf(round: QuorumRoundRow, askerTerm: number, role: str
 }
 
 /** Returns the mark for a voter's answer in a quorum round, with the reason for a refusal. */
-export function answerMarkOf({ what, asker }: QuorumRoundRow, answer: VoterAnswer): CellMark | null {
+export function voterAnswerMark(
+  { what, asker }: QuorumRoundRow,
+  answer: VoterAnswer,
+): ReplicaCellMark | null {
   const words = say.causes.count;
   const { refusal, other, isCounted } = answer;
   const detail = isCounted ? '' : words.notCounted;

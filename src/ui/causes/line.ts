@@ -2,32 +2,36 @@ import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import { withDisplayNames } from '../../model/log.ts';
-import { describeCause, withNodeNames } from '../base/cause-text.ts';
+import { describeCause, replaceNodeIds } from '../base/cause-text.ts';
 import { regionsById } from '../base/lookup.ts';
 import { shortKey } from '../base/short.ts';
 import { briefDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { CellMark } from './cell-mark.tsx';
+import type { ReplicaCellMark } from './cell-mark.tsx';
 
 /** The line drawn from something that is stuck to the root cause of the wait, with the lock involved, if any. */
-export interface CauseLine {
+export interface RootCauseLine {
   /** Alternative labels for the line, from the longest to the shortest. */
   readonly names: readonly string[];
   /** The processes at which the line ends. */
   readonly ends: readonly ProcessId[];
-  readonly lock: { readonly region: RegionId; readonly store: StoreId; readonly mark: CellMark } | null;
+  readonly lock: {
+    readonly region: RegionId;
+    readonly store: StoreId;
+    readonly mark: ReplicaCellMark;
+  } | null;
 }
 
-export function causeLineOf(frame: Frame, cause: Cause): CauseLine {
+export function lineToRootCause(frame: Frame, cause: Cause): RootCauseLine {
   const { says, who } = cause;
   const names = [
     describeCause(says, frame),
-    ...(who.length === 0 ? [] : [withDisplayNames(withNodeNames(who.join(', ')))]),
+    ...(who.length === 0 ? [] : [withDisplayNames(replaceNodeIds(who.join(', ')))]),
   ];
   return { names, ends: who, lock: lockOf(frame, cause) };
 }
 
-function lockOf(frame: Frame, { chain }: Cause): CauseLine['lock'] {
+function lockOf(frame: Frame, { chain }: Cause): RootCauseLine['lock'] {
   const link = chain.find((each) => each[0] === 'via.lock');
   if (link === undefined) return null;
   const words = say.causes.line;

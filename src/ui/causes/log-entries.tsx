@@ -1,8 +1,8 @@
 import { shortValue } from '../base/short.ts';
-import { fit, textWidth } from '../base/text-width.ts';
+import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
-import { isUnapplied, type LogPicture, type LogRow, type LogSlot } from '../subjects/log.ts';
-import { regionChangeOf, type Entry, type Write } from '../subjects/replicas.ts';
+import { isEntryUnapplied, type LogPicture, type LogRow, type LogSlot } from '../subjects/log.ts';
+import { regionChangeOf, type ReplicaLogEntry, type KeyWrite } from '../subjects/replicas.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import './log.css';
 
@@ -30,7 +30,7 @@ export function indexesThatFit(log: LogPicture, width: number, slotPx = SLOT_PX)
 }
 
 /** Formats a write as `a=1`. A workload's long key is shortened to its first letters. */
-export function formatWrite({ key, value }: Write): string {
+export function formatWrite({ key, value }: KeyWrite): string {
   const shown = value === null ? '∅' : shortValue(value);
   // A workload's value begins with its key.
   return shown.startsWith(`${key}=`) ? shown : `${key.length > 6 ? key.slice(0, 2) : key}=${shown}`;
@@ -72,7 +72,7 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
                 slot={slot}
                 state={state}
                 isCommitted={slot.index <= row.commit}
-                waits={slot.entry !== null && isUnapplied(row, slot.index)}
+                waits={slot.entry !== null && isEntryUnapplied(row, slot.index)}
                 w={width - 10}
                 h={h}
               />
@@ -105,12 +105,12 @@ interface BoxProps {
 function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, h }: BoxProps) {
   const words = say.causes.log;
   const shown = entry ?? lost;
-  const overwritten = entry === null || lost === null ? undefined : labelOf(lost).text;
-  const label = labelOf(shown, w);
+  const overwritten = entry === null || lost === null ? undefined : logEntryLabel(lost).text;
+  const label = logEntryLabel(shown, w);
   const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
   const term = shown === null || shown.kind === 'empty' ? null : words.term(shown.term);
   const notes = overwritten === undefined ? [below, term] : [overwritten];
-  const spoken = words.entry(index, labelOf(shown).text, words.states[state], isCommitted, waits);
+  const spoken = words.entry(index, logEntryLabel(shown).text, words.states[state], isCommitted, waits);
   return (
     <span
       className="log-entry"
@@ -137,23 +137,29 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, 
   );
 }
 
-function partOf(entry: Entry | null): string | undefined {
+function partOf(entry: ReplicaLogEntry | null): string | undefined {
   return entry?.write ? String(entry.write.value) : regionChangeOf(entry);
 }
 
 /** Returns a log entry's label: its write if that fits into `w` pixels, or else its kind. */
-export function labelOf(entry: Entry | null, w = Infinity): { text: string; isWrite: boolean } {
+export function logEntryLabel(
+  entry: ReplicaLogEntry | null,
+  w = Infinity,
+): { text: string; isWrite: boolean } {
   const font = { px: 12, weight: 500 };
   const write = entry?.write;
   const values = write ? [formatWrite(write), write.value === null ? '∅' : shortValue(write.value)] : [];
   const value = values.find((each) => each !== '' && textWidth(each, { ...font, mono: true }) <= w - 2);
   const names = namesOf(entry);
   const name = names.find((each) => textWidth(each, font) <= w - 2);
-  return { text: value ?? name ?? fit(names.at(-1) ?? '', font, w - 2), isWrite: value !== undefined };
+  return {
+    text: value ?? name ?? fitTextToWidth(names.at(-1) ?? '', font, w - 2),
+    isWrite: value !== undefined,
+  };
 }
 
 /** Returns alternative names for a log entry's kind, from the longest to the shortest. */
-function namesOf(entry: Entry | null): readonly string[] {
+function namesOf(entry: ReplicaLogEntry | null): readonly string[] {
   const words = say.causes.log;
   if (entry === null) return [words.states.missing];
   const { kind, term } = entry;

@@ -5,16 +5,16 @@ import type { TimerRow } from '../../model/waits.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { isUpstreamLost } from '../base/playable.ts';
 import { withZoneNames } from '../base/zone-name.ts';
-import { nodeNumberOf } from '../narration/design-verbs/views.ts';
+import { computeNodeNumberOf } from '../narration/design-verbs/views.ts';
 import { briefDuration } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { reconnectingLinks, messagesBehindCut } from './backlogs.ts';
-import { storeStatesOf, timersOfProcesses } from './process-states.ts';
-import type { StoreState } from './process-states.ts';
+import { storeWarningStates, timersOfProcesses } from './process-states.ts';
+import type { StoreWarningState } from './process-states.ts';
 import { fractionLeft, formatTimeLeft } from './timer.ts';
 
 /** A short label in the drawing of the cluster, at the process or link concerned: a fault, or a state or timer that no replica cell shows. */
-export interface Note {
+export interface StatusNote {
   readonly id: string;
   readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer' | 'leaves';
   /** One process, or the two ends of a link. A zone is `az:az-1`. */
@@ -33,25 +33,25 @@ export interface Note {
   readonly share?: number;
 }
 
-export function notesOf(frame: Frame): Note[] {
-  const faults = summed(frame.faults.map(({ says }) => says)).flatMap((says): Note[] => {
+export function statusNotesInFrame(frame: Frame): StatusNote[] {
+  const faults = summed(frame.faults.map(({ says }) => says)).flatMap((says): StatusNote[] => {
     const drawn = drawnAs(says, messagesBehindCut(says, frame));
     const sentence = endpointName(tell(says), frame);
     const fault = frame.faults.findLast((each) => placeOf(each.says) === placeOf(says))?.id;
     return drawn === null ? [] : [{ id: sentence, fault, isOneWay: false, region: 0, sentence, ...drawn }];
   });
-  const reconnecting = reconnectingLinks(frame).map((ends): Note => {
+  const reconnecting = reconnectingLinks(frame).map((ends): StatusNote => {
     const words = say.causes.reconnecting;
-    const sentence = noteTextWithEnds({ ends, words }, (end) => endpointName(end, frame));
+    const sentence = noteTextWithLocation({ ends, words }, (end) => endpointName(end, frame));
     return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words, sentence };
   });
   const timers = timersOfProcesses(frame).map((timer) => timerNote(timer, frame));
   const states = frame.stores.flatMap((store) =>
-    storeStatesOf(store).map((state) => stateNote(store, state, frame)),
+    storeWarningStates(store).map((state) => stateNote(store, state, frame)),
   );
   const drained = frame.captures
     .filter((capture) => capture.drained)
-    .map(({ process }): Note => ({
+    .map(({ process }): StatusNote => ({
       ...noteAt(process, say.causes.drained, frame),
       id: `${process}/drained`,
       icon: 'leaves',
@@ -60,25 +60,28 @@ export function notesOf(frame: Frame): Note[] {
 }
 
 /** Returns a note's text prefixed with its process or link, for use where the position does not show them. */
-export function noteTextWithEnds(
-  { ends, isOneWay, words }: Pick<Note, 'ends' | 'words'> & Partial<Note>,
+export function noteTextWithLocation(
+  { ends, isOneWay, words }: Pick<StatusNote, 'ends' | 'words'> & Partial<StatusNote>,
   nameOf: (end: ProcessId) => string,
 ): string {
   return `${ends.map(nameOf).join(isOneWay === true ? ' → ' : ' ↔ ')}: ${words}`;
 }
 
 /** Returns a short label for every active fault and stopped process. After a disaster, one label replaces them all. */
-export function faultTagsOf(frame: Frame): string[] {
+export function activeFaultLabels(frame: Frame): string[] {
   if (isUpstreamLost(frame)) return [say.lesson.upstreamLost];
   const nameOf = (end: string) => {
-    const node = nodeNumberOf(end);
+    const node = computeNodeNumberOf(end);
     return node === undefined ? endpointName(end, frame) : say.streams.node(node);
   };
   const faults = summed(frame.faults.map(({ says }) => says)).map((says) => {
     const drawn = drawnAs(says);
     if (drawn === null) return nameOf(tell(says));
     const { region = 0 } = drawn;
-    return noteTextWithEnds(drawn, region === 0 ? nameOf : (end) => say.lesson.replica(region, nameOf(end)));
+    return noteTextWithLocation(
+      drawn,
+      region === 0 ? nameOf : (end) => say.lesson.replica(region, nameOf(end)),
+    );
   });
   const stopped = (['down', 'paused'] as const).flatMap((state) => {
     const names = frame.processes.filter(({ health }) => health === state).map(({ id }) => nameOf(id));
@@ -87,7 +90,7 @@ export function faultTagsOf(frame: Frame): string[] {
   return [...new Set(faults), ...stopped];
 }
 
-function timerNote(timer: TimerRow, frame: Frame): Note {
+function timerNote(timer: TimerRow, frame: Frame): StatusNote {
   const holder = timer.of.split('#')[0] ?? '';
   const { session, storeDown } = say.causes.timers;
   const left = formatTimeLeft(timer);
@@ -98,7 +101,11 @@ function timerNote(timer: TimerRow, frame: Frame): Note {
   return { ...noteAt(timer.owner, words, frame), ...common, id: `${timer.owner}/${timer.of}`, holder };
 }
 
-function stateNote({ process, slowScore, cdcQuotaUsed }: StoreRow, state: StoreState, frame: Frame): Note {
+function stateNote(
+  { process, slowScore, cdcQuotaUsed }: StoreRow,
+  state: StoreWarningState,
+  frame: Frame,
+): StatusNote {
   const { leaving, evicted, slow, quota } = say.causes.stores;
   const words = {
     leaving,
@@ -113,7 +120,7 @@ function stateNote({ process, slowScore, cdcQuotaUsed }: StoreRow, state: StoreS
   };
 }
 
-function noteAt(process: ProcessId, words: string, frame: Frame): Omit<Note, 'id' | 'icon'> {
+function noteAt(process: ProcessId, words: string, frame: Frame): Omit<StatusNote, 'id' | 'icon'> {
   return {
     ends: [process],
     isOneWay: false,
@@ -124,9 +131,9 @@ function noteAt(process: ProcessId, words: string, frame: Frame): Omit<Note, 'id
 }
 
 /** Returns notes for processes that are down or paused and have no row in the drawing of the cluster. A disaster is drawn separately. */
-function stoppedOf(frame: Frame): Note[] {
+function stoppedOf(frame: Frame): StatusNote[] {
   const { processes, recovery } = frame;
-  return processes.flatMap(({ id, kind, cluster, health }): Note[] => {
+  return processes.flatMap(({ id, kind, cluster, health }): StatusNote[] => {
     const hasNoRow = kind === 'client' || kind === 'etcd' || cluster === 'recovery';
     if (health === 'up' || recovery !== null || !hasNoRow) return [];
     return [{ ...noteAt(id, say.story.stage.health[health], frame), id, icon: 'stall' }];
@@ -174,7 +181,7 @@ function withoutIo(says: FaultStatement): FaultStatement {
 function drawnAs(
   says: FaultStatement,
   waiting = 0,
-): (Pick<Note, 'icon' | 'ends' | 'words'> & Partial<Note>) | null {
+): (Pick<StatusNote, 'icon' | 'ends' | 'words'> & Partial<StatusNote>) | null {
   const words = say.causes.faults;
   switch (says[0]) {
     case 'fault.zone-cut-off':

@@ -9,11 +9,17 @@ const QUOTA_SHOWN = 0.5;
  */
 const SLOW_SCORE_SHOWN = 10;
 
-export type StoreState = 'leaving' | 'evicted' | 'slow' | 'quota';
+export type StoreWarningState = 'leaving' | 'evicted' | 'slow' | 'quota';
 
 /** Returns the states of a store that explain why PD moves leaders or replicas off it, or why the store ends CDC subscriptions. */
-export function storeStatesOf({ service, health, evicted, slowScore, cdcQuotaUsed }: StoreRow): StoreState[] {
-  const states: StoreState[] = [];
+export function storeWarningStates({
+  service,
+  health,
+  evicted,
+  slowScore,
+  cdcQuotaUsed,
+}: StoreRow): StoreWarningState[] {
+  const states: StoreWarningState[] = [];
   if (service === 'Offline') states.push('leaving');
   if (evicted) states.push('evicted');
   if (health === 'up' && slowScore >= SLOW_SCORE_SHOWN) states.push('slow');

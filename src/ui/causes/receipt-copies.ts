@@ -5,7 +5,7 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { equalityReceipt } from './receipt-data.ts';
-import type { KeyRow, RowsReceipt, ValueReceipt } from './receipt-data.ts';
+import type { KeyComparisonRow, RowComparisonReceipt, ValueComparisonReceipt } from './receipt-data.ts';
 
 /**
  * The grounds for claiming that the downstream cluster has upstream's data: replication has finished, a checkpoint, or a syncpoint or
@@ -65,15 +65,15 @@ function boundsOf(claim: ReplicationClaim, records: readonly TraceRecord[], now:
 }
 
 /** Compares upstream and downstream for every key that `claim` says is replicated, in key order. */
-export function compareKeysAt(
+export function compareReplicatedKeys(
   claim: ReplicationClaim,
   records: readonly TraceRecord[],
   now: SimTime,
-): KeyRow[] {
+): KeyComparisonRow[] {
   const writes = writesOf(records, now);
   const [upTo, asOf] = boundsOf(claim, records, now);
   const [here, there] = [newest(writes, 'upstream', upTo), newest(writes, 'recovery', asOf)];
-  return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): KeyRow[] => {
+  return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): KeyComparisonRow[] => {
     const [owed, copy] = [here.get(key), there.get(key)];
     const version = owed ?? copy;
     // Skip rows that belong to the downstream cluster itself, such as the table of syncpoints.
@@ -88,13 +88,13 @@ export function compareKeysAt(
   });
 }
 
-export function rowsReceipt(
+export function replicatedRowsReceipt(
   claim: ReplicationClaim,
-  all: readonly KeyRow[],
+  all: readonly KeyComparisonRow[],
   keys: readonly string[],
-): RowsReceipt {
+): RowComparisonReceipt {
   const differing = all.filter(({ status }) => status !== 'equal').length;
-  const rows = keys.map((key): KeyRow => {
+  const rows = keys.map((key): KeyComparisonRow => {
     const row = all.find((each) => each.key === key);
     return { key, told: row?.told ?? null, found: row?.found ?? null, status: row?.status ?? 'equal' };
   });
@@ -102,7 +102,7 @@ export function rowsReceipt(
 }
 
 /** Compares the bank's correct total with the total furthest from it in any downstream snapshot of all accounts. */
-export function downstreamSumReceipt(records: readonly TraceRecord[]): ValueReceipt {
+export function downstreamSumReceipt(records: readonly TraceRecord[]): ValueComparisonReceipt {
   const writes = writesOf(records, Infinity).filter(({ value }) => balanceOf(value) !== null);
   const sumOf = (accounts: Iterable<Write>) =>
     [...accounts].reduce((sum, { value }) => sum + (balanceOf(value) ?? 0), 0);

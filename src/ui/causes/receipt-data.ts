@@ -41,7 +41,7 @@ export interface ReceiptSide {
 /** True if the guarantee held. Null if there is nothing to compare, because no answer came or nothing was copied. */
 type Holds = boolean | null;
 
-export interface ValueReceipt {
+export interface ValueComparisonReceipt {
   readonly form: 'value';
   readonly told: ReceiptSide;
   readonly found: ReceiptSide;
@@ -52,7 +52,7 @@ export interface ValueReceipt {
   readonly waitUs?: number;
 }
 
-export interface KeyRow {
+export interface KeyComparisonRow {
   readonly key: string;
   /** The key's value upstream, to compare with the downstream value in `found`. Either is null if the key is absent. */
   readonly told: string | null;
@@ -60,26 +60,26 @@ export interface KeyRow {
   readonly status: 'equal' | 'missing' | 'stale' | 'extra';
 }
 
-export interface RowsReceipt {
+export interface RowComparisonReceipt {
   readonly form: 'rows';
   /** The grounds on which the two clusters should be equal. */
   readonly claim: 'at-rest' | 'checkpoint' | 'point';
   readonly differing: number;
-  readonly rows: readonly KeyRow[];
+  readonly rows: readonly KeyComparisonRow[];
   readonly holds: Holds;
 }
 
 /** Evidence for or against a guarantee: what was promised, beside what was actually found. */
-export type Receipt = ValueReceipt | RowsReceipt;
+export type Receipt = ValueComparisonReceipt | RowComparisonReceipt;
 
 /** Returns the comparison (receipt) of a promised and a found value that should be equal. */
-export function equalityReceipt(told: ReceiptSide, found: ReceiptSide): ValueReceipt {
+export function equalityReceipt(told: ReceiptSide, found: ReceiptSide): ValueComparisonReceipt {
   if (found.at === null && found.value === null) return undecidedReceipt(told, found);
   const holds = told.value === found.value;
   return { form: 'value', told, found, sign: holds ? '=' : '≠', holds };
 }
 
 /** Returns a comparison (receipt) without a verdict, for when no answer came: that is neither right nor wrong. */
-export function undecidedReceipt(told: ReceiptSide, found: ReceiptSide): ValueReceipt {
+export function undecidedReceipt(told: ReceiptSide, found: ReceiptSide): ValueComparisonReceipt {
   return { form: 'value', told, found, sign: null, holds: null };
 }

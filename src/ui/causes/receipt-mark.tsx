@@ -1,10 +1,10 @@
 import { say } from '../strings/index.ts';
-import { asBalance, keyInSentence, shortValue } from '../base/short.ts';
-import type { Receipt, RowsReceipt, ReceiptSide, ValueReceipt } from './receipt-data.ts';
+import { shortenToBalance, keyInSentence, shortValue } from '../base/short.ts';
+import type { Receipt, RowComparisonReceipt, ReceiptSide, ValueComparisonReceipt } from './receipt-data.ts';
 import './receipt.css';
 
 /** Renders a receipt: what was promised, beside what was found. It is plain text, and as wide as its parent. */
-export function ReceiptMark({ receipt }: { receipt: Receipt }) {
+export function ReceiptView({ receipt }: { receipt: Receipt }) {
   return (
     <fieldset
       className="receipt"
@@ -30,10 +30,10 @@ function shown(value: ReceiptSide['value'], other: ReceiptSide['value']): string
   if (value === null) return say.breaking.nothing;
   if (typeof value === 'number') return String(value);
   const others = typeof other === 'string' ? [other] : [];
-  return asBalance(value, others) ?? shortValue(value, others);
+  return shortenToBalance(value, others) ?? shortValue(value, others);
 }
 
-function OneValue({ receipt }: { receipt: ValueReceipt }) {
+function OneValue({ receipt }: { receipt: ValueComparisonReceipt }) {
   const { told, found, sign, waitUs } = receipt;
   return (
     <div className="receipt-value">
@@ -81,7 +81,7 @@ function SlipCard({
   );
 }
 
-function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowsReceipt }) {
+function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowComparisonReceipt }) {
   const words = say.receipt;
   return (
     <div className="receipt-rows">

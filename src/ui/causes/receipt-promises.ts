@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { furthestBehind } from '../../model/outcome.ts';
+import { mostLaggingDelivery } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
@@ -8,7 +8,7 @@ import { matchViolation, violationCase } from '../../model/words/violations/case
 import type { ViolationCase } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { undecidedReceipt } from './receipt-data.ts';
-import type { ReceiptSide, ReceiptSideLabel, ValueReceipt } from './receipt-data.ts';
+import type { ReceiptSide, ReceiptSideLabel, ValueComparisonReceipt } from './receipt-data.ts';
 import { shortTs } from '../strings/format.ts';
 
 /** An ordering guarantee: a number is never below its bound or, with `isLimit`, never above it. */
@@ -100,7 +100,7 @@ const ORDERS: readonly ViolationCase<Order | null>[] = [
 ];
 
 /** Every kind of trace record that `ORDERS` reads. */
-export const PROMISE_TRACE_KINDS: readonly TraceKind[] = [
+export const ORDER_CHECK_TRACE_KINDS: readonly TraceKind[] = [
   'tso.granted',
   'tso.window-saved',
   'client.acked',
@@ -116,7 +116,8 @@ export const PROMISE_TRACE_KINDS: readonly TraceKind[] = [
 
 const orderOf = (says: ViolationStatement): Order | null => matchViolation(ORDERS, says) ?? null;
 
-export const promiseKindsFor = (says: ViolationStatement): readonly TraceKind[] => orderOf(says)?.kinds ?? [];
+export const orderCheckTraceKindsFor = (says: ViolationStatement): readonly TraceKind[] =>
+  orderOf(says)?.kinds ?? [];
 
 export const isOrderViolation = (says: ViolationStatement): boolean => orderOf(says) !== null;
 
@@ -128,12 +129,12 @@ export const isProgressViolation = ([name]: ViolationStatement): boolean =>
  * Returns the evidence (receipt) for a violation with no wrong read, sum or row: how long a changefeed has waited, or the two numbers of an
  * ordering guarantee. Null if the violation has neither.
  */
-export function promiseReceipt(
+export function orderOrProgressReceipt(
   says: ViolationStatement,
   at: SimTime,
   frame: Frame,
   records: readonly TraceRecord[],
-): ValueReceipt | null {
+): ValueComparisonReceipt | null {
   const [check = ''] = says[0].split('.');
   const { violations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
   if (isProgressViolation(says))
@@ -172,8 +173,8 @@ function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]
   return pair[1] === null ? ([bound, null, null] as const) : pair;
 }
 
-function waitOf({ at, outcome }: Frame): Pick<ValueReceipt, 'told' | 'found' | 'waitUs'> {
-  const { lagMs = null, overtaken } = furthestBehind(outcome.delivery, 'changefeed') ?? {};
+function waitOf({ at, outcome }: Frame): Pick<ValueComparisonReceipt, 'told' | 'found' | 'waitUs'> {
+  const { lagMs = null, overtaken } = mostLaggingDelivery(outcome.delivery, 'changefeed') ?? {};
   const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
   const copiedUpTo =
     lagMs === null || overtaken !== undefined ? '–' : seconds(Math.max(0, at - lagMs * US_PER_MS));

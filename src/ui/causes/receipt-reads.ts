@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ClientOp, TraceRecord } from '../../model/trace.ts';
 import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';
-import type { ReceiptSide, ValueReceipt } from './receipt-data.ts';
+import type { ReceiptSide, ValueComparisonReceipt } from './receipt-data.ts';
 
 /** A read that began at `since`, and the value that was acknowledged last before it. */
 export interface ReadQuery {
@@ -12,7 +12,7 @@ export interface ReadQuery {
   readonly written: string | null;
 }
 
-export interface Operation {
+export interface ClientOperation {
   readonly client: ProcessId;
   readonly op: ClientOp;
   readonly since: SimTime;
@@ -28,8 +28,8 @@ export interface Operation {
 }
 
 /** The operations on a key, in the order in which they began. */
-export function operationsOn(records: readonly TraceRecord[], key: string): Operation[] {
-  const all = new Map<number, Operation>();
+export function clientOperationsOnKey(records: readonly TraceRecord[], key: string): ClientOperation[] {
+  const all = new Map<number, ClientOperation>();
   for (const { at, event } of records) {
     if (event.kind === 'client.invoked' && event.key === key) {
       const { client, op, value, expected = null } = event;
@@ -54,20 +54,20 @@ export function operationsOn(records: readonly TraceRecord[], key: string): Oper
   return [...all.values()];
 }
 
-function ackedBefore(operations: readonly Operation[], moment: SimTime): Operation | undefined {
+function ackedBefore(operations: readonly ClientOperation[], moment: SimTime): ClientOperation | undefined {
   return operations
     .filter(({ writes, at }) => writes && at <= moment)
     .sort((a, b) => a.at - b.at)
     .at(-1);
 }
 
-export function readQueryOf(
+export function readQueryFromTrace(
   records: readonly TraceRecord[],
   key: string,
   client: ProcessId,
   at: SimTime,
 ): ReadQuery {
-  const operations = operationsOn(records, key);
+  const operations = clientOperationsOnKey(records, key);
   const since =
     operations.findLast((each) => each.op === 'get' && each.client === client && each.at <= at)?.since ?? at;
   return { key, client, since, written: ackedBefore(operations, since)?.value ?? null };
@@ -79,18 +79,21 @@ export function readQueryOf(
  */
 export function nearestRead(
   { client, since }: ReadQuery,
-  operations: readonly Operation[],
-): Operation | undefined {
+  operations: readonly ClientOperation[],
+): ClientOperation | undefined {
   return operations
     .filter((each) => each.op === 'get' && each.client === client)
     .sort((a, b) => Math.abs(a.since - since) - Math.abs(b.since - since))[0];
 }
 
-export function readReceipt(asked: ReadQuery, records: readonly TraceRecord[]): ValueReceipt {
+export function readVersusWriteReceipt(
+  asked: ReadQuery,
+  records: readonly TraceRecord[],
+): ValueComparisonReceipt {
   const { key } = asked;
-  const operations = operationsOn(records, key);
+  const operations = clientOperationsOnKey(records, key);
   const read = nearestRead(asked, operations);
-  const slipOf = (write: Operation | undefined, by: SimTime): ReceiptSide =>
+  const slipOf = (write: ClientOperation | undefined, by: SimTime): ReceiptSide =>
     write === undefined || write.at > by
       ? { label: 'unacked', of: key, at: write?.since ?? null, value: write?.value ?? null }
       : { label: 'acked', of: key, at: write.at, value: write.value };
@@ -120,8 +123,12 @@ export function readReceipt(asked: ReadQuery, records: readonly TraceRecord[]): 
 }
 
 /** Compares a successful compare-and-swap with the write before it: the swap must have found that write's value. */
-export function swapReceipt(key: string, at: SimTime, records: readonly TraceRecord[]): ValueReceipt {
-  const won = operationsOn(records, key)
+export function compareAndSwapReceipt(
+  key: string,
+  at: SimTime,
+  records: readonly TraceRecord[],
+): ValueComparisonReceipt {
+  const won = clientOperationsOnKey(records, key)
     .filter((each) => each.writes && each.at < Infinity)
     .sort((a, b) => a.at - b.at);
   const swap = won.findLast((each) => each.op === 'cas' && each.at <= at);

@@ -3,14 +3,18 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { accountsAt, sumReadOf } from '../subjects/accounts.ts';
+import { accountsPictureAt, balanceSumReadOf } from '../subjects/accounts.ts';
 import { CLIENT_TRACE_KINDS, traceKindsFor } from '../subjects/trace-kinds.ts';
-import { downstreamSumReceipt, compareKeysAt, rowsReceipt } from './receipt-copies.ts';
+import { downstreamSumReceipt, compareReplicatedKeys, replicatedRowsReceipt } from './receipt-copies.ts';
 import type { ReplicationClaim } from './receipt-copies.ts';
 import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';
 import type { Receipt } from './receipt-data.ts';
-import { PROMISE_TRACE_KINDS, promiseKindsFor, promiseReceipt } from './receipt-promises.ts';
-import { readQueryOf, readReceipt, swapReceipt } from './receipt-reads.ts';
+import {
+  ORDER_CHECK_TRACE_KINDS,
+  orderCheckTraceKindsFor,
+  orderOrProgressReceipt,
+} from './receipt-promises.ts';
+import { readQueryFromTrace, readVersusWriteReceipt, compareAndSwapReceipt } from './receipt-reads.ts';
 import type { ReadQuery } from './receipt-reads.ts';
 
 /**
@@ -48,12 +52,12 @@ export const RECEIPT_TRACE_KINDS: readonly TraceKind[] = [
     ...CLIENT_TRACE_KINDS,
     ...ACCOUNT_KINDS,
     ...COPY_KINDS,
-    ...PROMISE_TRACE_KINDS,
+    ...ORDER_CHECK_TRACE_KINDS,
     'stream.committed',
   ]),
 ];
 
-export function receiptTopicOf([name]: ViolationStatement): ReceiptQuery['is'] {
+export function receiptTypeForViolation([name]: ViolationStatement): ReceiptQuery['is'] {
   switch (name) {
     case 'linearizability.read':
     case 'read-your-writes.older':
@@ -77,8 +81,8 @@ export function receiptTopicOf([name]: ViolationStatement): ReceiptQuery['is'] {
 }
 
 /** Returns the kinds of trace record needed to show the evidence (receipt) of this violation. */
-export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] {
-  switch (receiptTopicOf(says)) {
+export function receiptTraceKindsFor(says: ViolationStatement): readonly TraceKind[] {
+  switch (receiptTypeForViolation(says)) {
     case 'read':
     case 'swap':
       return CLIENT_TRACE_KINDS;
@@ -90,14 +94,18 @@ export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] 
     case 'view':
       return ['stream.committed', 'check.violated'];
     case 'promise':
-      return ['check.violated', ...promiseKindsFor(says)];
+      return ['check.violated', ...orderCheckTraceKindsFor(says)];
   }
 }
 
 /** Returns which promised and found values show a violation. `records` are from the run in which the check reported the violation at `at`. */
-export function receiptQueryOf(says: ViolationStatement, at: SimTime, records: Records): ReceiptQuery {
+export function receiptQueryForViolation(
+  says: ViolationStatement,
+  at: SimTime,
+  records: Records,
+): ReceiptQuery {
   const rows = (claim: ReplicationClaim): ReceiptQuery => {
-    const wrong = compareKeysAt(claim, records, at).filter(({ status }) => status !== 'equal');
+    const wrong = compareReplicatedKeys(claim, records, at).filter(({ status }) => status !== 'equal');
     // List one key of each status first: three missing keys would hide that others are stale.
     const firsts = wrong.filter((row) => wrong.find(({ status }) => status === row.status) === row);
     const keys = [...new Set([...firsts, ...wrong])].slice(0, ROWS_SHOWN).map(({ key }) => key);
@@ -107,7 +115,7 @@ export function receiptQueryOf(says: ViolationStatement, at: SimTime, records: R
     case 'linearizability.read':
     case 'read-your-writes.older':
     case 'read-your-writes.never-written':
-      return { is: 'read', ...readQueryOf(records, says[1], says[2], at) };
+      return { is: 'read', ...readQueryFromTrace(records, says[1], says[2], at) };
     case 'linearizability.swapped':
       return { is: 'swap', key: says[1], at };
     case 'bank-sum.other-sum':
@@ -128,14 +136,14 @@ export function receiptQueryOf(says: ViolationStatement, at: SimTime, records: R
 }
 
 /** Builds the receipt (what was promised, beside what was found) for a run whose `records` reach up to the frame. */
-export function receiptOf(question: ReceiptQuery, frame: Frame, records: Records): Receipt | null {
+export function evaluateReceiptQuery(question: ReceiptQuery, frame: Frame, records: Records): Receipt | null {
   switch (question.is) {
     case 'read':
-      return readReceipt(question, records);
+      return readVersusWriteReceipt(question, records);
     case 'swap':
-      return swapReceipt(question.key, question.at, records);
+      return compareAndSwapReceipt(question.key, question.at, records);
     case 'sum': {
-      const all = records.filter(({ at }) => at <= frame.at).flatMap(sumReadOf);
+      const all = records.filter(({ at }) => at <= frame.at).flatMap(balanceSumReadOf);
       // Prefer reads of more than two accounts, since a transfer reads only two. The first sum must be of the same bank, since a run may
       // have several.
       const sums = all.some(({ balances }) => balances.size > 2)
@@ -151,11 +159,15 @@ export function receiptOf(question: ReceiptQuery, frame: Frame, records: Records
     case 'copied-sum':
       return downstreamSumReceipt(records);
     case 'rows':
-      return rowsReceipt(question.claim, compareKeysAt(question.claim, records, frame.at), question.keys);
+      return replicatedRowsReceipt(
+        question.claim,
+        compareReplicatedKeys(question.claim, records, frame.at),
+        question.keys,
+      );
     case 'view':
       return viewReceipt(question, records);
     case 'promise':
-      return promiseReceipt(question.says, question.at, frame, records);
+      return orderOrProgressReceipt(question.says, question.at, frame, records);
   }
 }
 
@@ -203,7 +215,7 @@ function viewReceipt(
  */
 export function bankReceiptAt(frame: Frame, records: Records): Receipt | null {
   const past = records.filter(({ at }) => at <= frame.at);
-  const { cluster, reads, sum, accounts } = accountsAt(past, frame.at);
+  const { cluster, reads, sum, accounts } = accountsPictureAt(past, frame.at);
   const [first] = reads;
   if (cluster === 'recovery' && first !== undefined && accounts.length > 0)
     return equalityReceipt(
@@ -211,7 +223,7 @@ export function bankReceiptAt(frame: Frame, records: Records): Receipt | null {
       { label: 'copiedSum', at: frame.at, value: sum },
     );
   for (const { at, event } of past.toReversed())
-    if (event.kind === 'check.violated' && receiptTopicOf(event.says) === 'sum')
-      return receiptOf(receiptQueryOf(event.says, at, past), frame, past);
+    if (event.kind === 'check.violated' && receiptTypeForViolation(event.says) === 'sum')
+      return evaluateReceiptQuery(receiptQueryForViolation(event.says, at, past), frame, past);
   return null;
 }

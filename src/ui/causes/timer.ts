@@ -1,7 +1,7 @@
 import type { TimerRow } from '../../model/waits.ts';
 import { formatLongDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { CellMark } from './cell-mark.tsx';
+import type { ReplicaCellMark } from './cell-mark.tsx';
 import { shortKey } from '../base/short.ts';
 
 /** Formats a timer's remaining time, as `0.25 s`. Two decimals distinguish the timers of one election. */
@@ -15,7 +15,7 @@ export function fractionLeft({ leftUs, fullUs }: TimerRow): number {
 }
 
 /** Returns a timer's cell mark, a bar that drains. `rivals` are the Region's other timers; the first of each kind to expire is bold. */
-export function timerMarkOf(timer: TimerRow, rivals: readonly TimerRow[]): CellMark {
+export function timerCellMark(timer: TimerRow, rivals: readonly TimerRow[]): ReplicaCellMark {
   const left = formatTimeLeft(timer);
   const { what, of } = timer;
   const words = what === 'session' || what === 'store-down' ? null : say.causes.timers[what];

@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import type { Point, Size } from '../base/geometry.ts';
 import type { Chart } from './chart.ts';
-import { shapesOf } from './layout.ts';
+import { layOutChart } from './layout.ts';
 import type { Panel, Shape } from './shapes.ts';
 import { useColours } from './use-colours.ts';
 
@@ -11,7 +11,7 @@ const ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
 
 /** Draws a chart as SVG, for charts that change a few times a second at most. All styling is in attributes, so an exported image keeps it. */
 export function ChartSvg({ chart, size }: { chart: Chart; size: Size }) {
-  return <ShapesSvg shapes={shapesOf(chart, useColours())} size={size} />;
+  return <ShapesSvg shapes={layOutChart(chart, useColours())} size={size} />;
 }
 
 export function ShapesSvg({ shapes, size }: { shapes: readonly Shape[]; size: Size }) {

@@ -7,15 +7,15 @@ import { rect } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Chart, PlotLayer, TimeAxis } from './chart.ts';
 import { Easing } from './easing.ts';
-import { lagsUntil } from './lag.ts';
+import { lagSamplesUntil } from './lag.ts';
 import { latencyScale } from './latency-scale.ts';
 import { latencyLayers } from './latency.ts';
-import { shapesOf } from './layout.ts';
-import { LINE_BREAK_US, lineSegmentsOf, stepped } from './samples.ts';
-import { depthScale, linearScale, logScale } from './scales.ts';
+import { layOutChart } from './layout.ts';
+import { LINE_BREAK_US, lineSegmentsOf, toStepLine } from './samples.ts';
+import { downwardLagScale, linearScale, logScale } from './scales.ts';
 import { decadeTicks, timeTicks } from './ticks.ts';
 import { ticksOn } from './time-axis.ts';
-import { fractionByColumns, momentAt, xOf } from './time-scale.ts';
+import { fractionByColumns, timeAtX, xOfTime } from './time-scale.ts';
 
 const S = 1_000_000;
 const AXIS: TimeAxis = { box: rect(100, 50, 400, 20), window: { from: 0, to: 4 * S } };
@@ -59,8 +59,8 @@ describe('ticks', () => {
 
 describe('scales', () => {
   test('of time can be read both ways, and a pointer beyond an end is at it', () => {
-    expect(xOf(AXIS, S)).toBe(200);
-    expect([0, 200, 900].map((x) => momentAt(AXIS, x))).toEqual([0, S, 4 * S]);
+    expect(xOfTime(AXIS, S)).toBe(200);
+    expect([0, 200, 900].map((x) => timeAtX(AXIS, x))).toEqual([0, S, 4 * S]);
   });
 
   test('of columns give moments a microsecond apart a column each', () => {
@@ -75,7 +75,7 @@ describe('scales', () => {
   });
 
   test('of lag run downwards, with the goal’s ticks as far as they are in sight', () => {
-    const scale = depthScale(2 * S, 5 * S);
+    const scale = downwardLagScale(2 * S, 5 * S);
     expect([0, S].map(scale.heightOf)).toEqual([1, 0.5]);
     expect(scale.ticks(5)).toEqual([0, S]);
   });
@@ -116,7 +116,7 @@ describe('a line', () => {
       [11, 10],
       [14, 4],
     ].map(([at = 0, us = 0]) => ({ at, us }));
-    const samples = lagsUntil({ changefeed: 'cf-1', points, checkpoint: null }, 14);
+    const samples = lagSamplesUntil({ changefeed: 'cf-1', points, checkpoint: null }, 14);
     expect(samples.map(({ at, value }) => `${at},${value}`).join(' ')).toBe('1,2 2,2 3,2 11,10 11,2 14,4');
   });
 
@@ -136,7 +136,7 @@ describe('a line', () => {
   });
 
   test('of counts holds each value until the next', () => {
-    const steps = stepped([...flat(0), { at: 5, value: 2 }]);
+    const steps = toStepLine([...flat(0), { at: 5, value: 2 }]);
     expect(steps).toEqual([...flat(0, 5), { at: 5, value: 2 }]);
   });
 });
@@ -147,7 +147,7 @@ describe('the shapes of a chart', () => {
     plots: [{ box: rect(100, 0, 400, 50), scale: linearScale(2), layers: [layer] }],
   });
   const drawn = (chart: Chart) =>
-    shapesOf(chart, COLOURS).flatMap((shape) =>
+    layOutChart(chart, COLOURS).flatMap((shape) =>
       shape.colour === 'red' && 'points' in shape
         ? [shape.points.map(({ x, y }) => `${x},${y}`).join(' ')]
         : [],
@@ -169,7 +169,9 @@ describe('the shapes of a chart', () => {
     expect(drawn(chart)).toEqual(['200,0 200,50']);
     const tracked = { ...chart, axis: { ...AXIS, filledTo: S } };
     expect(drawn(tracked)).toEqual(['200,0 200,60', '200,60']);
-    const labels = shapesOf(tracked, COLOURS).flatMap((shape) => (shape.is === 'text' ? [shape.words] : []));
+    const labels = layOutChart(tracked, COLOURS).flatMap((shape) =>
+      shape.is === 'text' ? [shape.words] : [],
+    );
     expect(labels).toEqual(['2 s', '3 s']);
   });
 

@@ -2,7 +2,7 @@ import { lagAt } from '../../model/journal.ts';
 import type { LagCurve } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Sample } from './chart.ts';
-import { samplesOf } from './samples.ts';
+import { lagPointsToSamples } from './samples.ts';
 
 /** The number of segments that draw a steadily rising lag, which is a curve on a logarithmic scale. */
 const RISE_STEPS = 16;
@@ -10,8 +10,8 @@ const RISE_STEPS = 16;
 const LARGE_DROP = 1.5;
 
 /** Returns the lag curve up to `end`: the peaks, and then the age of the newest checkpoint, so that the curve ends at the lag at `end`. */
-export function lagsUntil({ points, checkpoint }: LagCurve, end: SimTime): Sample[] {
-  const peaks = withDrops(samplesOf(points.filter(({ at }) => at <= end)));
+export function lagSamplesUntil({ points, checkpoint }: LagCurve, end: SimTime): Sample[] {
+  const peaks = withDrops(lagPointsToSamples(points.filter(({ at }) => at <= end)));
   if (checkpoint === null) return peaks;
   const from = Math.min(checkpoint.at, end);
   const moments = Array.from(

@@ -1,5 +1,5 @@
 import type { PairedWrite } from '../../model/experiment.ts';
-import { hasFailed, latencyOf } from '../../model/journal.ts';
+import { hasWriteFailed, latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -7,8 +7,8 @@ import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlotLayer, Sample } from './chart.ts';
 import { tooltipFormatter } from './readout.ts';
-import { samplesOf } from './samples.ts';
-import { gapLayers, waitingSince } from './service-gaps.ts';
+import { lagPointsToSamples } from './samples.ts';
+import { gapLayers, oldestWaitingWriteStart } from './service-gaps.ts';
 
 /** When the line of the slowest writes jumps by more than this factor, the rise is drawn from the time at which the slow write began. */
 const LEAP = 5;
@@ -16,7 +16,7 @@ const CLIMBS_MAX = 40;
 const CLIMB_STEPS = 16;
 const OUTCOMES = ['acked', 'failed', 'unknown', null] as const;
 
-export interface Latencies {
+export interface LatencyPlotInput {
   readonly journal: JournalWindow;
   readonly outcome: Outcome;
   readonly now: SimTime;
@@ -40,10 +40,10 @@ export function comparisonLineStyle(colours: Palette) {
  * Returns the layers common to all write latency charts, in µs: a dot where each write ended, a line through the slowest writes, a shade
  * for each gap in service, and a rising line for each waiting write.
  */
-export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer[] {
+export function latencyLayers(latencies: LatencyPlotInput, colours: Palette): PlotLayer[] {
   const { journal, outcome, now, twin } = latencies;
   // Start a jump where the slow write began: a slope from the previous point would suggest that something done then was the cause.
-  const slowest = samplesOf(journal.slowest).flatMap((sample, i, all): Sample | Sample[] => {
+  const slowest = lagPointsToSamples(journal.slowest).flatMap((sample, i, all): Sample | Sample[] => {
     const [before = sample, begins] = [all[i - 1], sample.at - sample.value];
     return sample.value > LEAP * before.value && begins > before.at
       ? [{ ...before, at: begins, isCorner: true }, sample]
@@ -67,7 +67,7 @@ export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer
 }
 
 function dotLayers(
-  { journal, now, dotRadius, dotColour, showsOutcomes = false }: Latencies,
+  { journal, now, dotRadius, dotColour, showsOutcomes = false }: LatencyPlotInput,
   colours: Palette,
 ): PlotLayer[] {
   const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => writeEndSample(write, now));
@@ -76,8 +76,8 @@ function dotLayers(
     const ended = journal.writes.filter(({ until }) => until !== null && until <= now);
     const failed = { ...plain, colour: colours.panel, outline: colours.accent, opacity: 0.9 };
     return [
-      { ...plain, samples: endsOf(ended.filter((write) => !hasFailed(write))) },
-      { ...failed, samples: endsOf(ended.filter(hasFailed)), data: { 'data-outcome': 'failed' } },
+      { ...plain, samples: endsOf(ended.filter((write) => !hasWriteFailed(write))) },
+      { ...failed, samples: endsOf(ended.filter(hasWriteFailed)), data: { 'data-outcome': 'failed' } },
     ];
   }
   const marked = { ...plain, radius: 1.5 * dotRadius, colour: colours.accent, opacity: 0.9 };
@@ -106,7 +106,7 @@ function twinLayers(
   return [
     {
       is: 'line',
-      samples: samplesOf(slowest),
+      samples: lagPointsToSamples(slowest),
       ...comparisonLineStyle(colours),
       describe: tooltipFormatter(say.range.otherRun(say.range.slowest)),
     },
@@ -115,7 +115,7 @@ function twinLayers(
 }
 
 /** Draws each write that waits long as a curve that rises with the write's age. */
-function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): PlotLayer[] {
+function climbLayers({ journal, now, medianUs }: LatencyPlotInput, colours: Palette): PlotLayer[] {
   const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
   const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
   return waited.slice(0, CLIMBS_MAX).flatMap((write): PlotLayer[] => {
@@ -128,8 +128,8 @@ function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): P
 }
 
 /** Draws the oldest waiting write. Its start time comes from the run's outcome, because the journal keeps only a sample of writes. */
-function oldestLayers({ outcome, now, medianUs }: Latencies, colours: Palette): PlotLayer[] {
-  const since = waitingSince(outcome);
+function oldestLayers({ outcome, now, medianUs }: LatencyPlotInput, colours: Palette): PlotLayer[] {
+  const since = oldestWaitingWriteStart(outcome);
   if (since === null || since >= now) return [];
   const samples = climbTo({ at: now, value: now - since }, medianUs);
   return [

@@ -1,18 +1,18 @@
 import type { Palette } from '../theme/palette.ts';
 import type { Chart } from './chart.ts';
 import { plotShapes } from './plot.ts';
-import { vertical } from './shapes.ts';
+import { verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
 import { knobShape, labelShapes, trackShapes } from './time-axis.ts';
-import { xOf } from './time-scale.ts';
+import { xOfTime } from './time-scale.ts';
 
 /** The gap between the cursor line and a box that it avoids, in pixels. */
 const CLEAR_PX = 3;
 
 /** Lays a chart out as shapes in pixels, from back to front. */
-export function shapesOf({ plots, axis, cursor }: Chart, colours: Palette): Shape[] {
+export function layOutChart({ plots, axis, cursor }: Chart, colours: Palette): Shape[] {
   const { box, filledTo } = axis;
-  const x = cursor === undefined ? -Infinity : xOf(axis, cursor.at);
+  const x = cursor === undefined ? -Infinity : xOfTime(axis, cursor.at);
   const shapes = [
     ...plots.flatMap((plot) => plotShapes(plot, axis, colours)),
     ...(filledTo === undefined ? labelShapes(axis, colours) : trackShapes(axis, filledTo, x, colours)),
@@ -42,6 +42,6 @@ function cursorShapes(
   return starts.flatMap((from, i) => {
     const to = Math.min(bottom, (crossed[i]?.y ?? Infinity) - CLEAR_PX);
     // Drop very short pieces of the cursor: a stub above a title would look like an accent on a letter.
-    return to - from > 2 * CLEAR_PX ? [vertical(x, from, to, stroke)] : [];
+    return to - from > 2 * CLEAR_PX ? [verticalLineShape(x, from, to, stroke)] : [];
   });
 }

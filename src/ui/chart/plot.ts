@@ -2,13 +2,13 @@ import type { Point } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from './chart.ts';
 import { lineSegmentsOf } from './samples.ts';
-import { horizontal, panel, text, vertical } from './shapes.ts';
+import { horizontalLineShape, panel, text, verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
-import { xOf } from './time-scale.ts';
+import { xOfTime } from './time-scale.ts';
 
 const NO_PADDING = { top: 0, bottom: 0 };
 
-export function yOf({ box, scale, padding = NO_PADDING }: ValueAxis, value: number): number {
+export function yOfValue({ box, scale, padding = NO_PADDING }: ValueAxis, value: number): number {
   return box.y + padding.top + (1 - scale.heightOf(value)) * (box.h - padding.top - padding.bottom);
 }
 
@@ -23,7 +23,9 @@ function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[]
   const { box, scale, grid, hasPanel = false } = plot;
   if (grid === undefined) return { labels: [], lines: [] };
   const { tickPx, label, ...halo } = grid;
-  const ticks = scale.ticks(box.h / tickPx).map((value) => ({ words: label(value), y: yOf(plot, value) }));
+  const ticks = scale
+    .ticks(box.h / tickPx)
+    .map((value) => ({ words: label(value), y: yOfValue(plot, value) }));
   const lettering = { ...halo, colour: colours.ink2, size: 12, align: 'right' } as const;
   return {
     // Keep labels below the panel's top edge: a label across the edge looks cut off.
@@ -33,13 +35,13 @@ function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[]
     // No grid line at the panel's top edge, which is a line already.
     lines: ticks
       .filter(({ y }) => !hasPanel || y > box.y)
-      .map(({ y }) => horizontal(box.x, box.x + box.w, y, { colour: colours.hairline })),
+      .map(({ y }) => horizontalLineShape(box.x, box.x + box.w, y, { colour: colours.hairline })),
   };
 }
 
 function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shape[] {
   const { box } = plot;
-  const pointOf = ({ at, value }: Sample): Point => ({ x: xOf(axis, at), y: yOf(plot, value) });
+  const pointOf = ({ at, value }: Sample): Point => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) });
   switch (layer.is) {
     case 'line':
     case 'curve': {
@@ -54,16 +56,16 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
     case 'band': {
       const [from, to] = [Math.max(layer.from, axis.window.from), Math.min(layer.to, axis.window.to)];
       if (to <= from) return [];
-      const [left, right, bottom] = [xOf(axis, from), xOf(axis, to), box.y + box.h];
+      const [left, right, bottom] = [xOfTime(axis, from), xOfTime(axis, to), box.y + box.h];
       const side = (x: number) => [box.y, bottom].map((y) => ({ x, y }));
       return { ...layer, is: 'polygon', points: [...side(left), ...side(right).toReversed()] };
     }
     case 'dots':
       return { ...layer, is: 'circles', points: layer.samples.map(pointOf) };
     case 'mark':
-      return vertical(xOf(axis, layer.at), box.y, box.y + box.h, layer);
+      return verticalLineShape(xOfTime(axis, layer.at), box.y, box.y + box.h, layer);
     case 'level':
-      return horizontal(box.x, box.x + box.w, yOf(plot, layer.value), layer);
+      return horizontalLineShape(box.x, box.x + box.w, yOfValue(plot, layer.value), layer);
     case 'label': {
       const { x, y } = pointOf(layer.sample);
       return text(layer.words, x + layer.offset.x, y + layer.offset.y, layer);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
 import type { PlotLayer, Sample } from './chart.ts';
-import { readoutAt } from './readout.ts';
+import { chartTooltipAt } from './readout.ts';
 import { linearScale } from './scales.ts';
 
 /** The test plot's box: a time equals its x, and a value is drawn that many pixels above y = 100. */
@@ -9,7 +9,7 @@ const BOX = rect(0, 0, 100, 100);
 
 function readAt(x: number, y: number, ...layers: PlotLayer[]) {
   const axis = { box: BOX, window: { from: 0, to: 100 } };
-  return readoutAt([{ box: BOX, scale: linearScale(100), layers }], axis, { x, y }, 5);
+  return chartTooltipAt([{ box: BOX, scale: linearScale(100), layers }], axis, { x, y }, 5);
 }
 
 function curve(name: string, ...samples: Sample[]): PlotLayer {

@@ -1,28 +1,28 @@
 import { least, pairs } from 'd3-array';
-import { formatDuration, formatMoment } from '../../model/time.ts';
+import { formatDuration, formatTimeToMs } from '../../model/time.ts';
 import { clamp, contains } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { Plot, Sample, TimeAxis } from './chart.ts';
-import { yOf } from './plot.ts';
+import { yOfValue } from './plot.ts';
 import { lineSegmentsOf } from './samples.ts';
-import { xOf } from './time-scale.ts';
+import { xOfTime } from './time-scale.ts';
 
 /** The tooltip text of a measurement, and the point at which the measurement is drawn. */
-export interface Readout extends Point {
+export interface ChartTooltip extends Point {
   readonly words: string;
 }
 
 /** Finds the nearest line or dot within `reachPx` of a point, and reads its nearest measurement. Values between measurements are never made up. */
-export function readoutAt(
+export function chartTooltipAt(
   plots: readonly Plot[],
   axis: TimeAxis,
   point: Point,
   reachPx: number,
-): Readout | null {
+): ChartTooltip | null {
   const plot = plots.find(({ box }) => contains(box, point));
   if (plot === undefined) return null;
-  const placeOf = ({ at, value }: Sample) => ({ x: xOf(axis, at), y: yOf(plot, value) });
+  const placeOf = ({ at, value }: Sample) => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) });
   const lines = plot.layers.flatMap((layer) => {
     if (!('describe' in layer) || layer.describe === undefined) return [];
     const { describe } = layer;
@@ -60,5 +60,5 @@ function distanceBetween(a: Point, b: Point): number {
 /** Returns a tooltip formatter for the line called `name`: a sample's value, with its time below. */
 export function tooltipFormatter(name: string, format: (value: number) => string = formatDuration) {
   return ({ at, value }: Sample) =>
-    `${say.range.reading(name, format(value))}\n${say.latency.at(formatMoment(at))}`;
+    `${say.range.reading(name, format(value))}\n${say.latency.at(formatTimeToMs(at))}`;
 }

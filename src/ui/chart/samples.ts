@@ -21,13 +21,13 @@ export function lineSegmentsOf(samples: readonly Sample[], bucketUs = 0): Sample
 }
 
 /** Turns samples into a step line, in which each value holds until the next sample. */
-export function stepped(samples: readonly Sample[]): Sample[] {
+export function toStepLine(samples: readonly Sample[]): Sample[] {
   return samples.flatMap((sample, i) => {
     const before = samples[i - 1];
     return before === undefined ? [sample] : [{ at: sample.at, value: before.value }, sample];
   });
 }
 
-export function samplesOf(points: readonly LagPoint[]): Sample[] {
+export function lagPointsToSamples(points: readonly LagPoint[]): Sample[] {
   return points.map(({ at, us }) => ({ at, value: us }));
 }

@@ -1,5 +1,5 @@
 import { clamp } from '../base/geometry.ts';
-import { decadeTicks, innerTicks, linearTicks, roundUp } from './ticks.ts';
+import { decadeTicks, innerTicks, linearTicks, roundUpToNiceNumber } from './ticks.ts';
 
 /** Maps values to heights in a plot. */
 export interface Scale {
@@ -22,15 +22,15 @@ export function logScale(low: number, high: number): Scale {
 }
 
 /** Returns the range of the resolved-ts view's (tide's) lag axis, with a margin beyond the worst lag. */
-export function lagAxisDepthFor(worstUs: number): number {
-  return roundUp(Math.max(500_000, worstUs * 1.22), [1, 2, 3, 5, 8]);
+export function lagAxisMaxFor(worstUs: number): number {
+  return roundUpToNiceNumber(Math.max(500_000, worstUs * 1.22), [1, 2, 3, 5, 8]);
 }
 
 /**
  * Returns a lag scale that runs downwards from 0, as in the resolved-ts view (tide). While `depthUs` eases towards `goalUs`, the ticks are
  * already those of the goal.
  */
-export function depthScale(depthUs: number, goalUs: number): Scale {
+export function downwardLagScale(depthUs: number, goalUs: number): Scale {
   return {
     heightOf: (us) => 1 - Math.min(1.02, us / depthUs),
     ticks: (count) => innerTicks(goalUs, count).filter((us) => us < depthUs),

@@ -5,8 +5,8 @@ import type { SimTime } from '../../model/time.ts';
 import { contains } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
-import { draggedRange, steppedRange } from './select.ts';
-import { momentAt } from './time-scale.ts';
+import { draggedRange, rangeAfterArrowKey } from './select.ts';
+import { timeAtX } from './time-scale.ts';
 
 /** A press that moves fewer pixels than this is a click, not a drag. */
 const DRAG_PX = 4;
@@ -54,7 +54,7 @@ interface SeekerProps {
 }
 
 /** An invisible layer over a chart, through which mouse, touch and keyboard move the chart's cursor and select a range. */
-export function Seeker(props: SeekerProps) {
+export function ChartScrubber(props: SeekerProps) {
   const { box, label, valueText, at, range, stepUs, leavesFocus = false } = props;
   const { onGrab, onSeek, onRelease, pickAt, onPoint, selecting } = props;
   const slider = useRef<HTMLInputElement>(null);
@@ -74,7 +74,7 @@ export function Seeker(props: SeekerProps) {
     const pick = pickUnder(event);
     const window = onGrab?.() ?? range;
     const selects = selecting !== undefined && !contains(selecting.track, { x, y });
-    const seek = selects ? () => onSeek(momentAt({ box, window }, x)) : null;
+    const seek = selects ? () => onSeek(timeAtX({ box, window }, x)) : null;
     press.current = { window, startX: x, selects, click: pick ?? seek, dragged: null };
   };
   const drag = (event: PointerEvent) => {
@@ -83,7 +83,7 @@ export function Seeker(props: SeekerProps) {
     if (current === null || (current.click !== null && Math.abs(x - current.startX) < DRAG_PX)) return;
     current.click = null;
     const { window, startX } = current;
-    const [start, end] = [momentAt({ box, window }, startX), momentAt({ box, window }, x)];
+    const [start, end] = [timeAtX({ box, window }, startX), timeAtX({ box, window }, x)];
     if (!current.selects) return onSeek(end);
     current.dragged = draggedRange([start, end], (window.to - window.from) / box.w, at);
     selecting?.onDrag(current.dragged);
@@ -97,7 +97,7 @@ export function Seeker(props: SeekerProps) {
     const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (selecting === undefined || !event.shiftKey || direction === undefined) return;
     event.preventDefault();
-    selecting.onSelect(steppedRange(selecting.selected, direction * stepUs, at));
+    selecting.onSelect(rangeAfterArrowKey(selecting.selected, direction * stepUs, at));
   };
   return (
     <div

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { draggedRange, steppedRange } from './select.ts';
+import { draggedRange, rangeAfterArrowKey } from './select.ts';
 
 const [MS, S] = [1_000, 1_000_000];
 
@@ -27,13 +27,13 @@ describe('a drag', () => {
 describe('Shift with an arrow key', () => {
   test('starts a range at the playhead, in place of one elsewhere', () => {
     for (const range of [null, { from: S, to: 2 * S }])
-      expect(steppedRange(range, -100 * MS, 5 * S)).toEqual({ from: 4.9 * S, to: 5 * S });
+      expect(rangeAfterArrowKey(range, -100 * MS, 5 * S)).toEqual({ from: 4.9 * S, to: 5 * S });
   });
 
   test('moves its start as far as time 0, and clears it at the playhead', () => {
     const range = { from: S, to: 2 * S };
-    expect(steppedRange(range, -3 * S, 2 * S)).toEqual({ from: 0, to: 2 * S });
-    expect(steppedRange(range, S / 2, 2 * S)).toEqual({ from: 1.5 * S, to: 2 * S });
-    expect(steppedRange(range, S, 2 * S)).toBeNull();
+    expect(rangeAfterArrowKey(range, -3 * S, 2 * S)).toEqual({ from: 0, to: 2 * S });
+    expect(rangeAfterArrowKey(range, S / 2, 2 * S)).toEqual({ from: 1.5 * S, to: 2 * S });
+    expect(rangeAfterArrowKey(range, S, 2 * S)).toBeNull();
   });
 });

@@ -24,7 +24,11 @@ export function draggedRange(
  * Returns the selected range after Shift and an arrow key have moved its start. The range ends at the playhead; a range that ends elsewhere
  * is replaced.
  */
-export function steppedRange(range: TimeRange | null, byUs: number, playhead: SimTime): TimeRange | null {
+export function rangeAfterArrowKey(
+  range: TimeRange | null,
+  byUs: number,
+  playhead: SimTime,
+): TimeRange | null {
   const to = wholeMs(playhead);
   return atLeastMinimal(Math.max(0, wholeMs((range?.to === to ? range.from : to) + byUs)), to);
 }

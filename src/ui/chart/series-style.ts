@@ -1,4 +1,4 @@
-import type { AgeId, LineId, SeriesId, SeriesWindow } from '../../model/series.ts';
+import type { ViewAgeSeriesId, ChartLineId, SeriesId, SeriesWindow } from '../../model/series.ts';
 import type { Stroke } from '../base/pen.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
@@ -18,7 +18,7 @@ const ADDED = {
 >;
 
 export interface OptionalCurve {
-  readonly id: LineId;
+  readonly id: ChartLineId;
   readonly name: string;
   readonly plot: 'latency' | 'lag';
   readonly stroke: Stroke;
@@ -54,6 +54,6 @@ export function optionalCurves(series: SeriesWindow | null, colours: Palette): O
   ];
 }
 
-export function isViewAgeSeries(id: string): id is AgeId {
+export function isViewAgeSeries(id: string): id is ViewAgeSeriesId {
   return id.startsWith('age:');
 }

@@ -5,11 +5,11 @@ import { outcomeWith } from '../../model/testing.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import { rect } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
-import { lagsUntil } from './lag.ts';
+import { lagSamplesUntil } from './lag.ts';
 import { latencyLayers } from './latency.ts';
 import { plotShapes } from './plot.ts';
 import { linearScale } from './scales.ts';
-import { gapLayers, mergeGaps, waitingSince } from './service-gaps.ts';
+import { gapLayers, mergeGaps, oldestWaitingWriteStart } from './service-gaps.ts';
 
 const S = 1_000_000;
 const COLOURS = { accent: 'accent', warn: 'warn' } as Palette;
@@ -73,7 +73,9 @@ test('the oldest waiting write rises to the playhead, also where the journal has
 });
 
 test('a write that is merely on its way does not wait', () => {
-  expect(waitingSince(outcomeWith({}, { oldestWaitingMs: 2, gaps: [gap(0, null, 'no-leader')] }))).toBeNull();
+  expect(
+    oldestWaitingWriteStart(outcomeWith({}, { oldestWaitingMs: 2, gaps: [gap(0, null, 'no-leader')] })),
+  ).toBeNull();
 });
 
 test('a lag rises up to the playhead while its checkpoint stands still, and before there is one', () => {
@@ -81,7 +83,7 @@ test('a lag rises up to the playhead while its checkpoint stands still, and befo
   const stuck: LagCurve = { changefeed: 'cf-1', points: [{ at: S, us: 1.2 * S }], checkpoint };
   const start = { at: 2 * S, ts: TS_ZERO, ageUs: 0, periodUs: 0 };
   const curves = [stuck, { changefeed: 'cf-2', points: [], checkpoint: start }];
-  expect(curves.map((curve) => lagsUntil(curve, 8 * S).at(-1))).toEqual([
+  expect(curves.map((curve) => lagSamplesUntil(curve, 8 * S).at(-1))).toEqual([
     { at: 8 * S, value: 8 * S },
     { at: 8 * S, value: 6 * S },
   ]);

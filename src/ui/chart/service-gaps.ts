@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import type { PlotLayer } from './chart.ts';
-import { isLockWait } from '../../model/outcome.ts';
+import { isLockWaitGap } from '../../model/outcome.ts';
 
 export const GAP_OPACITY = 0.16;
 
@@ -35,7 +35,7 @@ export function gapLayers({ service }: Outcome, now: SimTime, colour: string): P
     is: 'band',
     ...{ from, to, colour, opacity: GAP_OPACITY },
     title: service.gaps.every(
-      (gap) => isLockWait(gap) || gap.fromMs * US_PER_MS < from || gap.fromMs * US_PER_MS > to,
+      (gap) => isLockWaitGap(gap) || gap.fromMs * US_PER_MS < from || gap.fromMs * US_PER_MS > to,
     )
       ? say.outcome.lockWait
       : say.outcome.gap,
@@ -47,7 +47,10 @@ export function gapLayers({ service }: Outcome, now: SimTime, colour: string): P
  * Returns the start time of the oldest waiting write during a gap in service; null if no open gap keeps a write waiting. A write that is
  * merely in flight opens no gap.
  */
-export function waitingSince({ atMs, service: { oldestWaitingMs, gaps } }: Outcome): SimTime | null {
+export function oldestWaitingWriteStart({
+  atMs,
+  service: { oldestWaitingMs, gaps },
+}: Outcome): SimTime | null {
   const isKeptWaiting = gaps.some(
     ({ untilMs, cause }) => untilMs === null && (cause === 'silence' || cause === 'wait'),
   );

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
 import type { Plot, PlotLayer } from './chart.ts';
-import { shapesOf } from './layout.ts';
+import { layOutChart } from './layout.ts';
 import { paintShapes } from './paint.ts';
-import { plotShapes, yOf } from './plot.ts';
+import { plotShapes, yOfValue } from './plot.ts';
 import { linearScale } from './scales.ts';
 import { panel, text } from './shapes.ts';
 import type { Shape } from './shapes.ts';
@@ -12,13 +12,13 @@ import {
   COLOURS,
   LOWER_PLOT_BOX,
   textPositionsOf,
-  recordingBrush,
+  recordingCanvas,
   S,
   textsOf,
   UPPER_PLOT_BOX,
 } from './testing.ts';
 import { knobShape, labelShapes, trackShapes } from './time-axis.ts';
-import { momentAt } from './time-scale.ts';
+import { timeAtX } from './time-scale.ts';
 
 /** The test plot: the value 0 is at y = 250, and 2 at y = 50. */
 const PLOT: Plot = { box: UPPER_PLOT_BOX, scale: linearScale(2), layers: [] };
@@ -30,7 +30,7 @@ describe('a plot', () => {
 
   test('spreads its scale over what the padding leaves', () => {
     const padded = { ...PLOT, padding: { top: 20, bottom: 10 } };
-    expect([0, 1, 2].map((value) => yOf(padded, value))).toEqual([240, 155, 70]);
+    expect([0, 1, 2].map((value) => yOfValue(padded, value))).toEqual([240, 155, 70]);
   });
 
   test('has a line and a label for each tick, and on a panel keeps both off its top edge', () => {
@@ -99,15 +99,15 @@ describe('the time axis', () => {
   });
 
   test('gives the moment under the pointer', () => {
-    expect(momentAt(AXIS, 250)).toBe(2.5 * S);
+    expect(timeAtX(AXIS, 250)).toBe(2.5 * S);
   });
 });
 
 test('the cursor runs from the top of the first plot to the bottom of the last', () => {
   const plots = [PLOT, { ...PLOT, box: LOWER_PLOT_BOX }];
-  const shapes = shapesOf({ plots, axis: AXIS, cursor: { at: 2.5 * S, colour: '' } }, COLOURS);
+  const shapes = layOutChart({ plots, axis: AXIS, cursor: { at: 2.5 * S, colour: '' } }, COLOURS);
   expect(cornersOf(shapes).at(-1)).toBe('250,50 250,500');
-  expect(shapesOf({ plots, axis: AXIS }, COLOURS)).toEqual(shapes.slice(0, -1));
+  expect(layOutChart({ plots, axis: AXIS }, COLOURS)).toEqual(shapes.slice(0, -1));
 });
 
 test('a panel’s corners are at most half as large as its shorter side', () => {
@@ -116,7 +116,7 @@ test('a panel’s corners are at most half as large as its shorter side', () => 
 });
 
 test('on a canvas, a panel clips its shapes, and an opacity holds only for its own shape', () => {
-  const { ctx, calls } = recordingBrush();
+  const { ctx, calls } = recordingCanvas();
   const word = text('a', 0, 0, { colour: '' });
   paintShapes({ ctx, colours: COLOURS, unit: 1 }, [
     panel(UPPER_PLOT_BOX, 8, '', [{ ...word, opacity: 0.5 }]),

@@ -47,11 +47,11 @@ export function text(words: string, x: number, y: number, lettering: TextStyle):
   return { ...lettering, is: 'text', words, x, y };
 }
 
-export function horizontal(from: number, to: number, y: number, style: ShapeStyle & Stroke): Shape {
+export function horizontalLineShape(from: number, to: number, y: number, style: ShapeStyle & Stroke): Shape {
   return { ...style, is: 'polyline', points: [from, to].map((x) => ({ x, y })) };
 }
 
-export function vertical(x: number, from: number, to: number, style: ShapeStyle & Stroke): Shape {
+export function verticalLineShape(x: number, from: number, to: number, style: ShapeStyle & Stroke): Shape {
   return { ...style, is: 'polyline', points: [from, to].map((y) => ({ x, y })) };
 }
 

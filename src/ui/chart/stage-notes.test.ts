@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { playheadValueShapes, markLayers, rangeLayers } from './stage-notes.ts';
-import { AXIS, contextWith, layersOf, S } from './testing.ts';
+import { playheadValueShapes, eventMarkLayers, selectedRangeLayers } from './stage-notes.ts';
+import { AXIS, testPaintContext, layersOf, S } from './testing.ts';
 import type { DeepPartial } from './testing.ts';
 import type { UiState } from '../state/store.ts';
 
 const marksOf = (state: DeepPartial<UiState>) =>
-  layersOf({ layers: markLayers(contextWith({ state }), AXIS) }, 'mark').map(({ at, colour }) => [
+  layersOf({ layers: eventMarkLayers(testPaintContext({ state }), AXIS) }, 'mark').map(({ at, colour }) => [
     at / S,
     colour,
   ]);
@@ -31,17 +31,17 @@ test('each violation in view that has happened has a red mark', () => {
 
 test('a range is a band between two marks, and one that is being dragged replaces the selected one', () => {
   const state = { range: { from: 1, to: 2 }, draggedRange: { from: 3, to: 4 } };
-  expect(rangeLayers(contextWith({ state }))).toMatchObject([
+  expect(selectedRangeLayers(testPaintContext({ state }))).toMatchObject([
     { is: 'band', from: 3, to: 4 },
     { at: 3 },
     { at: 4 },
   ]);
-  expect(rangeLayers(contextWith())).toEqual([]);
+  expect(selectedRangeLayers(testPaintContext())).toEqual([]);
 });
 
 test('a figure stands right of the playhead above its meaning, and left of it near the edge', () => {
   const notesAt = (now: number, colour: string, isCompact = false) =>
-    playheadValueShapes(contextWith({ now, layout: { isCompact } }), AXIS, 100, '12', 'failed', colour);
+    playheadValueShapes(testPaintContext({ now, layout: { isCompact } }), AXIS, 100, '12', 'failed', colour);
   // The number is 23 px wide, and may extend 4 px beyond the axis.
   expect(notesAt(4.72 * S, 'ink')).toMatchObject([
     { words: '12', x: 480, y: 100, align: 'left', colour: 'ink' },

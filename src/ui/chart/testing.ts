@@ -3,7 +3,7 @@ import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Brush } from '../base/canvas.ts';
+import type { CanvasContext } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { testFrame } from '../base/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
@@ -40,7 +40,13 @@ export function fromPartial<T>(parts: NoInfer<DeepPartial<T>>): T {
  * Returns the paint context of a paused desktop page at 4 s, with the latency plot in `UPPER_PLOT_BOX` and the lag plot in `LOWER_PLOT_BOX`. Letters are 0.55
  * em wide.
  */
-export function contextWith({ state, layout, frame, narrative, ...rest }: DeepPartial<PaintContext> = {}) {
+export function testPaintContext({
+  state,
+  layout,
+  frame,
+  narrative,
+  ...rest
+}: DeepPartial<PaintContext> = {}) {
   return fromPartial<PaintContext>({
     ...{ colours: COLOURS, unit: 1, now: 4 * S, changefeed: 'cf-1', isMarked: true, parts: [] },
     state: { ...(INITIAL_UI_STATE as object), ...state },
@@ -65,7 +71,7 @@ export function journalWith(parts: DeepPartial<JournalWindow> = {}): JournalWind
 }
 
 /** Returns a test write; a null `tookMs` makes one that is still waiting. */
-export function writeAt(atMs: number, tookMs: number | null, key = 'a'): WriteRow {
+export function testWriteRow(atMs: number, tookMs: number | null, key = 'a'): WriteRow {
   const end =
     tookMs === null
       ? { until: null, outcome: null }
@@ -80,7 +86,7 @@ export function outcomeWithWait(ms: number) {
 }
 
 /** Returns a test series with one-second buckets, starting at 0. */
-export function seriesOf(columns: Record<string, readonly number[]>): SeriesWindow {
+export function testSeries(columns: Record<string, readonly number[]>): SeriesWindow {
   const entries = Object.entries(columns).map(([id, values]) => [id, Float64Array.from(values)] as const);
   const length = Math.max(...entries.map(([, values]) => values.length));
   const t = Float64Array.from({ length }, (_, i) => i * S);
@@ -88,7 +94,7 @@ export function seriesOf(columns: Record<string, readonly number[]>): SeriesWind
 }
 
 /** Builds lag points from pairs of a time and a duration, both in milliseconds. */
-export function pointsOf(...pairs: readonly (readonly [number, number])[]) {
+export function testLagPoints(...pairs: readonly (readonly [number, number])[]) {
   return pairs.map(([at, ms]) => ({ at: at * MS, us: ms * MS }));
 }
 
@@ -119,10 +125,10 @@ export function firstTooltipLine({
 }
 
 /** Returns a fake canvas context that records each call, with the opacity at that time. */
-export function recordingBrush() {
+export function recordingCanvas() {
   const calls: { name: string; args: unknown[]; alpha: number }[] = [];
-  const ctx = new Proxy({ globalAlpha: 1 } as Brush, {
-    get: (brush, name: keyof Brush) =>
+  const ctx = new Proxy({ globalAlpha: 1 } as CanvasContext, {
+    get: (brush, name: keyof CanvasContext) =>
       brush[name] ?? ((...args: unknown[]) => calls.push({ name, args, alpha: brush.globalAlpha })),
   });
   return { ctx, calls };

@@ -7,7 +7,7 @@ const DAY_S = 86_400;
 const CLOCK_STEPS_S = [15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200];
 
 /** The smallest of `steps` times a power of ten that is at least `value`. */
-export function roundUp(value: number, steps: readonly number[] = [1, 2, 5]): number {
+export function roundUpToNiceNumber(value: number, steps: readonly number[] = [1, 2, 5]): number {
   const power = 10 ** Math.floor(Math.log10(value));
   return (steps.find((step) => step * power >= value) ?? 10) * power;
 }
@@ -21,19 +21,19 @@ export function timeTicks({ from, to }: TimeWindow, count: number): SimTime[] {
 
 function timeStep(leastUs: number): number {
   const leastS = leastUs / US_PER_S;
-  if (leastS <= 10) return roundUp(leastUs);
+  if (leastS <= 10) return roundUpToNiceNumber(leastUs);
   return US_PER_S * (CLOCK_STEPS_S.find((step) => step >= leastS) ?? DAY_S * Math.ceil(leastS / DAY_S));
 }
 
 /** Returns multiples of a round step from 0 to `top`, which divide that range into at most `count` steps. */
 export function linearTicks(top: number, count: number): number[] {
-  const step = roundUp(top / Math.max(1, count));
+  const step = roundUpToNiceNumber(top / Math.max(1, count));
   return Array.from({ length: Math.floor(top / step) + 1 }, (_, i) => i * step);
 }
 
 /** Like `linearTicks`, but without a tick close to `top`, whose label would extend beyond the plot. */
 export function innerTicks(top: number, count: number): number[] {
-  const step = roundUp(top / Math.max(1, count));
+  const step = roundUpToNiceNumber(top / Math.max(1, count));
   return Array.from({ length: Math.ceil(top / step - 0.2) }, (_, i) => i * step);
 }
 

@@ -4,10 +4,10 @@ import { textWidth } from '../base/text-width.ts';
 import type { Palette } from '../theme/palette.ts';
 import { formatLongDuration } from '../strings/format.ts';
 import type { TimeAxis } from './chart.ts';
-import { panel, text, vertical } from './shapes.ts';
+import { panel, text, verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
 import { timeTicks } from './ticks.ts';
-import { xOf } from './time-scale.ts';
+import { xOfTime } from './time-scale.ts';
 
 const TICK_PX = 80;
 /** Half the width of a tick label, in pixels. */
@@ -25,7 +25,7 @@ export function ticksOn(axis: TimeAxis): Tick[] {
   const { box, window, clock, tickPx = TICK_PX } = axis;
   const speedup = clock?.speedup ?? 1;
   return timeTicks({ from: window.from * speedup, to: window.to * speedup }, box.w / tickPx).map((us) => ({
-    x: xOf(axis, us / speedup),
+    x: xOfTime(axis, us / speedup),
     words: clock !== undefined && us >= 60 * US_PER_S ? formatLongDuration(us) : `${us / US_PER_S} s`,
   }));
 }
@@ -36,7 +36,7 @@ export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
   const y = box.y + box.h / 2 + 1;
   const lettering = { colour: colours.ink2, size: 12 };
   const shapesOf = ({ x, words }: Tick) => [
-    vertical(x, box.y, box.y + 3, { colour: colours.ink3 }),
+    verticalLineShape(x, box.y, box.y + 3, { colour: colours.ink3 }),
     text(words, x, y, { ...lettering, align: x > box.x + box.w - LABEL_PX / 2 ? 'right' : 'center' }),
   ];
   if (clock === undefined) return ticksOn(axis).flatMap(shapesOf);
@@ -49,7 +49,7 @@ export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
 export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, colours: Palette): Shape[] {
   const { box, coveredPx = 0 } = axis;
   const track = { ...box, y: box.y + box.h * 0.16, h: box.h * 0.68 };
-  const filled = panel({ ...track, w: Math.max(0, xOf(axis, filledTo) - box.x) }, 0, colours.line);
+  const filled = panel({ ...track, w: Math.max(0, xOfTime(axis, filledTo) - box.x) }, 0, colours.line);
   const lettering = { colour: colours.ink2, size: 11.5, mono: true, align: 'center' } as const;
   return [
     panel(track, track.h, colours.shade, [filled]),

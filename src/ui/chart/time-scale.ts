@@ -10,12 +10,12 @@ export function fractionOfWindow({ from, to }: TimeWindow, at: SimTime): number 
   return (at - from) / Math.max(1, to - from);
 }
 
-export function xOf({ box, window }: Span, at: SimTime): number {
+export function xOfTime({ box, window }: Span, at: SimTime): number {
   return box.x + fractionOfWindow(window, at) * box.w;
 }
 
 /** Returns the time at `x`, clamped to the window. */
-export function momentAt({ box, window: { from, to } }: Span, x: number): SimTime {
+export function timeAtX({ box, window: { from, to } }: Span, x: number): SimTime {
   return from + clamp((x - box.x) / Math.max(1, box.w), 0, 1) * (to - from);
 }
 

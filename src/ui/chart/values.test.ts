@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { TS_ZERO } from '../../model/ts.ts';
 import { Easing } from './easing.ts';
-import { samplesFrom, lagsUntil } from './lag.ts';
+import { samplesFrom, lagSamplesUntil } from './lag.ts';
 import { latencyScale } from './latency-scale.ts';
-import { samplesOf } from './samples.ts';
-import { lagAxisDepthFor, logScale } from './scales.ts';
+import { lagPointsToSamples } from './samples.ts';
+import { lagAxisMaxFor, logScale } from './scales.ts';
 import { optionalCurves } from './series-style.ts';
 import { measuredSamples } from './series.ts';
-import { COLOURS, formatSamplesInMs, MS, NO_EASING, pointsOf, S, seriesOf } from './testing.ts';
-import { decadeTicks, innerTicks, linearTicks, roundUp, timeTicks } from './ticks.ts';
+import { COLOURS, formatSamplesInMs, MS, NO_EASING, testLagPoints, S, testSeries } from './testing.ts';
+import { decadeTicks, innerTicks, linearTicks, roundUpToNiceNumber, timeTicks } from './ticks.ts';
 
 test('an eased value halves its distance to the target in each half-life, and has a name of its own', () => {
   const easing = new Easing();
@@ -19,7 +19,9 @@ test('an eased value halves its distance to the target in each half-life, and ha
 
 describe('round values', () => {
   test('are the next step times a power of ten', () => {
-    expect([1, 130, 200, 4_100, 70].map((value) => roundUp(value))).toEqual([1, 200, 200, 5_000, 100]);
+    expect([1, 130, 200, 4_100, 70].map((value) => roundUpToNiceNumber(value))).toEqual([
+      1, 200, 200, 5_000, 100,
+    ]);
   });
 
   test('are ticks from 0 to the top, and inner ticks keep clear of the top', () => {
@@ -40,7 +42,7 @@ describe('round values', () => {
   });
 
   test('give the tide a depth 22 % beyond the worst lag, and at least half a second', () => {
-    expect([0, 0.8 * S, 0.9 * S].map(lagAxisDepthFor)).toEqual([0.5 * S, S, 2 * S]);
+    expect([0, 0.8 * S, 0.9 * S].map(lagAxisMaxFor)).toEqual([0.5 * S, S, 2 * S]);
   });
 });
 
@@ -70,12 +72,15 @@ describe('the scale of latency', () => {
 describe('a curve of lag', () => {
   test('rises with time from the newest checkpoint to the playhead, and has no later peak', () => {
     const checkpoint = { at: 2 * S, ageUs: S, ts: TS_ZERO, periodUs: S };
-    const samples = lagsUntil({ changefeed: 'cf-1', points: pointsOf([5_000, 9_000]), checkpoint }, 4 * S);
+    const samples = lagSamplesUntil(
+      { changefeed: 'cf-1', points: testLagPoints([5_000, 9_000]), checkpoint },
+      4 * S,
+    );
     expect(formatSamplesInMs(samples.filter((_, i) => i % 8 === 0))).toBe('2000:1000 2500:1500 4000:3000');
   });
 
   test('is cut on the line between two samples', () => {
-    const samples = samplesOf(pointsOf([0, 9], [1_000, 2], [3_000, 6], [4_000, 1]));
+    const samples = lagPointsToSamples(testLagPoints([0, 9], [1_000, 2], [3_000, 6], [4_000, 1]));
     expect(formatSamplesInMs(samplesFrom(1.5 * S, samples))).toBe('1500:3 3000:6 4000:1');
     expect([samplesFrom(-1, samples), samplesFrom(5 * S, samples)]).toEqual([samples, []]);
   });
@@ -83,17 +88,17 @@ describe('a curve of lag', () => {
 
 describe('a series', () => {
   test('has a sample in the middle of each bucket in which something was measured', () => {
-    const series = seriesOf({ 'write-p50': [2 * MS, Number.NaN, 0, MS] });
+    const series = testSeries({ 'write-p50': [2 * MS, Number.NaN, 0, MS] });
     expect(formatSamplesInMs(measuredSamples(series, 'write-p50'))).toBe('500:2 3500:1');
   });
 
   test('of the oldest waiting write begins a new line where the age falls', () => {
-    const series = seriesOf({ 'oldest-waiting': [2 * MS, 3 * MS, MS] });
+    const series = testSeries({ 'oldest-waiting': [2 * MS, 3 * MS, MS] });
     expect(formatSamplesInMs(measuredSamples(series, 'oldest-waiting'))).toBe('500:2 1500:3 2500:NaN 2500:1');
   });
 
   test('offers the age of each view, with one colour for a view and one dash for a cluster', () => {
-    const series = seriesOf({ 'age:y/a': [], 'age:x/a': [], 'age:x/b': [] });
+    const series = testSeries({ 'age:y/a': [], 'age:x/a': [], 'age:x/b': [] });
     const ages = optionalCurves(series, COLOURS).slice(optionalCurves(null, COLOURS).length);
     expect(ages.map(({ name, stroke }) => [name, stroke.colour, stroke.dashes])).toEqual([
       ['x/a', 's1', []],

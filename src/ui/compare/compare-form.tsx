@@ -3,8 +3,8 @@ import { useState } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { ruleHolds, RULES } from '../../scenario/rules/index.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
-import { withChanges } from '../../scenario/document/variant.ts';
-import { zoneSaving } from '../../scenario/document/zone-saving.ts';
+import { applyVariantChanges } from '../../scenario/document/variant.ts';
+import { crossZoneSavingShare } from '../../scenario/document/zone-saving.ts';
 import { say, tell, translateRule } from '../strings/index.ts';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
@@ -40,7 +40,7 @@ export function CompareForm({
     if (value === '' || changes[field].includes(value)) return;
     const kept = changes[field].filter((each) => kind !== 'seed' || !each.startsWith('seed='));
     const next = { ...changes, [field]: [...kept, value] };
-    const judged = withChanges(scenario, next);
+    const judged = applyVariantChanges(scenario, next);
     setProblem(judged.ok ? '' : tell(judged.error));
     if (!judged.ok) return;
     setText('');
@@ -117,7 +117,7 @@ function oppositesOf({ config, cluster }: ScenarioDoc) {
       words:
         mode === 'leader'
           ? words.replication.leader
-          : words.replication.broadcast(Math.round(100 * zoneSaving(cluster))),
+          : words.replication.broadcast(Math.round(100 * crossZoneSavingShare(cluster))),
     },
   };
 }

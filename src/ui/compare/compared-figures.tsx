@@ -2,23 +2,23 @@ import { useEffect, useState } from 'react';
 import type { RangeFigures } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
-import { rangeName } from '../narration/range-table.ts';
-import { SIDES } from '../state/comparison.ts';
+import { formatTimeRange } from '../narration/range-table.ts';
+import { COMPARED_RUN_KEYS } from '../state/comparison.ts';
 import type { RunComparison } from '../state/comparison.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { FiguresTable } from '../widgets/figures-table.tsx';
+import { RangeMetricsTable } from '../widgets/figures-table.tsx';
 
 /** A table of both runs' metrics over the chart's selected range or, without a selection, from 0 to `end`. */
-export function ComparedFigures({ sides, end }: { sides: RunComparison; end: SimTime }) {
+export function ComparedMetricsTable({ sides, end }: { sides: RunComparison; end: SimTime }) {
   const selected = useUi((state) => state.range);
   const isSelected = selected !== null && selected.from < end;
   const [from, to] = isSelected ? [selected.from, Math.min(selected.to, end)] : [0, end];
   const [measured, setMeasured] = useState<{ name: string; both: readonly RangeFigures[] } | null>(null);
   useEffect(() => {
     let isWanted = true;
-    Promise.all(SIDES.map((side) => sides[side].measureRange({ from, to }))).then(
-      (both) => isWanted && setMeasured({ name: rangeName({ from, to }), both }),
+    Promise.all(COMPARED_RUN_KEYS.map((side) => sides[side].measureRange({ from, to }))).then(
+      (both) => isWanted && setMeasured({ name: formatTimeRange({ from, to }), both }),
       // Measuring fails when the comparison has been closed, and its engines with it.
       () => isWanted && setMeasured(null),
     );
@@ -28,13 +28,21 @@ export function ComparedFigures({ sides, end }: { sides: RunComparison; end: Sim
   }, [sides, from, to]);
   if (measured === null) return null;
   const columns = measured.both.map((figures, i) => {
-    const side = say.compare.sides[SIDES[i] ?? 'a'];
+    const side = say.compare.sides[COMPARED_RUN_KEYS[i] ?? 'a'];
     // A run may end before the range does. Its column then names the shorter range.
-    return { head: rangeName(figures) === measured.name ? side : `${side}, ${rangeName(figures)}`, figures };
+    return {
+      head: formatTimeRange(figures) === measured.name ? side : `${side}, ${formatTimeRange(figures)}`,
+      figures,
+    };
   });
   return (
     <div className="text-xs leading-[14px] text-ink-2">
-      <FiguresTable corner={measured.name} columns={columns} design={designOf(sides.a.scenario)} hasReads />
+      <RangeMetricsTable
+        corner={measured.name}
+        columns={columns}
+        design={designOf(sides.a.scenario)}
+        hasReads
+      />
     </div>
   );
 }

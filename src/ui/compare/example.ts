@@ -1,9 +1,14 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { type SimTime, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { type VariantChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { BREAKABLE_RULES, ruleHolds, type RuleSpec, withRule } from '../../scenario/rules/index.ts';
+import {
+  RULES_WITH_FAILING_STORY,
+  ruleHolds,
+  type RuleSpec,
+  withRuleSwitched,
+} from '../../scenario/rules/index.ts';
 import { say } from '../strings/index.ts';
 
 /**
@@ -24,7 +29,7 @@ export interface ExampleVariant {
 /** Returns a suggested variant to compare with this run: the rule of its story toggled, or else slower disks. */
 export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const words = say.compare.example;
-  const rule = BREAKABLE_RULES.find((each) => decides(each, scenario));
+  const rule = RULES_WITH_FAILING_STORY.find((each) => decides(each, scenario));
   if (rule !== undefined) {
     const way = ruleHolds(scenario.rules, rule.id) ? 'off' : 'on';
     const changes = { ...NO_CHANGES, [way]: [rule.id] };
@@ -45,7 +50,7 @@ export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
  */
 function decides({ id, story, given, provoke }: RuleSpec, scenario: ScenarioDoc): boolean {
   if (story !== scenario.id || given !== undefined || provoke !== undefined) return false;
-  const withIt = (run: ScenarioDoc) => ({ ...run, rules: withRule(run.rules, id, true) });
+  const withIt = (run: ScenarioDoc) => ({ ...run, rules: withRuleSwitched(run.rules, id, true) });
   const original = libraryDoc(story);
-  return original !== null && samePlain(withIt(scenario), withIt(original));
+  return original !== null && isDeepEqual(withIt(scenario), withIt(original));
 }

@@ -1,14 +1,14 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { describeOutcome } from '../../model/describe-outcome.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
-import { interactiveEndOf } from '../../scenario/document/continuation.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
+import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
-import { endsTooSoon } from '../../scenario/document/divergence.ts';
+import { endsBeforeChangeShows } from '../../scenario/document/divergence.ts';
 import { describeDifference } from '../narration/describe-difference.ts';
-import { SIDES } from '../state/comparison.ts';
+import { COMPARED_RUN_KEYS } from '../state/comparison.ts';
 import { seconds } from '../strings/format.ts';
 import type { ComparedRunResult, RunComparison } from '../state/comparison.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -17,7 +17,7 @@ import { startComparison } from '../state/variant.ts';
 import { say, tell } from '../strings/index.ts';
 import { withRealRegions } from '../subjects/imported.ts';
 import { CompareForm } from './compare-form.tsx';
-import { ComparedFigures } from './compared-figures.tsx';
+import { ComparedMetricsTable } from './compared-figures.tsx';
 import { exampleVariantFor } from './example.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 
@@ -53,7 +53,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const [until, setUntil] = useState(
     () =>
       progress?.until ??
-      seconds(Math.min(interactiveEndOf(scenario), Math.max(store.getState().newest, LEAST_US))),
+      seconds(Math.min(interactiveEndTime(scenario), Math.max(store.getState().newest, LEAST_US))),
   );
   const [linkError, setLinkError] = useState(start.ok ? null : start.error);
   const stop = () => store.getState().variant?.stop();
@@ -149,7 +149,7 @@ function Answer({ progress, linkError }: { progress: UiState['variant']; linkErr
       {progress?.stage === 'done' && (
         <div className="grid grid-cols-1 items-start gap-x-8 gap-y-2 @3xl:grid-cols-[minmax(0,1fr)_400px]">
           <Findings sides={progress.sides} />
-          <ComparedFigures sides={progress.sides} end={progress.to} />
+          <ComparedMetricsTable sides={progress.sides} end={progress.to} />
         </div>
       )}
       {progress === null && <p className="text-2xs text-ink-3">{say.compare.intro}</p>}
@@ -159,14 +159,14 @@ function Answer({ progress, linkError }: { progress: UiState['variant']; linkErr
 
 /** The summary of a comparison: the differences beyond random variation, and each run's outcome. */
 function Findings({ sides }: { sides: RunComparison }) {
-  const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
+  const isTooSoon = endsBeforeChangeShows(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
     <div>
       <p className="chart-voice mb-1 text-[18px] leading-[22px]" data-effects={sides.effects.length}>
         {describeDifference(sides.effects, 'variant', isTooSoon)}
       </p>
       <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">
-        {SIDES.map((side) => (
+        {COMPARED_RUN_KEYS.map((side) => (
           <div key={side} className="contents">
             <dt className="font-semibold">{say.compare.sides[side]}</dt>
             <dd className="flex flex-wrap items-center gap-x-3 gap-y-1">
@@ -192,7 +192,7 @@ function SideOutcome({ side: { scenario, report } }: { side: ComparedRunResult }
       <span className="min-w-[240px] flex-1 text-xs text-ink-2">
         {first === undefined
           ? describeOutcome(withRealRegions(outcome, scenario)).map(tell).join(say.story.space)
-          : say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), first.words)}
+          : say.compare.firstAt(formatTimeToMs(first.atMs * US_PER_MS), first.words)}
       </span>
     </>
   );

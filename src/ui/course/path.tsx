@@ -1,17 +1,17 @@
 import { Check, ChevronRight } from 'lucide-react';
 import { DESIGNS } from '../../scenario/library/designs.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
-import { BreakScreen } from '../breaking/break-screen.tsx';
+import { BreakRuleScreen } from '../breaking/break-screen.tsx';
 import { LessonView } from '../lesson/lesson-view.tsx';
 import { usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import { isFinished, stepAfter } from '../state/progress.ts';
+import { isLessonFinished, lessonAfterPath } from '../state/progress.ts';
 import type { Screen } from '../state/screen.ts';
-import { pathName } from '../state/title.ts';
+import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
-import { WriteScene } from './scene/write-scene.tsx';
+import { BasicsSceneView } from './scene/write-scene.tsx';
 import './course.css';
 
 /** The width in pixels of one course step's button in the header. */
@@ -36,7 +36,8 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
       label: say.tradeOff.fromPath,
       open: () => page.openFragment(`#/${DESIGNS[design].stories[0]}?vary`),
     };
-  const title = isInHeader && design !== 'basics' ? say.paths.of(pathName(design)) : pathName(design);
+  const title =
+    isInHeader && design !== 'basics' ? say.paths.of(lessonPathName(design)) : lessonPathName(design);
   const steps = (
     <div
       className="course-steps"
@@ -67,7 +68,7 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
       {!isInHeader && steps}
       {brokenRule === null ? (
         <LessonView
-          scene={ofScene !== null && <WriteScene lesson={ofScene} />}
+          scene={ofScene !== null && <BasicsSceneView lesson={ofScene} />}
           onward={tradeOff === false ? next : tradeOff}
           ending={
             tradeOff !== false && (
@@ -79,7 +80,7 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
           openPrevious={step === 1 ? undefined : () => page.openStep({ design, step: step - 1 }, Infinity)}
         />
       ) : (
-        <BreakScreen key={brokenRule} rule={brokenRule} header={false} />
+        <BreakRuleScreen key={brokenRule} rule={brokenRule} header={false} />
       )}
     </>
   );
@@ -99,7 +100,7 @@ function Steps({ design, step, names }: PathStepRef & { names: readonly string[]
             aria-current={isOpen ? 'step' : undefined}
             onClick={() => page.openStep(place)}
           >
-            <b aria-hidden="true">{!isOpen && isFinished(place) ? <Check /> : place.step}</b>
+            <b aria-hidden="true">{!isOpen && isLessonFinished(place) ? <Check /> : place.step}</b>
             <span>{name}</span>
           </button>
         );
@@ -116,8 +117,9 @@ function wayOn(page: Page, { design, step }: PathStepRef, isEmbedded: boolean) {
   const name = Object.values(say.paths.steps[design])[step];
   if (name !== undefined)
     return { label: say.paths.nextStep(name), open: () => page.openStep({ design, step: step + 1 }) };
-  const place: PathStepRef | null = stepAfter(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);
+  const place: PathStepRef | null =
+    lessonAfterPath(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);
   return place === null
     ? { label: say.course.finish, open: () => page.openFragment('#/course') }
-    : { label: say.course.next(pathName(place.design)), open: () => page.openStep(place) };
+    : { label: say.course.next(lessonPathName(place.design)), open: () => page.openStep(place) };
 }

@@ -1,16 +1,16 @@
 import { DESIGN_IDS } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
-import { PathLink } from '../widgets/path-link.tsx';
+import { LessonPathLink } from '../widgets/path-link.tsx';
 
-export function DesignLinks() {
+export function DesignLessonLinks() {
   const { fiveDesigns, designs } = say.stories;
   return (
     <nav className="dock-designs" aria-label={fiveDesigns}>
       <span aria-hidden="true">{fiveDesigns}</span>
       {DESIGN_IDS.map((design) => (
-        <PathLink key={design} design={design} className="dock-design">
+        <LessonPathLink key={design} design={design} className="dock-design">
           {design === 'ticdc' ? 'TiCDC' : designs[design].name}
-        </PathLink>
+        </LessonPathLink>
       ))}
     </nav>
   );

@@ -1,6 +1,6 @@
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { RunStrip } from '../transport/run-strip.tsx';
+import { RunTimelineStrip } from '../transport/run-strip.tsx';
 import { unitStyle, useDockPx, useDisplayMode } from '../widgets/use-display-mode.ts';
 import './dock.css';
 import { Splitter } from './splitter.tsx';
@@ -30,7 +30,7 @@ export function Dock() {
       <h2 className="sr-only">{say.dock.title}</h2>
       {shown !== null && <Splitter />}
       <Tabs shown={shown} isPhone={isPhone} />
-      {!isPhone && <RunStrip />}
+      {!isPhone && <RunTimelineStrip />}
       {shown !== null && (
         <div id="dock-tool" role="tabpanel" aria-label={say.dock.tools[shown]} className="dock-tool">
           <Tool id={shown} />

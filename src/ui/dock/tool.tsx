@@ -4,7 +4,7 @@ import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { hasWaterfall } from '../base/refs.ts';
+import { hasWaterfallChart } from '../base/refs.ts';
 
 const InspectorPanel = lazyWithPrefetch(
   async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel,
@@ -14,7 +14,7 @@ const WaterfallPanel = lazyWithPrefetch(
 );
 
 function Inspector() {
-  return useUi(({ selection }) => hasWaterfall(selection)) ? <WaterfallPanel /> : <InspectorPanel />;
+  return useUi(({ selection }) => hasWaterfallChart(selection)) ? <WaterfallPanel /> : <InspectorPanel />;
 }
 
 const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
@@ -26,7 +26,7 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   variant: lazyWithPrefetch(async () => (await import('../compare/variant-tool.tsx')).VariantTool),
   script: lazyWithPrefetch(async () => (await import('../script/script-tool.tsx')).ScriptTool),
   servers: lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
-  heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatTool),
+  heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatMapTool),
   recovery: lazyWithPrefetch(async () => (await import('../recovery/recovery-tool.tsx')).RecoveryTool),
   console: lazyWithPrefetch(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
 };

@@ -2,7 +2,7 @@ import { TERMS } from '../strings/terms.ts';
 import type { Term, TermId } from '../strings/terms.ts';
 
 /** A fragment of a sentence. `term` is the glossary term that the fragment names, or null for plain text. */
-export interface TermPiece {
+export interface TextOrTermPiece {
   readonly text: string;
   readonly term: TermId | null;
 }
@@ -35,8 +35,8 @@ export function findTerm(name: string): TermId | null {
  * Splits a sentence into plain text and glossary terms, marking only the first occurrence of each term. Terms are added to `seen`, which
  * neighbouring sentences share so that a term is not linked again in the next line.
  */
-export function splitTerms(text: string, seen: Set<TermId> = new Set()): readonly TermPiece[] {
-  const pieces: TermPiece[] = [];
+export function splitTerms(text: string, seen: Set<TermId> = new Set()): readonly TextOrTermPiece[] {
+  const pieces: TextOrTermPiece[] = [];
   let done = 0;
   for (const found of text.matchAll(FIND)) {
     const term = findTerm(found[0]);

@@ -1,7 +1,7 @@
 import { memo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { NoBreakText } from '../widgets/no-break-text.tsx';
-import type { TermPiece } from './split.ts';
+import type { TextOrTermPiece } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
@@ -28,7 +28,7 @@ export const Term = memo(function Term({ id, children }: { id: TermId; children:
 const CLINGING = /^(?:’s| \d+\b)?[.,:;!?)，。；：）]*/;
 
 /** Renders a sentence that is already split into pieces, with each glossary term as a button. */
-export function TermPieces({ pieces }: { pieces: readonly TermPiece[] }) {
+export function TermPieces({ pieces }: { pieces: readonly TextOrTermPiece[] }) {
   const clingingAt = (index: number) =>
     (pieces[index - 1]?.term ?? null) !== null && pieces[index]?.term === null
       ? (CLINGING.exec(pieces[index].text)?.[0] ?? '')

@@ -1,21 +1,21 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { HeatWindow } from '../../model/heat.ts';
-import { formatMoment } from '../../model/time.ts';
-import { age } from '../strings/format.ts';
-import { refTo, regionOf } from '../base/refs.ts';
+import { formatTimeToMs } from '../../model/time.ts';
+import { formatAge } from '../strings/format.ts';
+import { refTo, regionOfRef } from '../base/refs.ts';
 import { Switch } from '../widgets/switch.tsx';
 import type { HeatCellIndex } from './layout-heat.ts';
-import { cellAt, layoutHeat, moveCellFocus, cellIndexAt } from './layout-heat.ts';
-import { heatColour, heatGradient, paintHeat } from './paint-heat.ts';
-import { rangeName } from '../narration/range-table.ts';
+import { heatCellAt, layoutHeatMap, moveCellFocus, cellIndexAt } from './layout-heat.ts';
+import { heatColour, heatGradient, paintHeatMap } from './paint-heat.ts';
+import { formatTimeRange } from '../narration/range-table.ts';
 import { usePage, useUi } from '../state/context.ts';
-import type { HeatBy, UiState } from '../state/store.ts';
+import type { HeatmapMetric, UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import type { Paint } from '../widgets/canvas-layer.tsx';
+import type { CanvasPaintFunction } from '../widgets/canvas-layer.tsx';
 import { coloursFor, CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 
-const MODES: readonly HeatBy[] = ['writes', 'lag', 'leader'];
+const MODES: readonly HeatmapMetric[] = ['writes', 'lag', 'leader'];
 const STEPS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
@@ -28,7 +28,7 @@ const depends = (state: UiState) => [state.heat, state.heatBy, state.cursor, sta
  * A heat map of key space over time, coloured by write rate, resolved-ts lag or leader. Region boundaries are lines, which show splits and
  * merges.
  */
-export function HeatTool() {
+export function HeatMapTool() {
   const { store, controller } = usePage();
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
@@ -39,19 +39,19 @@ export function HeatTool() {
     theme: state.theme,
   }));
   const layout = useMemo(
-    () => (heat === null || size.w < 120 ? null : layoutHeat(heat, by, size.w, size.h)),
+    () => (heat === null || size.w < 120 ? null : layoutHeatMap(heat, by, size.w, size.h)),
     [heat, by, size],
   );
-  const paint = useCallback<Paint>(
+  const paint = useCallback<CanvasPaintFunction>(
     (ctx, state, colours) => {
       if (state.heat === null || size.w < 120 || state.heat.columns === 0) return;
-      const drawn = layoutHeat(state.heat, state.heatBy, size.w, size.h);
+      const drawn = layoutHeatMap(state.heat, state.heatBy, size.w, size.h);
       const { cursor, marks, heatBy, selection } = state;
-      paintHeat(
+      paintHeatMap(
         ctx,
         state.heat,
         drawn,
-        { by: heatBy, cursor, marks, selectedRegion: regionOf(selection), focus },
+        { by: heatBy, cursor, marks, selectedRegion: regionOfRef(selection), focus },
         colours,
       );
     },
@@ -64,7 +64,7 @@ export function HeatTool() {
   };
   const goTo = (place: HeatCellIndex) => {
     if (heat === null) return;
-    const cell = cellAt(heat, place);
+    const cell = heatCellAt(heat, place);
     controller.pause();
     if (cell.region !== 0) controller.select(refTo.region(cell.region));
 
@@ -123,14 +123,14 @@ export function HeatTool() {
 }
 
 function cellWords(heat: HeatWindow, place: HeatCellIndex): string {
-  const cell = cellAt(heat, place);
-  if (cell.region === 0) return formatMoment(cell.from);
+  const cell = heatCellAt(heat, place);
+  if (cell.region === 0) return formatTimeToMs(cell.from);
   return [
     say.heat.cell(cell.region, `[${cell.startWords}, ${cell.endWords})`),
-    rangeName(cell),
+    formatTimeRange(cell),
     cell.leader === 0 ? say.heat.noLeader : say.heat.ledBy(cell.leader),
     say.heat.perSecond(rateWords(cell.regionWrites)),
-    cell.lagMs < 0 ? say.heat.notCaptured : say.heat.age(age(cell.lagMs)),
+    cell.lagMs < 0 ? say.heat.notCaptured : say.heat.age(formatAge(cell.lagMs)),
   ].join('  ·  ');
 }
 
@@ -138,7 +138,17 @@ function rateWords(value: number): string {
   return value < 10 ? value.toFixed(1) : String(Math.round(value));
 }
 
-function Legend({ by, top, heat, theme }: { by: HeatBy; top: number; heat: HeatWindow; theme: string }) {
+function Legend({
+  by,
+  top,
+  heat,
+  theme,
+}: {
+  by: HeatmapMetric;
+  top: number;
+  heat: HeatWindow;
+  theme: string;
+}) {
   const colours = coloursFor(theme);
   const colour = heatColour(colours, by, top);
   const leaders = by === 'leader' ? [...new Set(heat.leaders)].sort((a, b) => a - b) : [];
@@ -160,7 +170,7 @@ function Legend({ by, top, heat, theme }: { by: HeatBy; top: number; heat: HeatW
             className="h-[10px] w-[110px] rounded-[2px] border border-hairline"
             style={{ background: heatGradient(colours, by) }}
           />
-          {by === 'writes' ? say.heat.perSecond(rateWords(top)) : age(top)}
+          {by === 'writes' ? say.heat.perSecond(rateWords(top)) : formatAge(top)}
         </li>
       )}
     </ul>

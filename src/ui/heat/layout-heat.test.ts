@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HeatWindow } from '../../model/heat.ts';
-import { cellAt, layoutHeat, moveCellFocus, cellIndexAt } from './layout-heat.ts';
+import { heatCellAt, layoutHeatMap, moveCellFocus, cellIndexAt } from './layout-heat.ts';
 
 /**
  * A heat map with two time columns of four key bands. In the first, one Region covers all bands; in the second, Region 1 has three and
@@ -18,7 +18,7 @@ const HEAT: HeatWindow = {
   writes: Float32Array.from([2, 2, 2, 2, 4, 4, 4, 9]),
   lags: Float32Array.from([-1, -1, -1, -1, 10, 10, 10, 20]),
 };
-const layout = layoutHeat(HEAT, 'writes', 892, 444);
+const layout = layoutHeatMap(HEAT, 'writes', 892, 444);
 
 describe('layoutHeat', () => {
   it('finds the cell under a point and none outside of what is known', () => {
@@ -33,7 +33,7 @@ describe('layoutHeat', () => {
   });
 
   it('tells of the whole Region that a cell belongs to', () => {
-    expect(cellAt(HEAT, { column: 1, band: 1 })).toMatchObject({
+    expect(heatCellAt(HEAT, { column: 1, band: 1 })).toMatchObject({
       region: 1,
       leader: 3,
       regionWrites: 12,
@@ -42,7 +42,7 @@ describe('layoutHeat', () => {
       endWords: 't',
       from: 5_000_000,
     });
-    expect(cellAt(HEAT, { column: 1, band: 3 })).toMatchObject({
+    expect(heatCellAt(HEAT, { column: 1, band: 3 })).toMatchObject({
       region: 2,
       startWords: 't',
       endWords: '+∞',
@@ -61,6 +61,6 @@ describe('layoutHeat', () => {
 
   it('takes nearly the largest value as the darkest', () => {
     expect(layout.top).toBe(4);
-    expect(layoutHeat(HEAT, 'leader', 892, 444).top).toBe(0);
+    expect(layoutHeatMap(HEAT, 'leader', 892, 444).top).toBe(0);
   });
 });

@@ -1,6 +1,6 @@
 import type { HeatWindow } from '../../model/heat.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { HeatBy } from '../state/store.ts';
+import type { HeatmapMetric } from '../state/store.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 
@@ -26,7 +26,12 @@ const BOTTOM = 20;
 /** The shortest time span of the heat map's axis, so that a run that has just begun is not stretched over the whole width. */
 const SPAN_MIN_US = 10_000_000;
 
-export function layoutHeat(heat: HeatWindow, by: HeatBy, width: number, height: number): HeatLayout {
+export function layoutHeatMap(
+  heat: HeatWindow,
+  by: HeatmapMetric,
+  width: number,
+  height: number,
+): HeatLayout {
   const plot = {
     x: LEFT,
     y: TOP,
@@ -45,7 +50,7 @@ export function layoutHeat(heat: HeatWindow, by: HeatBy, width: number, height: 
 }
 
 /** Returns the top of the colour scale: the 98th percentile of the positive values, so that one outlier does not make all other cells pale. */
-function topOf(heat: HeatWindow, by: HeatBy): number {
+function topOf(heat: HeatWindow, by: HeatmapMetric): number {
   if (by === 'leader') return 0;
   const values = Array.from(by === 'writes' ? heat.writes : heat.lags).filter((value) => value > 0);
   values.sort((a, b) => a - b);
@@ -92,7 +97,7 @@ export interface HeatCell {
   readonly regionWrites: number;
 }
 
-export function cellAt(heat: HeatWindow, { column, band }: HeatCellIndex): HeatCell {
+export function heatCellAt(heat: HeatWindow, { column, band }: HeatCellIndex): HeatCell {
   const base = column * heat.bands;
   const region = heat.regions[base + band] ?? 0;
   let first = band;

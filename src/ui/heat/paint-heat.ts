@@ -1,13 +1,13 @@
 import { scaleLinear } from 'd3-scale';
 import type { HeatWindow } from '../../model/heat.ts';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { cssFont, fit, textWidth } from '../base/text-width.ts';
-import type { HeatBy } from '../state/store.ts';
+import { cssFont, fitTextToWidth, textWidth } from '../base/text-width.ts';
+import type { HeatmapMetric } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
-import type { Brush } from '../base/canvas.ts';
+import type { CanvasContext } from '../base/canvas.ts';
 import type { HeatLayout, HeatCellIndex } from './layout-heat.ts';
 
 /** The position of the middle colour on the colour scale, as a fraction of the scale. */
@@ -15,9 +15,9 @@ const MIDDLE_SHARE = 0.35;
 const AXIS_FONT = { px: 11, mono: true };
 
 export interface HeatOptions {
-  readonly by: HeatBy;
+  readonly by: HeatmapMetric;
   readonly cursor: SimTime;
-  readonly marks: readonly MarkRow[];
+  readonly marks: readonly TimeAxisMark[];
   readonly selectedRegion: number | null;
   readonly focus: HeatCellIndex | null;
 }
@@ -28,7 +28,7 @@ export interface HeatOptions {
  */
 export function heatColour(
   colours: Palette,
-  by: HeatBy,
+  by: HeatmapMetric,
   top: number,
 ): (value: number, leader: number) => string {
   if (by === 'leader') {
@@ -55,14 +55,14 @@ export function heatColour(
 }
 
 /** Returns the heat map's colour scale as a CSS gradient, for the legend. */
-export function heatGradient(colours: Palette, by: HeatBy): string {
+export function heatGradient(colours: Palette, by: HeatmapMetric): string {
   const colour = heatColour(colours, by, 1);
   const stops = [0, MIDDLE_SHARE, 1].map((share) => `${colour(share, 0)} ${share * 100}%`);
   return `linear-gradient(to right, ${stops.join(', ')})`;
 }
 
-export function paintHeat(
-  ctx: Brush,
+export function paintHeatMap(
+  ctx: CanvasContext,
   heat: HeatWindow,
   layout: HeatLayout,
   options: HeatOptions,
@@ -96,7 +96,7 @@ export function paintHeat(
 }
 
 function paintCells(
-  ctx: Brush,
+  ctx: CanvasContext,
   heat: HeatWindow,
   { plot, columnW, bandH, top }: HeatLayout,
   { by, selectedRegion }: HeatOptions,
@@ -127,7 +127,7 @@ function paintCells(
 
 /** Draws the boundaries between Regions, so that a split appears as a line that begins, and a merge as a line that ends. */
 function paintBoundaries(
-  ctx: Brush,
+  ctx: CanvasContext,
   heat: HeatWindow,
   { plot, columnW, bandH }: HeatLayout,
   colours: Palette,
@@ -153,7 +153,12 @@ function paintBoundaries(
   ctx.stroke();
 }
 
-function paintKeys(ctx: Brush, heat: HeatWindow, { plot, bandH }: HeatLayout, colours: Palette): void {
+function paintKeys(
+  ctx: CanvasContext,
+  heat: HeatWindow,
+  { plot, bandH }: HeatLayout,
+  colours: Palette,
+): void {
   ctx.font = cssFont(AXIS_FONT);
   ctx.textAlign = 'right';
   ctx.textBaseline = 'middle';
@@ -162,14 +167,14 @@ function paintKeys(ctx: Brush, heat: HeatWindow, { plot, bandH }: HeatLayout, co
   heat.startWords.forEach((words, band) => {
     const y = plot.y + band * bandH + (band === 0 ? 6 : 0);
     if (y < clear) return;
-    ctx.fillText(fit(words, AXIS_FONT, plot.x - 18), plot.x - 8, y);
+    ctx.fillText(fitTextToWidth(words, AXIS_FONT, plot.x - 18), plot.x - 8, y);
     clear = y + 14;
   });
   const bottom = plot.y + plot.h;
   if (bottom >= clear) ctx.fillText('+∞', plot.x - 8, bottom);
 }
 
-function paintTime(ctx: Brush, heat: HeatWindow, layout: HeatLayout, colours: Palette): void {
+function paintTime(ctx: CanvasContext, heat: HeatWindow, layout: HeatLayout, colours: Palette): void {
   const { plot } = layout;
   const span = layout.timeAt(plot.x + plot.w) - heat.from;
   const ticks = scaleLinear()
@@ -186,7 +191,7 @@ function paintTime(ctx: Brush, heat: HeatWindow, layout: HeatLayout, colours: Pa
   }
 }
 
-function paintMarks(ctx: Brush, layout: HeatLayout, { marks }: HeatOptions, colours: Palette): void {
+function paintMarks(ctx: CanvasContext, layout: HeatLayout, { marks }: HeatOptions, colours: Palette): void {
   const { plot } = layout;
   ctx.lineWidth = 1;
   for (const mark of marks) {

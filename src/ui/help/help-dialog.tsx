@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { switchLetterKeys } from '../state/letter-keys.ts';
+import { setLetterShortcuts } from '../state/letter-keys.ts';
 import { say } from '../strings/index.ts';
 import type { Strings } from '../strings/en/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
@@ -50,7 +50,7 @@ export function HelpDialog() {
               type="checkbox"
               className="accent-[var(--accent)]"
               checked={hasLetterKeys}
-              onChange={({ target }) => switchLetterKeys(store, target.checked)}
+              onChange={({ target }) => setLetterShortcuts(store, target.checked)}
             />
             {say.help.letterKeys}
           </label>

@@ -1,14 +1,14 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { GOAL_MET, isUnchangedTrial } from '../../hunt/index.ts';
-import type { Counts, TrialSummary, FailingTrial, HuntPlan, HuntState } from '../../hunt/index.ts';
-import { formatMoment } from '../../model/time.ts';
+import { GOAL_MET_CHECK_ID, isUnchangedTrial } from '../../hunt/index.ts';
+import type { CountsByName, TrialSummary, FailingTrial, HuntPlan, HuntState } from '../../hunt/index.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { usesRandomScenarios } from './session.ts';
 import type { HuntSessionState } from './session.ts';
-import { shrinkRows } from './steps.ts';
+import { shrunkCommandRows } from './steps.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { say, tell } from '../strings/index.ts';
-import { ReceiptMark } from '../causes/receipt-mark.tsx';
+import { ReceiptView } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
 /**
@@ -115,7 +115,7 @@ export function ShrinkCard({
   actions,
 }: {
   state: HuntState;
-  actions: Counts;
+  actions: CountsByName;
 }) {
   const words = say.hunt.shrink;
   if (find === null || shrunk === null)
@@ -130,7 +130,7 @@ export function ShrinkCard({
       {commands.length === 0 && <p>{words.loadAlone}</p>}
       <section className="hunt-scrolls" data-scrolls="" tabIndex={0} aria-label={words.steps}>
         <ol className="hunt-steps">
-          {shrinkRows(find, shrunk).map((row) =>
+          {shrunkCommandRows(find, shrunk).map((row) =>
             row.is === 'folded' ? (
               <li key={row.index} data-is="struck">
                 <span className="num">⋮</span>
@@ -143,7 +143,7 @@ export function ShrinkCard({
                 data-decisive={(row.is === 'kept' && row.command.at === futures?.inevitable?.at) || undefined}
                 title={commandLabel(row.command, commands)}
               >
-                <span className="num">{formatMoment(row.command.at)}</span>
+                <span className="num">{formatTimeToMs(row.command.at)}</span>
                 {row.is === 'kept' ? (
                   <b>{commandLabel(row.command, commands)}</b>
                 ) : (
@@ -161,7 +161,7 @@ export function ShrinkCard({
 const TRIED_MAX = 9;
 
 /** A bar chart of how often the search for a failing run tried each action, labelled with the names that links and the command line use. */
-function Tried({ actions }: { actions: Counts }) {
+function Tried({ actions }: { actions: CountsByName }) {
   const counts = Object.entries(actions).sort(([, a], [, b]) => b - a);
   const most = counts[0]?.[1];
   if (most === undefined) return null;
@@ -215,7 +215,7 @@ export function FailureCard({ shown: { state, damage, plan } }: { shown: HuntSes
   const says = damage?.says ?? finding?.says ?? null;
   const { goal } = plan;
   const found =
-    finding?.check === GOAL_MET && goal.on === 'lag'
+    finding?.check === GOAL_MET_CHECK_ID && goal.on === 'lag'
       ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
       : finding?.words;
   const what = says === null ? found : tell(says);
@@ -223,12 +223,12 @@ export function FailureCard({ shown: { state, damage, plan } }: { shown: HuntSes
     <Card
       number={3}
       name={words.name}
-      note={finding === undefined ? words.waiting : words.at(formatMoment(finding.at))}
+      note={finding === undefined ? words.waiting : words.at(formatTimeToMs(finding.at))}
     >
       <div className="hunt-picture">
         {damage !== null &&
           ('receipt' in damage.shown ? (
-            <ReceiptMark receipt={damage.shown.receipt} />
+            <ReceiptView receipt={damage.shown.receipt} />
           ) : (
             <SubjectPicture picture={damage.shown.picture} />
           ))}

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { marksNotReached } from '../../hunt/index.ts';
+import { unreachedCoveragePoints } from '../../hunt/index.ts';
 import type { HuntCoverage } from '../../hunt/index.ts';
 import { COVERAGE_POINT_IDS } from '../../model/coverage-points.ts';
 import { say } from '../strings/index.ts';
@@ -18,7 +18,7 @@ const SUBSYSTEMS = [...new Set(COVERAGE_POINT_IDS.map(subsystemOf))].map((name) 
 export function CoverageChart({ tried }: { tried: HuntCoverage }) {
   const words = say.hunt.marks;
   const [isOpen, setOpen] = useState(false);
-  const missed = marksNotReached(tried);
+  const missed = unreachedCoveragePoints(tried);
   const all = COVERAGE_POINT_IDS.length;
   return (
     <section className="hunt-chart" aria-label={words.name}>

@@ -1,21 +1,21 @@
 import { isHang } from '../../hunt/index.ts';
-import type { FailingRun, Finding } from '../../hunt/index.ts';
+import type { FailingRun, RunFailure } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { illustrationOf } from '../breaking/illustration.ts';
-import { advanceTo, findViolation, traceKindsNeeded, receiptIn } from '../breaking/run-both.ts';
+import { chooseIllustration } from '../breaking/illustration.ts';
+import { advanceTo, findViolation, traceKindsNeeded, fetchViolationReceipt } from '../breaking/run-both.ts';
 import type { Receipt } from '../causes/receipt-data.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { subjectFor } from '../subjects/for-story.ts';
-import { pictureOf } from '../subjects/picture.ts';
-import type { Picture } from '../subjects/picture.ts';
+import { pictureDataAt } from '../subjects/picture.ts';
+import type { PictureData } from '../subjects/picture.ts';
 import { fetchSubjectRecords } from '../subjects/subject.ts';
 import type { Subject } from '../subjects/subject.ts';
 
 /** The illustration of what goes wrong in the failing run that a search has found. */
 export interface FailurePicture {
   /** A picture of the failure or, for a wrong read or row, the expected value beside the one found (a receipt). */
-  readonly shown: { readonly receipt: Receipt } | { readonly picture: Picture };
+  readonly shown: { readonly receipt: Receipt } | { readonly picture: PictureData };
   /** The violation that is shown, which may come after the one that ended the trial. Null if no check reported a violation. */
   readonly says: ViolationStatement | null;
 }
@@ -39,15 +39,15 @@ export async function drawFailure(
     const stalled = whatStalls(finding, goal);
     let subject = stalled ?? subjectFor(scenario);
     if (damage !== null && stalled === null) {
-      const { question, receipt } = await receiptIn(engine, scenario, damage);
-      const cause = illustrationOf(subject, damage, question, [damage]);
+      const { question, receipt } = await fetchViolationReceipt(engine, scenario, damage);
+      const cause = chooseIllustration(subject, damage, question, [damage]);
       if (cause?.is === 'picture') subject = cause.subject;
       else if (question.is !== 'promise' && receipt !== null)
         return { shown: { receipt }, says: damage.says };
     }
     const records = await fetchSubjectRecords(subject, at, (filter) => engine.trace(filter));
     const { frame } = await engine.seek(at, BUDGET_MS);
-    return { shown: { picture: pictureOf(subject, frame, records) }, says: damage?.says ?? finding.says };
+    return { shown: { picture: pictureDataAt(subject, frame, records) }, says: damage?.says ?? finding.says };
   } finally {
     engine.close();
   }
@@ -57,7 +57,7 @@ export async function drawFailure(
  * Returns the picture that shows what is stalled if the search found a hang or a lag other than write latency, whatever the scenario is
  * about. Otherwise null.
  */
-function whatStalls(finding: Finding, goal: RunCondition): Subject | null {
+function whatStalls(finding: RunFailure, goal: RunCondition): Subject | null {
   if (goal.on === 'lag') return goal.of === 'write' ? null : { is: 'tide' };
   if (!isHang(finding)) return null;
   return { is: finding.says?.[0] === 'not-drained.delivery' ? 'tide' : 'cluster' };

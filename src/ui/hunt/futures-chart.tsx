@@ -1,31 +1,43 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { futureScenario, FUTURES_PER_MOMENT, branchMomentsOf, mustRecover } from '../../hunt/index.ts';
-import type { FuturesAtMoment, FailingRun, Futures, HuntState, LaterCommands } from '../../hunt/index.ts';
-import { formatMoment } from '../../model/time.ts';
+import {
+  rerolledScenarioFrom,
+  FUTURES_PER_MOMENT,
+  branchTimesOfFailingRun,
+  expectsRecovery,
+} from '../../hunt/index.ts';
+import type {
+  FuturesAtMoment,
+  FailingRun,
+  AlternativeFutureResults,
+  HuntState,
+  LaterCommandsPolicy,
+} from '../../hunt/index.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { fractionByColumns } from '../chart/time-scale.ts';
 import { say } from '../strings/index.ts';
-import { commandLanesOf } from './steps.ts';
+import { commandEffectLanes } from './steps.ts';
 import { commandLabel } from '../state/command-labels.ts';
 
 type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 
-const LATERS: readonly LaterCommands[] = ['dropped', 'kept'];
+const LATERS: readonly LaterCommandsPolicy[] = ['dropped', 'kept'];
 const LANES_MAX = 4;
 
 /** For each moment of the shrunk failing run, shows how many of the random continuations (futures) from that moment fail. */
-export function FuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
+export function FailingFuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
   const { shrunk, futures } = state;
-  const [later, setLater] = useState<LaterCommands>('dropped');
+  const [later, setLater] = useState<LaterCommandsPolicy>('dropped');
   const words = say.hunt.futures;
   return (
     <section className="hunt-chart" aria-label={words.name}>
       <header>
         <h2>{words.name}</h2>
         <p>
-          {words.note(FUTURES_PER_MOMENT)} {shrunk !== null && mustRecover(shrunk.scenario) && words.healed}
+          {words.note(FUTURES_PER_MOMENT)}{' '}
+          {shrunk !== null && expectsRecovery(shrunk.scenario) && words.healed}
         </p>
         <span aria-hidden="true">{words.later}</span>
         <fieldset className="switch" aria-label={words.later}>
@@ -59,13 +71,15 @@ function Plot({
   onOpen,
 }: {
   run: FailingRun;
-  futures: Futures;
-  later: LaterCommands;
+  futures: AlternativeFutureResults;
+  later: LaterCommandsPolicy;
   onOpen: Open;
 }) {
   const { scenario, finding } = run;
   const curve = futures[later];
-  const moments = [...new Set([...branchMomentsOf(run), ...curve.map(({ at }) => at)])].sort((a, b) => a - b);
+  const moments = [...new Set([...branchTimesOfFailingRun(run), ...curve.map(({ at }) => at)])].sort(
+    (a, b) => a - b,
+  );
   const percent = (at: SimTime) => 100 * fractionByColumns(moments, at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
   const words = say.hunt.futures;
@@ -78,7 +92,7 @@ function Plot({
           const branching = curve.find((each) => each.at === at);
           if (branching === undefined) return <span key={at} />;
           const failed = branching.fails.filter(Boolean).length;
-          const when = isBeforeStep(at) ? words.justBefore(formatMoment(at + 1)) : formatMoment(at);
+          const when = isBeforeStep(at) ? words.justBefore(formatTimeToMs(at + 1)) : formatTimeToMs(at);
           const label = words.open(when, failed, FUTURES_PER_MOMENT);
           const escaped = Math.max(0, branching.fails.indexOf(false));
           return (
@@ -88,7 +102,7 @@ function Plot({
               title={label}
               aria-label={label}
               data-fails={failed > 0 || undefined}
-              onClick={() => onOpen(futureScenario(scenario, at, later, escaped), at)}
+              onClick={() => onOpen(rerolledScenarioFrom(scenario, at, later, escaped), at)}
             >
               <b className="num">
                 {failed}
@@ -113,7 +127,7 @@ function Plot({
         ))}
       </div>
       <ol className="hunt-lanes">
-        {commandLanesOf(scenario.commands)
+        {commandEffectLanes(scenario.commands)
           .map((lane) => ({ ...lane, index: scenario.commands.indexOf(lane.command) }))
           .slice(-LANES_MAX)
           .map(({ command, until, index }) => {

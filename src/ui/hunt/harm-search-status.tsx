@@ -1,5 +1,5 @@
 import type { FailingRun, HuntState } from '../../hunt/index.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
 
 interface HarmProps {
@@ -26,7 +26,7 @@ export function HarmSearchStatus({ state, isWorking, onOpen }: HarmProps) {
       ) : (
         <>
           <p>
-            {words.found(harmful.scenario.commands.length, formatMoment(harmful.finding.at))}{' '}
+            {words.found(harmful.scenario.commands.length, formatTimeToMs(harmful.finding.at))}{' '}
             <b>{tell(harmful.finding.says ?? harmful.finding.words)}</b>
           </p>
           <button type="button" className="btn" onClick={() => onOpen(harmful)}>

@@ -1,27 +1,27 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { storyLeftOut } from '../../hunt/sources.ts';
+import { storyExcludedFromHunt } from '../../hunt/sources.ts';
 import { FUTURES_PER_MOMENT, isUnchangedTrial } from '../../hunt/index.ts';
 import type { FailingRun, HuntPlan } from '../../hunt/index.ts';
-import { formatMoment, US_PER_S } from '../../model/time.ts';
+import { formatTimeToMs, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
+import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
 import { runAddress } from '../../scenario/link/address.ts';
 import { ruleById } from '../state/rules.ts';
 import { RUN_SCREEN, withBrokenRule, withoutHunt } from '../state/screen.ts';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import { allTrials, usesRandomScenarios, sessionFor } from './session.ts';
+import { allTrials, usesRandomScenarios, huntSessionFor } from './session.ts';
 import type { HuntSession, HuntSessionState } from './session.ts';
 import { usePage } from '../state/context.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
-import { Sentence } from '../widgets/sentence.tsx';
+import { HeadlineSentence } from '../widgets/sentence.tsx';
 import { unitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
 import { FailureCard, TrialsCard, ShrinkCard } from './cards.tsx';
-import { FuturesChart } from './futures-chart.tsx';
+import { FailingFuturesChart } from './futures-chart.tsx';
 import { HarmSearchStatus } from './harm-search-status.tsx';
 import { CoverageChart } from './coverage-chart.tsx';
 import { SearchForm } from './search-form.tsx';
@@ -39,7 +39,7 @@ const viewpointBefore = (at: SimTime) => ({ at: Math.max(0, at - LEAD_US), selec
 export function HuntScreen({ request }: { request: HuntRequest }) {
   const page = usePage();
   const venue = useDisplayMode();
-  const session = useMemo(() => sessionFor(page, request), [page, request]);
+  const session = useMemo(() => huntSessionFor(page, request), [page, request]);
   const shown = useStore(session.store);
   const { plan, state, error } = shown;
   const isWorking = state.phase !== 'done' && error === null;
@@ -59,7 +59,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const watchFailure = ({ scenario, finding }: FailingRun) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;
     // The control run had all rules on, so it blames a particular rule only if that was the only rule off.
-    const breaking = plan.off.length === 1 ? (rule?.id ?? null) : WHY_IT_BROKE;
+    const breaking = plan.off.length === 1 ? (rule?.id ?? null) : EXPLAIN_ANY_VIOLATION;
     return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? breaking : null);
   };
   const failing: FailingRun | null = state.shrunk ?? state.unrelated[0] ?? null;
@@ -77,7 +77,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         data-phase={state.phase}
         aria-label={say.header.hunt}
       >
-        <Sentence words={sentence} />
+        <HeadlineSentence words={sentence} />
         <div className="hunt-cards">
           <TrialsCard
             dots={dots}
@@ -95,7 +95,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         {showsMarks ? (
           <CoverageChart tried={tried} />
         ) : (
-          <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
+          <FailingFuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         )}
         <footer className="hunt-foot">
           {timed !== null && <TimersLabel scenario={timed} />}
@@ -148,7 +148,7 @@ function hasChoices(request: HuntRequest): boolean {
 /** Returns the story that is known to fail with the searched rule off; null once the search has found a failure of its own. */
 function knownFailureOf({ plan, state, earlier }: HuntSessionState): ScenarioDoc | null {
   const hasFound = state.find !== null || earlier.dots.some(({ outcome }) => outcome === 'failed');
-  return hasFound ? null : libraryDoc(storyLeftOut(plan) ?? '');
+  return hasFound ? null : libraryDoc(storyExcludedFromHunt(plan) ?? '');
 }
 
 function sentenceOf({ plan, state, earlier, error }: HuntSessionState): string {
@@ -173,7 +173,9 @@ function sentenceOf({ plan, state, earlier, error }: HuntSessionState): string {
   if (from === undefined) return words.both(enough, phase === 'done' && !stopped ? words.chance : '');
   return words.both(
     enough,
-    from === 0 ? words.always(FUTURES_PER_MOMENT) : words.inevitable(formatMoment(from), FUTURES_PER_MOMENT),
+    from === 0
+      ? words.always(FUTURES_PER_MOMENT)
+      : words.inevitable(formatTimeToMs(from), FUTURES_PER_MOMENT),
   );
 }
 

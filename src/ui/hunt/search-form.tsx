@@ -1,6 +1,6 @@
 import type { HuntPlan } from '../../hunt/index.ts';
 import type { RunCondition, WatchedLag } from '../../model/condition.ts';
-import { LAGS } from '../../model/condition.ts';
+import { WATCHED_LAGS } from '../../model/condition.ts';
 import { usePage } from '../state/context.ts';
 import { huntHere, openHunt } from '../state/navigate.ts';
 import { DRAWN_HUNT } from '../state/screen.ts';
@@ -26,7 +26,7 @@ export function SearchForm({
     <span className="hunt-search">
       <GoalFields
         goal={goal}
-        lags={hasChangefeed ? LAGS : ['write']}
+        lags={hasChangefeed ? WATCHED_LAGS : ['write']}
         onChange={(other) => onChange({ goal: other })}
       />
       <label>

@@ -1,25 +1,25 @@
 import { createStore } from 'zustand/vanilla';
 import {
   addCoverage,
-  DEFAULT_BUDGET,
-  DEFAULT_PLAN,
+  DEFAULT_EVENT_BUDGET,
+  DEFAULT_HUNT_PLAN,
   hunt,
   EMPTY_COVERAGE,
   initialHuntState,
 } from '../../hunt/index.ts';
-import type { HuntPlan, HuntState, ShrunkRun, HuntAnswer, HuntJob } from '../../hunt/index.ts';
+import type { HuntPlan, HuntState, ShrunkRun, HuntJobResult, HuntJob } from '../../hunt/index.ts';
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
 import { drawFailure } from './failure-picture.ts';
 import type { FailurePicture } from './failure-picture.ts';
-import { Pool, workersFor } from '../state/pool.ts';
+import { WorkerPool, workerCountForCores } from '../state/pool.ts';
 
 /**
  * The budget of a search for failures in random scenarios, about 1,500 trials. With no rule off a failure is rare: some planted bugs take
  * hundreds of trials.
  */
-const DRAWN_BUDGET = 10 * DEFAULT_BUDGET;
+const DRAWN_BUDGET = 10 * DEFAULT_EVENT_BUDGET;
 
 export type TrialsSoFar = Pick<HuntState, 'dots' | 'tried'>;
 
@@ -49,7 +49,7 @@ export function usesRandomScenarios({ scenario, off }: HuntPlan): boolean {
 }
 
 function planOf(request: HuntRequest): HuntPlan {
-  const plan = { ...DEFAULT_PLAN, futures: true, harm: true };
+  const plan = { ...DEFAULT_HUNT_PLAN, futures: true, harm: true };
   if ('rule' in request) return { ...plan, off: [request.rule] };
   if ('drawn' in request) return { ...plan, budget: DRAWN_BUDGET };
   const { scenario, brokenRule } = request;
@@ -72,7 +72,7 @@ const sessions = new WeakMap<HuntRequest, HuntSession>();
  * Returns the session of a requested search for failures, creating it once. A session outlives its screen, so the user can watch one of its
  * runs and come back.
  */
-export function sessionFor(page: Page, request: HuntRequest): HuntSession {
+export function huntSessionFor(page: Page, request: HuntRequest): HuntSession {
   const session = sessions.get(request) ?? new HuntSession(page, request);
   sessions.set(request, session);
   return session;
@@ -81,7 +81,7 @@ export function sessionFor(page: Page, request: HuntRequest): HuntSession {
 /** Runs one search for a failing run (a hunt) in the page's workers, and holds its state. It computes only between `resume` and `pause`. */
 export class HuntSession {
   readonly store;
-  private pool: Pool<HuntJob, HuntAnswer> | null = null;
+  private pool: WorkerPool<HuntJob, HuntJobResult> | null = null;
   /** Aborting this controller ends the worker that computes the failure's illustration. */
   private drawing = new AbortController();
 
@@ -146,10 +146,10 @@ export class HuntSession {
   private async run(plan: HuntPlan, earlier: TrialsSoFar): Promise<void> {
     this.drawing.abort();
     this.pool?.close();
-    const pool = new Pool(() => {
+    const pool = new WorkerPool(() => {
       const worker = this.page.startJobWorker();
       return { run: (job: HuntJob) => worker.huntJob(job), close: () => worker.close() };
-    }, workersFor(navigator.hardwareConcurrency));
+    }, workerCountForCores(navigator.hardwareConcurrency));
     this.pool = pool;
     const onState = (state: HuntState) => {
       if (this.pool !== pool) return;

@@ -1,4 +1,4 @@
-import { faultEndsOf } from '../../hunt/index.ts';
+import { faultEndingCommands } from '../../hunt/index.ts';
 import type { FailingTrial, ShrunkRun } from '../../hunt/index.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -7,7 +7,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
  * A row in the list of a failing run's commands: kept, struck out by shrinking, or several struck ones folded. `index` is that of its first
  * command in the unshrunk run.
  */
-export type ShrinkRow =
+export type ShrunkCommandRow =
   | { readonly is: 'kept' | 'struck'; readonly index: number; readonly command: ScenarioCommand }
   | { readonly is: 'folded'; readonly index: number; readonly count: number };
 
@@ -18,14 +18,14 @@ const ROWS_MAX = 10;
  * Returns rows for all commands of the failing run. While the list is too long, the longest sequence of struck commands is folded into one
  * row.
  */
-export function shrinkRows(
+export function shrunkCommandRows(
   find: Pick<FailingTrial, 'scenario'>,
   { scenario, kept }: Pick<ShrunkRun, 'scenario' | 'kept'>,
-): readonly ShrinkRow[] {
-  const stretches: ShrinkRow[][] = [];
+): readonly ShrunkCommandRow[] {
+  const stretches: ShrunkCommandRow[][] = [];
   for (const [index, original] of find.scenario.commands.entries()) {
     const command = scenario.commands[kept.indexOf(index)];
-    const row: ShrinkRow = {
+    const row: ShrunkCommandRow = {
       is: command === undefined ? 'struck' : 'kept',
       index,
       command: command ?? original,
@@ -54,8 +54,8 @@ export interface CommandLane {
 const LASTING: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause', 'pauseChangefeed']);
 
 /** Returns a lane for each command, except for commands that only end the effect of another. */
-export function commandLanesOf(commands: readonly ScenarioCommand[]): readonly CommandLane[] {
-  const ends = faultEndsOf(commands);
+export function commandEffectLanes(commands: readonly ScenarioCommand[]): readonly CommandLane[] {
+  const ends = faultEndingCommands(commands);
   return commands
     .map((command, i): CommandLane => ({
       command,

@@ -1,4 +1,4 @@
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -16,7 +16,7 @@ const LINK_SHOWN_MAX = 90;
 /** An exported image narrower than this has no room for its link. */
 const LINK_FROM_PX = 900;
 
-export function attributionOf(
+export function imageAttributionFor(
   { scenario, screen, shownAt }: UiState,
   pane: HTMLElement,
   link = '',
@@ -28,7 +28,7 @@ export function attributionOf(
   const parts = [
     say.sharing.simulated,
     rule === null ? document.title : say.app.pageTitle(rule),
-    ...(showsOpenRun ? [formatMoment(shownAt), timersLabelText(scenario)] : []),
+    ...(showsOpenRun ? [formatTimeToMs(shownAt), timersLabelText(scenario)] : []),
     ...(showsLink ? [link] : []),
   ];
   return { words: parts.join(' · '), link };

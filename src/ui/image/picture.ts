@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from './attribution.ts';
-import { svgOf } from './svg.ts';
+import { paneToSvg } from './svg.ts';
 
 /** The file format in which a pane is exported as an image. */
 export type PictureFormat = 'png' | 'svg';
@@ -21,7 +21,7 @@ export async function exportImage(
 ): Promise<Blob> {
   const fonts = await embeddedFonts();
   const height = heightOf(pane);
-  const svg = svgOf(pane, height, fonts, source, CONTROLS);
+  const svg = paneToSvg(pane, height, fonts, source, CONTROLS);
   if (format === 'svg') return new Blob([svg], { type: 'image/svg+xml' });
   const canvas = new OffscreenCanvas(2 * pane.offsetWidth, 2 * (height + ATTRIBUTION_HEIGHT));
   const ctx = must(canvas.getContext('2d'), 'a canvas');

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { printable } from '../../base/text.ts';
+import { escapeControlChars } from '../../base/text.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from './attribution.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
@@ -27,7 +27,7 @@ const UNSEEN = '.sr-only, details:not([open]) > :not(summary)';
  * Converts a pane to SVG that programs other than browsers can show. They draw no HTML in a `foreignObject`, so boxes become rectangles and
  * each line of text a `text`. A canvas stays an image. Blurred shadows, and elements that match the selector `omit`, are left out.
  */
-export function svgOf(
+export function paneToSvg(
   pane: HTMLElement,
   paneH: number,
   fonts: string,
@@ -56,7 +56,7 @@ export function svgOf(
     textLength: Math.min(pen().measureText(source.words).width, width - 24),
     lengthAdjust: 'spacingAndGlyphs',
   }).textContent = source.words;
-  return printable(new XMLSerializer().serializeToString(svg));
+  return escapeControlChars(new XMLSerializer().serializeToString(svg));
 }
 
 function draw(element: Element, parent: Element, omit = UNSEEN): void {

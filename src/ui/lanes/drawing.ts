@@ -3,13 +3,13 @@ import type { Point, Rect } from '../base/geometry.ts';
 /** The width reserved for the lanes' names, in pixels. */
 export const LANE_NAMES_PX = 104;
 
-export interface Label {
+export interface PlacedLabel {
   readonly words: string;
   readonly box: Rect;
 }
 
 /** A laid-out sequence diagram with one lane per process. `lanes.css` has the colours of each `look`. */
-export interface Drawing {
+export interface LaneDiagramLayout {
   readonly dotPx: number;
   readonly lanes: readonly { readonly name: string; readonly box: Rect; readonly hasLine: boolean }[];
   readonly guides: readonly {
@@ -17,18 +17,22 @@ export interface Drawing {
     readonly ys: readonly [number, number];
     readonly isStep: boolean;
   }[];
-  readonly shades: readonly { readonly box: Rect; readonly look: string; readonly texts: readonly Label[] }[];
+  readonly shades: readonly {
+    readonly box: Rect;
+    readonly look: string;
+    readonly texts: readonly PlacedLabel[];
+  }[];
   readonly bars: readonly {
     readonly box: Rect;
     readonly look: string;
-    readonly text: Label;
+    readonly text: PlacedLabel;
     readonly isInside: boolean;
     readonly goesOn: boolean;
   }[];
   readonly arrows: readonly {
     readonly from: Point;
     readonly to: Point;
-    readonly text: Label | null;
+    readonly text: PlacedLabel | null;
     readonly look: 'arrives' | 'slow' | 'lost' | 'waits';
     readonly colour?: string;
   }[];
@@ -36,7 +40,7 @@ export interface Drawing {
   readonly marks: readonly {
     readonly box: Rect;
     readonly dot: Point;
-    readonly text: Label;
+    readonly text: PlacedLabel;
     readonly look: string;
     readonly number: number | null;
   }[];

@@ -1,10 +1,10 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Rect } from '../base/geometry.ts';
-import { type Drawing, type Label, LANE_NAMES_PX } from './drawing.ts';
+import { type LaneDiagramLayout, type PlacedLabel, LANE_NAMES_PX } from './drawing.ts';
 import './lanes.css';
 
 interface Props {
-  readonly drawing: Drawing;
+  readonly drawing: LaneDiagramLayout;
   /** Bars, shades and arrows are drawn only up to this x coordinate. */
   readonly edge: number;
   /** Content drawn over the lanes' background, below everything else. */
@@ -15,7 +15,7 @@ interface Props {
  * Draws a diagram of process lanes, for a race and for the messages of an action. Render it in an `svg` within an element of the class
  * `lanes`.
  */
-export function Lanes({ drawing, edge, children }: Props) {
+export function LaneDiagram({ drawing, edge, children }: Props) {
   const { dotPx, lanes, guides, marks } = drawing;
   const upToEdge = (box: Rect): Rect => ({ ...box, w: Math.min(box.w, edge - box.x) });
   const bars = drawing.bars.filter(({ box }) => box.x < edge - dotPx);
@@ -83,7 +83,7 @@ export function Lanes({ drawing, edge, children }: Props) {
 }
 
 /** The lanes' names. They are drawn last, so that they can stay in view while the diagram scrolls under them. */
-function Names({ lanes }: Pick<Drawing, 'lanes'>) {
+function Names({ lanes }: Pick<LaneDiagramLayout, 'lanes'>) {
   return (
     <g className="lanes-names">
       <rect width={LANE_NAMES_PX - 4} height="100%" />
@@ -105,7 +105,7 @@ const TIPS = {
   waits: 'M-4 -4v8m-4 0v-8',
 };
 
-function Arrow({ from, to, look, colour }: Drawing['arrows'][number]) {
+function Arrow({ from, to, look, colour }: LaneDiagramLayout['arrows'][number]) {
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   return (
     <g className="lanes-arrow" data-fate={look} style={{ '--line': colour } as CSSProperties}>
@@ -121,7 +121,7 @@ function Words({
   look,
   colour,
 }: {
-  label: Label;
+  label: PlacedLabel;
   look: string;
   colour?: string | undefined;
 }) {

@@ -2,16 +2,16 @@ import type { ReactNode } from 'react';
 import { US_PER_S } from '../../model/time.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
 import { healthyMetricsOf } from '../../scenario/layouts/cells.ts';
-import { copiesOf } from '../../scenario/layouts/layout.ts';
+import { dataCopyCountOf } from '../../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../../scenario/layouts/runs.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { LayoutColumn } from './columns.ts';
 import { cityName, formatLatencyMs } from './text.ts';
 
-export const BASELINE_ROWS = ['write', 'read', 'cost'] as const;
+export const HEALTHY_METRIC_ROWS = ['write', 'read', 'cost'] as const;
 
-export function BaselineRowTitle({ row }: { row: (typeof BASELINE_ROWS)[number] }) {
+export function BaselineRowTitle({ row }: { row: (typeof HEALTHY_METRIC_ROWS)[number] }) {
   const { rest } = say.layouts;
   return <h3>{row === 'read' ? rest.read(STALENESS_US / US_PER_S) : rest[row]}</h3>;
 }
@@ -21,7 +21,7 @@ export function BaselineMetrics({
   row,
   column,
 }: {
-  row: (typeof BASELINE_ROWS)[number];
+  row: (typeof HEALTHY_METRIC_ROWS)[number];
   column: LayoutColumn;
 }) {
   const words = say.layouts;
@@ -43,7 +43,7 @@ export function BaselineSummary({ column }: { column: LayoutColumn }) {
   const [write] = FIGURES.write(column);
   return (
     <small className="layouts-summary">
-      {copiesOf(column.layout)} {say.layouts.copies}
+      {dataCopyCountOf(column.layout)} {say.layouts.copies}
       <br />
       {write?.[0]}
     </small>
@@ -52,7 +52,7 @@ export function BaselineSummary({ column }: { column: LayoutColumn }) {
 
 type Figure = readonly [figure: ReactNode, meaning: string];
 
-const FIGURES: Readonly<Record<(typeof BASELINE_ROWS)[number], (column: LayoutColumn) => Figure[]>> = {
+const FIGURES: Readonly<Record<(typeof HEALTHY_METRIC_ROWS)[number], (column: LayoutColumn) => Figure[]>> = {
   // Write latency from the application's zone, and from the first zone of each other city.
   write: ({ layout, known }) => {
     const { writeMs } = healthyMetricsOf(layout, known);
@@ -74,7 +74,7 @@ const FIGURES: Readonly<Record<(typeof BASELINE_ROWS)[number], (column: LayoutCo
     const { crossZoneBytesPerWrite: zones, crossCityBytesPerWrite: cities } = healthyMetricsOf(layout, known);
     const words = say.layouts;
     return [
-      [copiesOf(layout), words.copies],
+      [dataCopyCountOf(layout), words.copies],
       ...(zones === null ? [] : [[bytes(zones), words.betweenZones] as const]),
       ...(cities === null || cities === 0 ? [] : [[bytes(cities), words.betweenCities] as const]),
     ];

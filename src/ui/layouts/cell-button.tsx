@@ -1,11 +1,11 @@
-import { WATCHED_UNTIL } from '../../model/layouts.ts';
+import { LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRun } from '../../model/layouts.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import { logScale } from '../chart/scales.ts';
-import { cellText, stoppedRegionsText } from './text.ts';
+import { failureCellText, stoppedRegionsText } from './text.ts';
 
-const END_MS = WATCHED_UNTIL / US_PER_MS;
+const END_MS = LAYOUT_OBSERVED_UNTIL / US_PER_MS;
 /** The latency scale in ms that all sparklines share, so that they can be compared. */
 const SCALE = logScale(2, 600);
 
@@ -19,8 +19,8 @@ interface CellProps {
   readonly onClick: () => void;
 }
 
-export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
-  const { tone, head, note, cost } = cellText(cell);
+export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellProps) {
+  const { tone, head, note, cost } = failureCellText(cell);
   const share = stoppedRegionsText(cell);
   return (
     <button
@@ -42,7 +42,7 @@ export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
         </small>
       </span>
       <span className="layouts-extent">
-        <Sparkline run={runToShow(cell)} />
+        <Sparkline run={representativeRun(cell)} />
         {share !== '' && <small>{share}</small>}
       </span>
     </button>
@@ -50,7 +50,7 @@ export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
 }
 
 /** Returns the run that represents a cell: the first seed's, unless only a later seed needs an operator to act. */
-export function runToShow({ runs, remedy }: FailureCell): FailureRun {
+export function representativeRun({ runs, remedy }: FailureCell): FailureRun {
   return runs.find((run) => run.remedy === remedy) ?? runs[0];
 }
 

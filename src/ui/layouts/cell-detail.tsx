@@ -1,34 +1,34 @@
 import { useRef } from 'react';
-import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
+import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRun } from '../../model/layouts.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { cellOf } from '../../scenario/layouts/cells.ts';
+import { failureCellOf } from '../../scenario/layouts/cells.ts';
 import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import { zonesLost } from '../../scenario/layouts/failures.ts';
-import { cellScenario, LAYOUT_SEEDS, WATCH_FROM } from '../../scenario/layouts/runs.ts';
+import { failureReplayScenario, LAYOUT_SEEDS, FAILURE_REPLAY_FROM } from '../../scenario/layouts/runs.ts';
 import { rect } from '../base/geometry.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';
 import type { PlotLayer } from '../chart/chart.ts';
 import { logScale } from '../chart/scales.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage } from '../state/context.ts';
-import { tickMs } from '../strings/format.ts';
+import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
-import { runToShow, outageIntervalsOf } from './cell-button.tsx';
+import { representativeRun, outageIntervalsOf } from './cell-button.tsx';
 import type { LayoutColumn } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
 import {
-  cellText,
+  failureCellText,
   formatLatencyMs,
   failurePlaceName,
-  explainCell,
+  explainFailureCell,
   formatMinMax,
   layoutTitle,
 } from './text.ts';
 
 /** The details of an expanded cell: what failed, an explanation of the result, a chart of write latency, and a button to watch each seed. */
-export function CellDetail({ column, cell }: { column: LayoutColumn; cell: FailureCell }) {
+export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell: FailureCell }) {
   const page = usePage();
   const { layout, load } = column;
   const { failure, runs } = cell;
@@ -40,17 +40,17 @@ export function CellDetail({ column, cell }: { column: LayoutColumn; cell: Failu
       <div>
         <h2>{title}</h2>
         <LayoutMap layout={layout} lost={zonesLost(failure)} />
-        <p>{explainCell(layout, cell)}</p>
+        <p>{explainFailureCell(layout, cell)}</p>
         <ul>
           {runs.map((run, i) => {
             const seed = LAYOUT_SEEDS[i] ?? 0;
-            const { head, note, cost } = cellText(
-              cellOf(failure, { ...column.known, [failure.id]: [run] }) ?? cell,
+            const { head, note, cost } = failureCellText(
+              failureCellOf(failure, { ...column.known, [failure.id]: [run] }) ?? cell,
             );
             const watch = () =>
               page.openDocument(
-                cellScenario({ layout, load, seed }, failure, run),
-                { at: WATCH_FROM, selection: null },
+                failureReplayScenario({ layout, load, seed }, failure, run),
+                { at: FAILURE_REPLAY_FROM, selection: null },
                 true,
               );
             return (
@@ -64,7 +64,7 @@ export function CellDetail({ column, cell }: { column: LayoutColumn; cell: Failu
                 </span>
                 <button
                   type="button"
-                  className={run === runToShow(cell) ? 'btn btn-ink' : 'btn'}
+                  className={run === representativeRun(cell) ? 'btn btn-ink' : 'btn'}
                   aria-label={`${words.watch}: ${words.seed(seed)}`}
                   onClick={() => void watch()}
                 >
@@ -75,7 +75,7 @@ export function CellDetail({ column, cell }: { column: LayoutColumn; cell: Failu
           })}
         </ul>
       </div>
-      <WritesChart run={runToShow(cell)} />
+      <WritesChart run={representativeRun(cell)} />
     </section>
   );
 }
@@ -115,19 +115,26 @@ function WritesChart({ run }: { run: FailureRun }) {
       colour: stopColour,
       opacity: 0.14,
     })),
-    { is: 'mark', at: FAILS_AT, colour: colours.ink2, dashes: [3, 3] },
+    { is: 'mark', at: LAYOUT_FAILURE_AT, colour: colours.ink2, dashes: [3, 3] },
     { is: 'dots', samples, radius: 2.2, colour: colours.water },
     ...(longest === undefined
       ? []
       : [label(((longest[0] + longest[1]) / 2) * US_PER_MS, 1_500, stopWords, stopColour)]),
     ...(run.slowestMsBefore === null
       ? []
-      : [label(FAILS_AT / 2, run.slowestMsBefore, formatLatencyMs(run.slowestMsBefore), colours.ink)]),
+      : [
+          label(
+            LAYOUT_FAILURE_AT / 2,
+            run.slowestMsBefore,
+            formatLatencyMs(run.slowestMsBefore),
+            colours.ink,
+          ),
+        ]),
     ...(run.slowestMsAfter === null
       ? []
       : [
           label(
-            WATCHED_UNTIL - FAILS_AT / 2,
+            LAYOUT_OBSERVED_UNTIL - LAYOUT_FAILURE_AT / 2,
             run.slowestMsAfter,
             formatLatencyMs(run.slowestMsAfter),
             colours.ink,
@@ -135,8 +142,8 @@ function WritesChart({ run }: { run: FailureRun }) {
         ]),
   ];
   const box = rect(48, 4, Math.max(1, size.w - 52), Math.max(1, size.h - 26));
-  const plot = { box, scale: logScale(1, 10_000), grid: { tickPx: 44, label: tickMs }, layers };
-  const axis = { box: { ...box, y: box.y + box.h, h: 22 }, window: { from: 0, to: WATCHED_UNTIL } };
+  const plot = { box, scale: logScale(1, 10_000), grid: { tickPx: 44, label: formatAxisTickMs }, layers };
+  const axis = { box: { ...box, y: box.y + box.h, h: 22 }, window: { from: 0, to: LAYOUT_OBSERVED_UNTIL } };
   return (
     <div ref={area} className="layouts-chart">
       <ChartSvg chart={{ plots: [plot], axis }} size={size} />

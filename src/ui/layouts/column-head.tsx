@@ -7,11 +7,11 @@ import { scenarioWithLoad } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
-import { progressOf } from './columns.ts';
+import { layoutRunProgress } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
 import { layoutTitle } from './text.ts';
-import { customTimersOf, wasPasted } from '../../scenario/layouts/layout.ts';
+import { customTimersOf, isImportedLayout } from '../../scenario/layouts/layout.ts';
 import { ZoneCitiesDialog } from './zone-cities-dialog.tsx';
 
 /** The length of the run that opens in the builder when the user edits a layout. */
@@ -27,7 +27,7 @@ interface HeadProps {
 
 /** The head of a layout's column: the layout's name and map, with the menu that changes it. */
 export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
-  const { done, all } = progressOf(column);
+  const { done, all } = layoutRunProgress(column);
   const words = say.layouts;
   return (
     <div className="layouts-head">
@@ -57,7 +57,7 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
 function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
   const page = usePage();
   const [isOpen, setOpen] = useState(false);
-  const isPasted = wasPasted(column.layout);
+  const isPasted = isImportedLayout(column.layout);
   const [asksPlaces, setAsksPlaces] = useState(
     isPasted && column.layout.cluster.azs.some(({ city }) => city === undefined),
   );

@@ -1,23 +1,23 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import type { LayoutLoad, LayoutRun } from '../../model/layouts.ts';
+import type { LayoutWorkload, LayoutRun } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { FinishedLayoutRuns } from '../../scenario/layouts/cells.ts';
 import { droppedSettings } from '../../scenario/layouts/dropped.ts';
-import { layoutOf } from '../../scenario/layouts/layout.ts';
+import { reduceToLayout } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
 import type { LayoutsRequest, PresetId } from '../../scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS, layoutRunIds } from '../../scenario/layouts/runs.ts';
 import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import { Pool, workersFor } from '../state/pool.ts';
-import { toSparse } from '../../scenario/document/sparse.ts';
+import { WorkerPool, workerCountForCores } from '../state/pool.ts';
+import { omitDefaults } from '../../scenario/document/sparse.ts';
 
 /** A column of the comparison: one cluster layout under one load, with the results of its runs so far. */
 export interface LayoutColumn {
   readonly preset: PresetId | null;
   readonly layout: ScenarioDoc;
-  readonly load: LayoutLoad;
+  readonly load: LayoutWorkload;
   /** The settings of the source scenario that the comparison of layouts ignores. */
   readonly dropped: readonly string[];
   known: FinishedLayoutRuns;
@@ -30,12 +30,12 @@ const RECORDED = import.meta.glob<FinishedLayoutRuns>('./recorded/*.json', { imp
 /** A cache of columns and their results. It outlives the screen, so the user can watch a cell's run and come back. */
 const kept = new Map<string, LayoutColumn>();
 
-function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): LayoutColumn {
+function columnFor(choice: PresetId | ScenarioDoc, load: LayoutWorkload): LayoutColumn {
   const isPreset = typeof choice === 'string';
-  const made = isPreset ? ({ ok: true, value: presetLayout(choice) } as const) : layoutOf(choice);
+  const made = isPreset ? ({ ok: true, value: presetLayout(choice) } as const) : reduceToLayout(choice);
   const layout = made.ok ? made.value : (choice as ScenarioDoc);
   const dropped = isPreset ? [] : droppedSettings(choice, layout);
-  const key = `${load} ${dropped.join()} ${isPreset ? choice : JSON.stringify(toSparse(layout))}`;
+  const key = `${load} ${dropped.join()} ${isPreset ? choice : JSON.stringify(omitDefaults(layout))}`;
   const column = kept.get(key) ?? {
     preset: isPreset ? choice : null,
     layout,
@@ -49,7 +49,7 @@ function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): LayoutColu
 }
 
 /** Returns a column for each requested layout. Presets load recorded results; other layouts are run by workers while the screen is open. */
-export function useColumns({ of, load }: LayoutsRequest): readonly LayoutColumn[] {
+export function useLayoutColumns({ of, load }: LayoutsRequest): readonly LayoutColumn[] {
   const page = usePage();
   const columns = useMemo(() => of.map((choice) => columnFor(choice, load)), [of, load]);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
@@ -67,7 +67,7 @@ export function useColumns({ of, load }: LayoutsRequest): readonly LayoutColumn[
 }
 
 /** Returns how many of a column's runs have finished, and how many it has in all. */
-export function progressOf({ layout, known, problem }: LayoutColumn): { done: number; all: number } {
+export function layoutRunProgress({ layout, known, problem }: LayoutColumn): { done: number; all: number } {
   if (problem !== null) return { done: 0, all: 0 };
   const runs = layoutRunIds(layout);
   return {
@@ -76,11 +76,11 @@ export function progressOf({ layout, known, problem }: LayoutColumn): { done: nu
   };
 }
 
-function poolOf(page: Page): Pool<LayoutJob, LayoutJobResult> {
-  return new Pool(() => {
+function poolOf(page: Page): WorkerPool<LayoutJob, LayoutJobResult> {
+  return new WorkerPool(() => {
     const worker = page.startJobWorker();
     return { run: (job: LayoutJob) => worker.layoutJob(job), close: () => worker.close() };
-  }, workersFor(navigator.hardwareConcurrency));
+  }, workerCountForCores(navigator.hardwareConcurrency));
 }
 
 async function fetchRecorded(column: LayoutColumn): Promise<void> {
@@ -91,7 +91,7 @@ async function fetchRecorded(column: LayoutColumn): Promise<void> {
 /** Runs the columns that are not presets, seed by seed, so that every cell has a first value before any has a range. */
 async function play(
   columns: readonly LayoutColumn[],
-  pool: Pool<LayoutJob, LayoutJobResult>,
+  pool: WorkerPool<LayoutJob, LayoutJobResult>,
   redraw: () => void,
 ): Promise<void> {
   for (const [i, seed] of LAYOUT_SEEDS.entries())

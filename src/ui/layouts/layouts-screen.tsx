@@ -1,27 +1,27 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { Fragment, useEffect, useState } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
-import { LAYOUT_LOADS } from '../../model/layouts.ts';
-import { cellOf, worstOf } from '../../scenario/layouts/cells.ts';
+import { LAYOUT_WORKLOADS } from '../../model/layouts.ts';
+import { failureCellOf, worstFailureCell } from '../../scenario/layouts/cells.ts';
 import type { FailureCell } from '../../scenario/layouts/cells.ts';
-import { FAILURE_KINDS, failuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
+import { FAILURE_KINDS, possibleFailuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
 import type { FailureKind } from '../../scenario/layouts/failures.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import { DEFAULT_LAYOUTS_REQUEST } from '../../scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS } from '../../scenario/layouts/runs.ts';
-import { piecesOf } from '../narration/markup.ts';
+import { parseMarkup } from '../narration/markup.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
-import { CellButton } from './cell-button.tsx';
-import { CellDetail } from './cell-detail.tsx';
+import { FailureCellButton } from './cell-button.tsx';
+import { FailureCellDetail } from './cell-detail.tsx';
 import { ColumnHead } from './column-head.tsx';
-import { useColumns } from './columns.ts';
+import { useLayoutColumns } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
 import { PublishedResultsDialog } from './published-dialog.tsx';
-import { BaselineMetrics, BASELINE_ROWS, BaselineSummary, BaselineRowTitle } from './baseline-rows.tsx';
+import { BaselineMetrics, HEALTHY_METRIC_ROWS, BaselineSummary, BaselineRowTitle } from './baseline-rows.tsx';
 import { comparisonSentence } from './sentence.ts';
 import { failurePlaceName, layoutTitle } from './text.ts';
 import './layouts.css';
@@ -43,7 +43,7 @@ interface View {
 export function LayoutsScreen({ request: given }: { request: LayoutsRequest | null }) {
   const page = usePage();
   const request = given ?? DEFAULT_LAYOUTS_REQUEST;
-  const columns = useColumns(request);
+  const columns = useLayoutColumns(request);
   const [opened, open] = useState<View['opened']>(null);
   const [showsPublished, showPublished] = useState(false);
   const isWide = useWindowSize().w >= TABLE_PX;
@@ -55,7 +55,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
       label={words.load}
       chosen={request.load}
       onChoose={(load) => page.store.setState({ screen: { kind: 'layouts', request: { ...request, load } } })}
-      choices={LAYOUT_LOADS.map((id) => ({ id, words: words.loads[id] }))}
+      choices={LAYOUT_WORKLOADS.map((id) => ({ id, words: words.loads[id] }))}
     />
   );
   const copy = (
@@ -68,7 +68,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
     </button>
   );
   const failures = columns.reduce(
-    (sum, { layout, problem }) => sum + (problem === null ? failuresOf(layout).length : 0),
+    (sum, { layout, problem }) => sum + (problem === null ? possibleFailuresOf(layout).length : 0),
     0,
   );
   return (
@@ -78,7 +78,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
       </HeaderBar>
       <main className="layouts" data-view="layouts" aria-label={say.header.layouts}>
         <p className="layouts-sentence chart-voice" data-caption="" aria-live="polite">
-          {piecesOf(comparisonSentence(columns)).map((piece, i) =>
+          {parseMarkup(comparisonSentence(columns)).map((piece, i) =>
             piece.marked ? <mark key={`${i}/${piece.words}`}>{piece.words}</mark> : piece.words,
           )}
         </p>
@@ -127,7 +127,7 @@ function Table(view: View) {
       {each((column, index) => (
         <ColumnHead {...{ column, index, request }} />
       ))}
-      {BASELINE_ROWS.map((row) => (
+      {HEALTHY_METRIC_ROWS.map((row) => (
         <Fragment key={row}>
           <BaselineRowTitle row={row} />
           {each((column) => (
@@ -185,7 +185,9 @@ function OneAtATime(view: View) {
       </nav>
       {columns.map((column, index) => {
         const worst =
-          kind === null ? undefined : worstOf(cellsOfKind(column, kind).flatMap(({ cell }) => cell ?? []));
+          kind === null
+            ? undefined
+            : worstFailureCell(cellsOfKind(column, kind).flatMap(({ cell }) => cell ?? []));
         return (
           <div key={keyOf(column, index)} className="layouts-card" data-column={index}>
             <ColumnHead
@@ -195,7 +197,7 @@ function OneAtATime(view: View) {
               {kind !== null && column.problem === null && <BaselineSummary column={column} />}
             </ColumnHead>
             {kind === null ? (
-              BASELINE_ROWS.map((row) => (
+              HEALTHY_METRIC_ROWS.map((row) => (
                 <Fragment key={row}>
                   <BaselineRowTitle row={row} />
                   <BaselineMetrics row={row} column={column} />
@@ -215,8 +217,8 @@ function OneAtATime(view: View) {
 const keyOf = ({ layout }: LayoutColumn, index: number): string => `${index} ${layout.id}`;
 
 function cellsOfKind({ layout, known }: LayoutColumn, kind: FailureKind) {
-  return failuresOf(layout).flatMap((failure) =>
-    failure.kind === kind ? [{ failure, cell: cellOf(failure, known) }] : [],
+  return possibleFailuresOf(layout).flatMap((failure) =>
+    failure.kind === kind ? [{ failure, cell: failureCellOf(failure, known) }] : [],
   );
 }
 
@@ -241,7 +243,7 @@ function Cells({
     const isOpen = opened?.index === index && opened.id === id;
     const name = `${layoutTitle(column)}, ${words.rows[kind]} ${place}`.trim();
     return (
-      <CellButton
+      <FailureCellButton
         key={id}
         {...{ cell, name, isOpen }}
         {...(isListed && { place })}
@@ -255,12 +257,12 @@ function Cells({
     </p>
   );
   if (isListed) return all.map(({ failure, cell }) => (cell === null ? waiting(failure.id) : button(cell)));
-  const worst = known.length === all.length ? worstOf(known) : undefined;
+  const worst = known.length === all.length ? worstFailureCell(known) : undefined;
   return worst === undefined ? waiting(kind) : button(worst);
 }
 
 function OpenCell({ columns, opened, kind }: View & { kind: FailureKind }) {
   const column = columns[opened?.index ?? -1];
   const cell = column && cellsOfKind(column, kind).find(({ failure }) => failure.id === opened?.id)?.cell;
-  return column && cell ? <CellDetail column={column} cell={cell} /> : null;
+  return column && cell ? <FailureCellDetail column={column} cell={cell} /> : null;
 }

@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { documentOf, FAULT_AT } from '../../scenario/published/documents.ts';
-import { PUBLISHED, PUBLISHED_IDS } from '../../scenario/published/rows.ts';
+import { publishedScenario, FAULT_AT } from '../../scenario/published/documents.ts';
+import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS } from '../../scenario/published/rows.ts';
 import type { PublishedId } from '../../scenario/published/rows.ts';
 import { simulatedText } from '../../scenario/published/simulated.ts';
 import { usePage } from '../state/context.ts';
@@ -27,12 +27,12 @@ export function PublishedResultsDialog({ onClose }: { onClose: () => void }) {
 
 function Row({ id }: { id: PublishedId }) {
   const page = usePage();
-  const row = PUBLISHED[id];
+  const row = PUBLISHED_MEASUREMENTS[id];
   const { cell } = say.published;
   const title = cell(id, 'title', row.title);
   const differs = row.differs && cell(id, 'differs', row.differs);
   const watch = () =>
-    page.openDocument(documentOf(id, title, row), { ...NO_VIEWPOINT, at: FAULT_AT - US_PER_S }, true);
+    page.openDocument(publishedScenario(id, title, row), { ...NO_VIEWPOINT, at: FAULT_AT - US_PER_S }, true);
   return (
     <li className="grid grid-cols-[1fr_auto] items-center gap-x-5 gap-y-1 border-t border-hairline py-2 text-xs md:grid-cols-[1fr_1fr_8rem_auto]">
       <div className="max-md:col-span-2">

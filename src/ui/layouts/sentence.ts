@@ -1,8 +1,13 @@
-import { healthyMetricsOf, cellOf, SLOWER_RATIO, worstOf } from '../../scenario/layouts/cells.ts';
+import {
+  healthyMetricsOf,
+  failureCellOf,
+  SLOWER_RATIO,
+  worstFailureCell,
+} from '../../scenario/layouts/cells.ts';
 import type { FailureCell } from '../../scenario/layouts/cells.ts';
-import { failuresOf } from '../../scenario/layouts/failures.ts';
+import { possibleFailuresOf } from '../../scenario/layouts/failures.ts';
 import type { FailureKind } from '../../scenario/layouts/failures.ts';
-import { copiesOf } from '../../scenario/layouts/layout.ts';
+import { dataCopyCountOf } from '../../scenario/layouts/layout.ts';
 import { layoutRunIds } from '../../scenario/layouts/runs.ts';
 import { say } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
@@ -21,8 +26,8 @@ const BY_SIZE: readonly FailureKind[] = [
   'capture',
 ];
 
-export function cellsOf({ layout, known }: LayoutColumn): FailureCell[] {
-  return failuresOf(layout).flatMap((failure) => cellOf(failure, known) ?? []);
+export function finishedFailureCells({ layout, known }: LayoutColumn): FailureCell[] {
+  return possibleFailuresOf(layout).flatMap((failure) => failureCellOf(failure, known) ?? []);
 }
 
 /**
@@ -35,7 +40,7 @@ export function comparisonSentence(all: readonly LayoutColumn[]): string {
   const broken = columns.find(
     (column) =>
       healthyMetricsOf(column.layout, column.known).violated.length > 0 ||
-      cellsOf(column).some(({ violated }) => violated.length > 0),
+      finishedFailureCells(column).some(({ violated }) => violated.length > 0),
   );
   if (broken !== undefined) return words.violated(stressed(layoutTitle(broken)));
   const waiting = columns.find(({ layout, known }) =>
@@ -46,7 +51,9 @@ export function comparisonSentence(all: readonly LayoutColumn[]): string {
   if (mute !== undefined) return words.noWrites(stressed(layoutTitle(mute)));
   for (const kind of BY_SIZE) {
     const needsPerson = (column: LayoutColumn) => {
-      const worst = worstOf(cellsOf(column).filter(({ failure }) => failure.kind === kind));
+      const worst = worstFailureCell(
+        finishedFailureCells(column).filter(({ failure }) => failure.kind === kind),
+      );
       return worst && worst.remedy !== null;
     };
     const [over, not] = [false, true].map((isSo) => columns.filter((column) => needsPerson(column) === isSo));
@@ -66,7 +73,7 @@ function alike(columns: readonly LayoutColumn[]): string {
   const [fast, slow] = [sorted[0], sorted.at(-1)];
   if (fast === undefined || slow === undefined) return words.none;
   if (fast === slow) {
-    const cells = cellsOf(fast);
+    const cells = finishedFailureCells(fast);
     return words.alone(
       stressed(layoutTitle(fast)),
       cells.filter(({ remedy }) => remedy === null).length,
@@ -86,7 +93,7 @@ function priceOf(best: LayoutColumn, other: LayoutColumn): string {
   const words = say.layouts.sentence;
   if (isSlower(best, other))
     return words.pays(stressed(formatLatencyMs(homeMs(best))), formatLatencyMs(homeMs(other)));
-  const [own, others] = [copiesOf(best.layout), copiesOf(other.layout)];
+  const [own, others] = [dataCopyCountOf(best.layout), dataCopyCountOf(other.layout)];
   return own > others ? words.copies(stressed(String(own)), others) : words.free;
 }
 

@@ -41,7 +41,7 @@ export function failurePlaceName(layout: ScenarioDoc, { kind, places, zones }: L
   return places.map((id) => (isOfCities ? cityName(layout, id) : zoneNameIn(layout.cluster, id))).join(' – ');
 }
 
-export interface CellText {
+export interface FailureCellText {
   readonly tone: 'bad' | 'plain' | 'good';
   readonly head: string;
   /** The cell's second line is `note` followed by `cost`, which is emphasized. */
@@ -49,7 +49,7 @@ export interface CellText {
   readonly cost: string;
 }
 
-export function cellText(cell: FailureCell): CellText {
+export function failureCellText(cell: FailureCell): FailureCellText {
   const { cell: words } = say.layouts;
   const { violated, remedy, withoutServiceMs: stop, writeMsAfter, lostWrites } = cell;
   if (violated.length > 0) return { tone: 'bad', head: words.violated, note: violated.join(', '), cost: '' };
@@ -87,7 +87,7 @@ export function cellText(cell: FailureCell): CellText {
  * Describes an outage that does not end by itself. A cut link that stops only some Regions and loses nothing gets a milder tone than lost
  * data.
  */
-function lastingStopWords(cell: FailureCell): CellText {
+function lastingStopWords(cell: FailureCell): FailureCellText {
   const { cell: words } = say.layouts;
   const { remedy, lostWrites, stoppedRegions, regions } = cell;
   const head = words.remedies[remedy ?? 'investigate'];
@@ -113,7 +113,10 @@ function lossWords({ remedy, lostWrites, runs }: FailureCell): string {
 }
 
 /** Explains in a few sentences what happened in the run that represents a cell. */
-export function explainCell(layout: ScenarioDoc, { failure, runs, remedy, lostWrites }: FailureCell): string {
+export function explainFailureCell(
+  layout: ScenarioDoc,
+  { failure, runs, remedy, lostWrites }: FailureCell,
+): string {
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);
   const run = runs.find((each) => each.remedy === remedy) ?? runs[0];

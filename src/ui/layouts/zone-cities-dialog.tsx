@@ -3,7 +3,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import {
-  pairKey,
+  cityPairKey,
   cityMapOf,
   DEFAULT_CITY_ROUND_TRIP_US,
   withCityMap,
@@ -29,7 +29,7 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
   const submit = (form: FormData) => {
     const usOf = (key: string) => [key, Math.round(Number(form.get(key)) * US_PER_MS)] as const;
     onDone(
-      withCityMap(layout, { cityOf, roundTripsUs: new Map(pairs.map((pair) => usOf(pairKey(...pair)))) }),
+      withCityMap(layout, { cityOf, roundTripsUs: new Map(pairs.map((pair) => usOf(cityPairKey(...pair)))) }),
     );
   };
   return (
@@ -54,17 +54,19 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
           </label>
         ))}
         {pairs.map(([a, b]) => (
-          <label key={pairKey(a, b)}>
+          <label key={cityPairKey(a, b)}>
             {words.roundTrip(a.toUpperCase(), b.toUpperCase())}
             <input
               className="field"
-              name={pairKey(a, b)}
+              name={cityPairKey(a, b)}
               type="number"
               required
               min={1}
               max={LIMITS.roundTripUs / US_PER_MS}
               step="any"
-              defaultValue={(given.roundTripsUs.get(pairKey(a, b)) ?? DEFAULT_CITY_ROUND_TRIP_US) / US_PER_MS}
+              defaultValue={
+                (given.roundTripsUs.get(cityPairKey(a, b)) ?? DEFAULT_CITY_ROUND_TRIP_US) / US_PER_MS
+              }
             />
           </label>
         ))}

@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { faultTagsOf } from '../causes/notes.ts';
+import { activeFaultLabels } from '../causes/notes.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
 /** Lists the active faults as tags. Used while the cluster's picture, which normally shows the faults, is hidden. */
@@ -7,7 +7,7 @@ export function FaultTags({ frame }: { frame: Frame | null }) {
   const withIds = useRealIds();
   return (
     <p className="lesson-faults">
-      {(frame === null ? [] : faultTagsOf(frame)).map((words) => (
+      {(frame === null ? [] : activeFaultLabels(frame)).map((words) => (
         <span key={words} data-mark="fault">
           {withIds(words)}
         </span>

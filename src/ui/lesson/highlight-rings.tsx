@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { inflateRect, overlaps, rect, type Rect } from '../base/geometry.ts';
 import { drawnRefs } from '../base/refs.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
@@ -32,7 +32,7 @@ export function HighlightRings({ at }: { at: string | undefined }) {
       // Scroll the element into view only when the layout has changed, so that the user can scroll away.
       const before = layout;
       layout = all[0] === undefined ? [] : layoutAround(all[0]);
-      if (all[0] !== undefined && !samePlain(layout, before)) reveal(all[0]);
+      if (all[0] !== undefined && !isDeepEqual(layout, before)) reveal(all[0]);
     };
     const update = () => {
       point(refs.flatMap((ref) => named(screen, ref)));
@@ -41,7 +41,7 @@ export function HighlightRings({ at }: { at: string | undefined }) {
         .map(visibleBoxOf)
         .filter(({ h }) => h > 0)
         .reduce(merged, []);
-      setRings((last) => (samePlain(last, next) ? last : next));
+      setRings((last) => (isDeepEqual(last, next) ? last : next));
     };
     update();
     // Update the rings on DOM changes, since pictures are loaded, measured and positioned after the sentence appears.

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { usePage } from '../state/context.ts';
-import { goToStop, scrubTo } from '../state/lesson-moves.ts';
+import { goToLessonStop, scrubLessonTo } from '../state/lesson-moves.ts';
 import { stopsOf, type Lesson } from '../state/lesson.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -27,7 +27,7 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
     if (!isDragged.current) return;
     const to = Math.round(input.current?.valueAsNumber ?? 0);
     isDragged.current = false;
-    void goToStop(controller, to);
+    void goToLessonStop(controller, to);
   };
   return (
     <span className="lesson-track">
@@ -50,7 +50,7 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
         onInput={({ currentTarget: { valueAsNumber: place } }) => {
           // A key or a screen reader moves the thumb only a little, so round to the next stop in that direction.
           const next = place > lesson.index ? Math.ceil(place) : Math.floor(place);
-          void (isDragged.current ? scrubTo(controller, place) : goToStop(controller, next));
+          void (isDragged.current ? scrubLessonTo(controller, place) : goToLessonStop(controller, next));
         }}
       />
     </span>

@@ -1,6 +1,6 @@
 import type { Question } from '../../scenario/library/lessons/questions.ts';
 import { usePage } from '../state/context.ts';
-import { goToStop } from '../state/lesson-moves.ts';
+import { goToLessonStop } from '../state/lesson-moves.ts';
 import { changeLesson, type Lesson } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
 
@@ -16,7 +16,7 @@ export function AnswerOptions({ lesson: { run, index, move, guess }, question }:
     // Move the focus to the Continue button first: the answer buttons are about to be disabled, and would lose it.
     document.querySelector<HTMLElement>('[data-lesson-go]')?.focus({ preventScroll: true });
     changeLesson(store, { guess: id });
-    void goToStop(controller, index + 1, 'play');
+    void goToLessonStop(controller, index + 1, 'play');
   };
   return (
     <fieldset aria-label={say.course.guess} className="lesson-options" disabled={move !== null}>

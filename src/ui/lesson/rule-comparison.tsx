@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { must } from '../../base/assert.ts';
 import { isStoryId } from '../../scenario/library/catalogue.ts';
-import { BothRuns } from '../breaking/both-runs.tsx';
-import { useBreakResult, useReportReady } from '../breaking/use-break-result.ts';
+import { RunsWithAndWithoutRule } from '../breaking/both-runs.tsx';
+import { useBrokenRuleResult, useSignalRuleScreenReady } from '../breaking/use-break-result.ts';
 import { ruleById } from '../state/rules.ts';
 import { say } from '../strings/index.ts';
 
@@ -12,13 +12,13 @@ export function RuleComparison({ rule, story, isShown }: { rule: string; story: 
     const known = must(ruleById(rule), 'the rule of a lesson’s pair');
     return isStoryId(story) ? { ...known, story } : known;
   }, [rule, story]);
-  const state = useBreakResult(broken);
-  useReportReady(rule, !('share' in state));
+  const state = useBrokenRuleResult(broken);
+  useSignalRuleScreenReady(rule, !('share' in state));
   if (!isShown) return null;
   if ('error' in state) return <p className="m-auto">{say.breaking.failed(state.error)}</p>;
   if ('share' in state)
     return (
       <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress m-auto" />
     );
-  return state.both?.halves && <BothRuns halves={state.both.halves} share={1} />;
+  return state.both?.halves && <RunsWithAndWithoutRule halves={state.both.halves} share={1} />;
 }

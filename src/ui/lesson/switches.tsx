@@ -1,11 +1,11 @@
 import { RotateCcw } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { samePlain } from '../../base/same.ts';
-import { isPressed, labelsOf, type Switch } from '../../scenario/library/lessons/switches.ts';
+import { isDeepEqual } from '../../base/same.ts';
+import { isPressed, buttonLabelsOf, type ExerciseButton } from '../../scenario/library/lessons/switches.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { goToStop } from '../state/lesson-moves.ts';
-import { isReadersTurn } from '../state/lesson.ts';
-import { canPressSwitch, pressSwitch } from '../state/your-turn.ts';
+import { goToLessonStop } from '../state/lesson-moves.ts';
+import { isUserActingInLesson } from '../state/lesson.ts';
+import { canPressLessonSwitch, pressLessonSwitch } from '../state/your-turn.ts';
 import { say, translateStory } from '../strings/index.ts';
 import './switches.css';
 
@@ -13,26 +13,32 @@ import './switches.css';
  * The switches with which the user acts on the run in a lesson's "Your turn" exercise, shown instead of the slider. They use
  * `aria-disabled`, since a disabled button loses the focus.
  */
-export function YourTurnSwitches({ switches, story }: { switches: readonly Switch[]; story: string }) {
+export function YourTurnSwitches({
+  switches,
+  story,
+}: {
+  switches: readonly ExerciseButton[];
+  story: string;
+}) {
   const page = usePage();
   const pressed = useUi(({ commands, shownAt }) =>
     switches.map((each) => isPressed(each, commands, shownAt)),
   );
   const { able, isBusy } = useAble(switches);
-  const hasBegun = useUi(isReadersTurn);
+  const hasBegun = useUi(isUserActingInLesson);
   const stop = useUi(({ lesson }) => lesson?.index ?? 0);
   // Presses are queued, since the effect of a press depends on the previous press.
   const pressing = useRef(Promise.resolve());
-  const press = (each: Switch) => {
+  const press = (each: ExerciseButton) => {
     pressing.current = pressing.current.then(async () =>
-      (await canPressSwitch(page, each)) ? pressSwitch(page.controller, each) : undefined,
+      (await canPressLessonSwitch(page, each)) ? pressLessonSwitch(page.controller, each) : undefined,
     );
   };
   return (
     <fieldset className="lesson-options lesson-switches" aria-label={say.lesson.yourTurn} aria-busy={isBusy}>
       {switches.map((each, index) => {
         const isOn = 'on' in each && pressed[index] === true;
-        const labels = labelsOf(each).map((label) => translateStory(story, label));
+        const labels = buttonLabelsOf(each).map((label) => translateStory(story, label));
         const [label, other] = isOn ? labels.toReversed() : labels;
         return (
           <button
@@ -53,7 +59,7 @@ export function YourTurnSwitches({ switches, story }: { switches: readonly Switc
         type="button"
         data-lesson-again=""
         aria-disabled={!hasBegun}
-        onClick={() => hasBegun && void goToStop(page.controller, stop)}
+        onClick={() => hasBegun && void goToLessonStop(page.controller, stop)}
       >
         <RotateCcw aria-hidden="true" />
         {say.lesson.again}
@@ -66,20 +72,20 @@ export function YourTurnSwitches({ switches, story }: { switches: readonly Switc
  * Returns which of a lesson's switches can act now. The engine is asked again for each shown frame, and answers in order. `isBusy` lets a
  * script wait for the answers while the run is paused.
  */
-function useAble(switches: readonly Switch[]) {
+function useAble(switches: readonly ExerciseButton[]) {
   const page = usePage();
   const [able, setAble] = useState<readonly boolean[]>([]);
   const [isBusy, setBusy] = useState(true);
   useEffect(() => {
     let open = 0;
     const take = (next: boolean[]) => {
-      setAble((last) => (samePlain(last, next) ? last : next));
+      setAble((last) => (isDeepEqual(last, next) ? last : next));
       if (--open === 0) setBusy(false);
     };
     const ask = () => {
       open++;
       setBusy(!page.store.getState().playing);
-      Promise.all(switches.map((each) => canPressSwitch(page, each))).then(take, page.crashed);
+      Promise.all(switches.map((each) => canPressLessonSwitch(page, each))).then(take, page.crashed);
     };
     ask();
     return page.store.subscribe((state, before) => {

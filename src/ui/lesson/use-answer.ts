@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { fillPlaceholders } from '../../scenario/library/lessons/answer.ts';
-import { markCaption } from '../narration/markup.ts';
-import { rateAt } from '../narration/pace.ts';
+import { markUpCaption } from '../narration/markup.ts';
+import { playbackRateAt } from '../narration/pace.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { shownStop, type Lesson } from '../state/lesson.ts';
-import { paceOf } from '../state/story-pace.ts';
-import { currentAnswer } from '../state/your-turn.ts';
+import { playbackSpeedRangesOf } from '../state/story-pace.ts';
+import { currentYourTurnFeedback } from '../state/your-turn.ts';
 import { translateStory } from '../strings/index.ts';
 
 /**
@@ -31,20 +31,22 @@ export function useYourTurnAnswer(lesson: Lesson): Told {
   // Use the absolute difference, since a replay moves the playhead back in time.
   const hasLasted = useUi(
     (ui) =>
-      !ui.playing || Math.abs(ui.shownAt - state.since) >= settlesUs * rateAt(paceOf(ui, []), ui.shownAt, 1),
+      !ui.playing ||
+      Math.abs(ui.shownAt - state.since) >=
+        settlesUs * playbackRateAt(playbackSpeedRangesOf(ui, []), ui.shownAt, 1),
   );
   if (state.kind !== answer?.kind) setState({ kind: answer?.kind, since: store.getState().shownAt });
-  else if (!samePlain(told, answer) && (hasLasted || lesson.press === null || told?.kind === answer?.kind))
+  else if (!isDeepEqual(told, answer) && (hasLasted || lesson.press === null || told?.kind === answer?.kind))
     setTold(answer);
   return told === null || told.kind === answer?.kind ? told : { ...told, kind: 'passed', points: '' };
 }
 
 function useTrueAnswer(lesson: Lesson) {
   return useUi((state) => {
-    const answer = currentAnswer(state);
+    const answer = currentYourTurnFeedback(state);
     if (answer === null) return null;
     const { kind, points } = answer;
     const sentence = translateStory(lesson.run.id, shownStop(lesson)?.answers?.sentences[kind] ?? '');
-    return { kind, points, words: markCaption(fillPlaceholders(sentence, answer), points) };
+    return { kind, points, words: markUpCaption(fillPlaceholders(sentence, answer), points) };
   });
 }

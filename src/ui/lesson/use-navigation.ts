@@ -2,8 +2,14 @@ import { useEffect, useEffectEvent } from 'react';
 import { asDisplayLine } from '../base/server-name.ts';
 import { playButtonLabel } from '../state/command-labels.ts';
 import { usePage } from '../state/context.ts';
-import { goToStop } from '../state/lesson-moves.ts';
-import { questionStopIndex, changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
+import { goToLessonStop } from '../state/lesson-moves.ts';
+import {
+  questionStopIndex,
+  changeLesson,
+  exitLessonToFullView,
+  stopsOf,
+  type Lesson,
+} from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
@@ -33,23 +39,23 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: AdjacentL
     if (isOpen && isChanging(lesson, store.getState().opening !== null)) return;
     if (!isOpen) onward?.open();
     // A second press of Continue, while the lesson still plays to its next pause, jumps there.
-    else if (move !== null) void goToStop(controller, move.to);
+    else if (move !== null) void goToLessonStop(controller, move.to);
     else if (index === questionStopIndex(lesson) && !lesson.isAsking) changeLesson(store, { isAsking: true });
-    else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
+    else if (index + 1 < stopsOf(lesson).length) void goToLessonStop(controller, index + 1, 'play');
     else if (endsPath) {
-      showEverything(store);
+      exitLessonToFullView(store);
       controller.play();
     } else if (lesson.explainsScreen === true) {
       store.setState({ lesson: null });
       controller.play();
-    } else if (onward === undefined) void goToStop(controller, 0);
+    } else if (onward === undefined) void goToLessonStop(controller, 0);
     else leave(Infinity, onward.open);
   };
   const back = () => {
     const lesson = store.getState().lesson ?? shown;
     if (isChanging(lesson, store.getState().opening !== null)) return;
     const to = lesson.isOpen && !lesson.isAsking ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
-    if (to >= 0) void goToStop(controller, to);
+    if (to >= 0) void goToLessonStop(controller, to);
     else if (openPrevious !== undefined) leave(-Infinity, openPrevious);
   };
   useKeys(shown, go, back);

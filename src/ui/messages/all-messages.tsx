@@ -4,10 +4,10 @@ import { US_PER_MS } from '../../model/time.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import type { Size } from '../base/geometry.ts';
 import { storesById } from '../base/lookup.ts';
-import { messageOf, processOf } from '../base/refs.ts';
-import { tickMs } from '../strings/format.ts';
+import { messageOfRef, processOfRef } from '../base/refs.ts';
+import { formatAxisTickMs } from '../strings/format.ts';
 import { entityRefOfEvent } from '../widgets/listeners.ts';
-import { causalityOf } from './causality.ts';
+import { causalRelationsOfItem } from './causality.ts';
 import { layoutSpaceTime } from './layout-spacetime.ts';
 import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { MessagesHeader } from './messages-header.tsx';
@@ -15,12 +15,12 @@ import { paintSpaceTime } from './paint-spacetime.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import type { Paint } from '../widgets/canvas-layer.tsx';
+import type { CanvasPaintFunction } from '../widgets/canvas-layer.tsx';
 import { CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
-import { filterOf } from './message-filter.ts';
+import { currentMessageFilter } from './message-filter.ts';
 import { CausalChainRow } from './spacetime-chain.tsx';
 import { HoverCard, LaneName } from './spacetime-labels.tsx';
-import type { Hover } from './spacetime-labels.tsx';
+import type { HoverTooltip } from './spacetime-labels.tsx';
 import { useDiagramInput } from './use-diagram-input.ts';
 
 const depends = (state: UiState) => [state.selection];
@@ -33,7 +33,7 @@ type Drawn = Pick<
 function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
   const { shown: frame, spaceTime } = state;
   if (frame === null || spaceTime === null || w < 200) return null;
-  const filter = filterOf(state);
+  const filter = currentMessageFilter(state);
   const replicas = frame.peers
     .filter(({ region }) => region === filter.region)
     .flatMap(({ store, role, term }) => {
@@ -84,10 +84,10 @@ interface Props {
 }
 
 /** A space-time diagram of all messages, with a line for each process. For a selected message it shows the causes and the effects. */
-export function AllMessages({ note, isBehind, children }: Props) {
+export function AllMessagesDiagram({ note, isBehind, children }: Props) {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
-  const [hover, setHover] = useState<Hover | null>(null);
+  const [hover, setHover] = useState<HoverTooltip | null>(null);
   useDiagramQueries();
   const [momentOf] = useState(momentKeeper);
   const state = useUi((all) => ({
@@ -100,9 +100,9 @@ export function AllMessages({ note, isBehind, children }: Props) {
     familiesOff: all.familiesOff,
   }));
   const { spaceTime: piece, shown: frame, selection } = state;
-  const chosen = messageOf(selection);
+  const chosen = messageOfRef(selection);
   const causality = useMemo(
-    () => (piece === null || chosen === null ? null : causalityOf(piece, chosen)),
+    () => (piece === null || chosen === null ? null : causalRelationsOfItem(piece, chosen)),
     [piece, chosen],
   );
   const layout = useMemo(() => layoutOf(state, size), [state, size]);
@@ -111,10 +111,10 @@ export function AllMessages({ note, isBehind, children }: Props) {
     [size, layout?.height],
   );
   const hovered = hover?.seq ?? null;
-  const paint = useCallback<Paint>(
+  const paint = useCallback<CanvasPaintFunction>(
     (ctx, all, colours) => {
       if (layout === null) return;
-      const selectedProcess = all.isFocused ? null : processOf(all.selection, all.shown);
+      const selectedProcess = all.isFocused ? null : processOfRef(all.selection, all.shown);
       paintSpaceTime(
         ctx,
         layout,
@@ -160,7 +160,7 @@ export function AllMessages({ note, isBehind, children }: Props) {
                 members={lane.members}
                 y={lane.y}
                 isUp={lane.row.health === 'up'}
-                isSelected={processOf(selection ?? '', frame) === lane.row.id}
+                isSelected={processOfRef(selection ?? '', frame) === lane.row.id}
               />
             ))}
             {piece === null && (
@@ -170,7 +170,7 @@ export function AllMessages({ note, isBehind, children }: Props) {
             )}
             {piece !== null && layout?.arrows.length === 0 && (
               <p className="chart-voice pointer-events-none absolute top-[20px] left-[120px] bg-panel px-1 text-[15px] text-ink-3">
-                {say.spacetime.none(tickMs((piece.to - piece.from) / US_PER_MS))}
+                {say.spacetime.none(formatAxisTickMs((piece.to - piece.from) / US_PER_MS))}
               </p>
             )}
             {hover !== null && <HoverCard hover={hover} canvas={canvas} />}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SpaceTime, SpaceTimeItem, SpaceTimeMessage } from '../../model/spacetime.ts';
-import { causalityOf } from './causality.ts';
+import { causalRelationsOfItem } from './causality.ts';
 
 const message = (seq: number, cause: number, from: string, to: string, at: number): SpaceTimeMessage => ({
   seq,
@@ -57,23 +57,23 @@ const STORY = diagram([
 
 describe('causalityOf', () => {
   it('follows causes to the root and effects to the end', () => {
-    const { causes, effects } = causalityOf(STORY, 2) ?? { causes: [], effects: new Set() };
+    const { causes, effects } = causalRelationsOfItem(STORY, 2) ?? { causes: [], effects: new Set() };
     expect(causes).toEqual([1, 2]);
     expect([...effects]).toEqual([4]);
   });
 
   it('counts what a process did earlier as past, through its messages too, and leaves the rest concurrent', () => {
-    const last = causalityOf(STORY, 4);
+    const last = causalRelationsOfItem(STORY, 4);
     expect([...(last?.past ?? [])].sort((a, b) => a - b)).toEqual([1, 2, 3]);
     expect([...(last?.future ?? [])]).toEqual([]);
-    const own = causalityOf(STORY, 3);
+    const own = causalRelationsOfItem(STORY, 3);
     expect([...(own?.past ?? [])]).toEqual([]);
     expect([...(own?.future ?? [])]).toEqual([4]);
-    expect([...(causalityOf(STORY, 1)?.future ?? [])]).toEqual([2, 4, 5]);
+    expect([...(causalRelationsOfItem(STORY, 1)?.future ?? [])]).toEqual([2, 4, 5]);
   });
 
   it('knows the causes of a message that has not arrived', () => {
-    const pending = causalityOf(diagram(STORY.items, [message(9, 4, 'c', 'a', 120)]), 9);
+    const pending = causalRelationsOfItem(diagram(STORY.items, [message(9, 4, 'c', 'a', 120)]), 9);
     expect(pending?.causes).toEqual([1, 2, 4, 9]);
     expect(pending?.effects.size).toBe(0);
     expect([...(pending?.past ?? [])].sort((a, b) => a - b)).toEqual([1, 2, 3, 4]);
@@ -86,11 +86,11 @@ describe('causalityOf', () => {
       { ...lost, message: { ...message(2, 1, 'a', 'b', 10), dropped: true } },
       timer(3, 'b', 20),
     ]);
-    expect([...(causalityOf(died, 1)?.future ?? [])]).toEqual([]);
-    expect([...(causalityOf(died, 3)?.past ?? [])]).toEqual([2]);
+    expect([...(causalRelationsOfItem(died, 1)?.future ?? [])]).toEqual([]);
+    expect([...(causalRelationsOfItem(died, 3)?.past ?? [])]).toEqual([2]);
   });
 
   it('has no answer for what the diagram does not hold', () => {
-    expect(causalityOf(STORY, 77)).toBeNull();
+    expect(causalRelationsOfItem(STORY, 77)).toBeNull();
   });
 });

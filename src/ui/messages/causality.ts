@@ -8,7 +8,7 @@ import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
  *
  * Everything else is concurrent with the chosen item.
  */
-export interface Causality {
+export interface CausalRelations {
   /** The chain of causes, from its root to the chosen item. It includes only items that are in the diagram. */
   readonly causes: readonly number[];
   readonly effects: ReadonlySet<number>;
@@ -20,7 +20,7 @@ export interface Causality {
  * Returns the causal relations of item `chosen`, or null if it is not in the diagram. Items are named by sequence number; a message has
  * that of its delivery.
  */
-export function causalityOf(diagram: SpaceTime, chosen: number): Causality | null {
+export function causalRelationsOfItem(diagram: SpaceTime, chosen: number): CausalRelations | null {
   const { items } = diagram;
   const place = new Map<number, number>();
   items.forEach((item, index) => place.set(item.seq, index));
@@ -39,7 +39,7 @@ function pendingCausality(
   { items, pending }: SpaceTime,
   chosen: number,
   place: ReadonlyMap<number, number>,
-): Causality | null {
+): CausalRelations | null {
   const message = pending.find(({ seq }) => seq === chosen);
   if (message === undefined) return null;
   const sender = place.get(message.cause);

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { usePage, useUi } from '../state/context.ts';
-import type { FlightFamily } from '../../model/frame.ts';
+import type { MessageFamily } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { CardAnchorProps } from '../widgets/card-button.tsx';
@@ -8,7 +8,7 @@ import { FloatingCard } from '../widgets/floating-card.tsx';
 import { coloursFor } from '../widgets/canvas-layer.tsx';
 
 /** The families of messages, in the order in which the page always lists them. */
-const FAMILIES: readonly FlightFamily[] = [
+const FAMILIES: readonly MessageFamily[] = [
   'client',
   'raft',
   'cdc',
@@ -28,14 +28,14 @@ const COLOURS = {
   sink: 's2',
   etcd: 'ink3',
   capture: 's6',
-} as const satisfies Record<FlightFamily, keyof Palette>;
+} as const satisfies Record<MessageFamily, keyof Palette>;
 
-export function familyColour(family: FlightFamily, colours: Palette): string {
+export function familyColour(family: MessageFamily, colours: Palette): string {
   return colours[COLOURS[family]];
 }
 
 /** A dot in the colour of a family of messages; hollow if the family is hidden. */
-const FamilyDot = memo(function FamilyDot({ family, on }: { family: FlightFamily; on: boolean }) {
+const FamilyDot = memo(function FamilyDot({ family, on }: { family: MessageFamily; on: boolean }) {
   const colour = familyColour(family, coloursFor(useUi((state) => state.theme)));
   return (
     <span
@@ -51,7 +51,7 @@ export function MessageFamiliesCard(place: CardAnchorProps) {
   const { store, controller } = usePage();
   const showsPd = useUi((state) => state.diagram.showsPd);
   const { off, flights } = useUi((state) => ({ off: state.familiesOff, flights: state.shown?.flights }));
-  const toggle = (family: FlightFamily) =>
+  const toggle = (family: MessageFamily) =>
     store.setState({
       familiesOff: off.includes(family) ? off.filter((other) => other !== family) : [...off, family],
     });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { messagesEn } from '../strings/en/messages.ts';
 import { messagesZh } from '../strings/zh/messages.ts';
-import { cardLines, labelOf, timerName } from './labels.ts';
+import { cardLines, messageContentLabel, timerName } from './labels.ts';
 
 test.each([
   ['MsgApp', ['prepare-merge', 'txn'], 'append: prepare merge, transaction'],
@@ -9,7 +9,7 @@ test.each([
   ['error', ['EpochNotMatch'], 'EpochNotMatch'],
   ['pd.get-members-response', [], 'get members reply'],
 ])('%s %j is labelled in plain words', (what, of, label) => {
-  expect(labelOf({ what, of })).toBe(label);
+  expect(messageContentLabel({ what, of })).toBe(label);
 });
 
 test('a timer without a name of its own is called by its kind', () => {

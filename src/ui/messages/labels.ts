@@ -2,7 +2,7 @@ import type { MessageContent } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import type { SimTime } from '../../model/time.ts';
-import { formatDuration, formatMoment } from '../../model/time.ts';
+import { formatDuration, formatTimeToMs } from '../../model/time.ts';
 import { messagesEn } from '../strings/en/messages.ts';
 import { lazyStrings, say } from '../strings/index.ts';
 
@@ -17,7 +17,7 @@ function plain(kind: string): string {
 }
 
 /** Returns a plain-language label for a message's content. The flow and the diagram of all messages use the same labels. */
-export function labelOf({ what, of }: Pick<MessageContent, 'what' | 'of'>): string {
+export function messageContentLabel({ what, of }: Pick<MessageContent, 'what' | 'of'>): string {
   const { labels, subjects, comma } = messageStrings();
   const about = of.map((each) => subjects[each] ?? plain(withDisplayNames(each))).join(comma);
   return labels[what]?.replace('{}', () => about) ?? plain(what);
@@ -49,6 +49,6 @@ export function cardLines({ content, from, to, at, dueAt, fate }: Sent): string[
     [content.name, ...facts(false)].join(' · '),
     ...facts(true),
     withDisplayNames(`${from} → ${to}`),
-    `${formatMoment(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[fate]}`,
+    `${formatTimeToMs(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[fate]}`,
   ];
 }

@@ -1,5 +1,5 @@
 import type { RaftRole } from '../../model/events/raft.ts';
-import { serverKind } from '../../model/servers.ts';
+import { serverTraitsOf } from '../../model/servers.ts';
 import type { PeerRow, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SpaceTime, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
@@ -7,7 +7,7 @@ import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import type { MessageFilter } from './message-filter.ts';
-import { isPdOrEtcd, messagesIn } from './message-filter.ts';
+import { isPdOrEtcd, filteredMessages } from './message-filter.ts';
 
 export interface ProcessLane {
   readonly row: ProcessRow;
@@ -16,7 +16,7 @@ export interface ProcessLane {
   readonly y: number;
 }
 
-export interface Arrow {
+export interface SpaceTimeArrow {
   readonly message: SpaceTimeMessage;
   readonly from: Point;
   readonly to: Point;
@@ -40,7 +40,7 @@ export interface LaneBar {
 
 export interface SpaceTimeLayout {
   readonly lanes: readonly ProcessLane[];
-  readonly arrows: readonly Arrow[];
+  readonly arrows: readonly SpaceTimeArrow[];
   readonly notes: readonly EventMark[];
   /** The roles and disk waits of one Region's replicas. Empty unless the diagram is filtered to a Region. */
   readonly bars: readonly LaneBar[];
@@ -54,7 +54,7 @@ export interface SpaceTimeLayout {
   x(at: SimTime): number;
 }
 
-export const LABEL_W = 104;
+export const LANE_LABEL_WIDTH = 104;
 export const BAR_H = 16;
 const TOP = 22;
 const LANE_MIN = 24;
@@ -92,14 +92,16 @@ export interface SpaceTimeInput {
  * within a kind is kept.
  */
 export function laneOrder(processes: readonly ProcessRow[]): ProcessRow[] {
-  const key = (row: ProcessRow) => (row.cluster === 'recovery' ? 10 : 0) + serverKind(row.kind).rank;
+  const key = (row: ProcessRow) => (row.cluster === 'recovery' ? 10 : 0) + serverTraitsOf(row.kind).rank;
   return [...processes].sort((a, b) => key(a) - key(b));
 }
 
 export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const { diagram, filter, replicas, width } = input;
   const known = new Set(input.processes.map(({ id }) => id));
-  const messages = messagesIn(diagram, filter).filter(({ from, to }) => known.has(from) && known.has(to));
+  const messages = filteredMessages(diagram, filter).filter(
+    ({ from, to }) => known.has(from) && known.has(to),
+  );
   const isNarrowed = filter.region !== null || filter.process !== null;
   const involved = new Set([
     filter.process,
@@ -128,12 +130,12 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const isAbout = ({ event }: SpaceTimeNote) =>
     filter.region === null || ('region' in event && event.region === filter.region);
   const notes = diagram.notes.filter((note) => yOf.has(note.process) && isAbout(note));
-  const scale = scaleOf(diagram, LABEL_W, Math.max(LABEL_W + 40, width - RIGHT));
+  const scale = scaleOf(diagram, LANE_LABEL_WIDTH, Math.max(LANE_LABEL_WIDTH + 40, width - RIGHT));
   const bars = stretchesOf(input, messages, notes).flatMap(({ process, from, to, role }) => {
     const y = yOf.get(process);
     return y === undefined || to <= from
       ? []
-      : [{ role, y, left: Math.max(LABEL_W, scale.x(from)), right: scale.x(to) }];
+      : [{ role, y, left: Math.max(LANE_LABEL_WIDTH, scale.x(from)), right: scale.x(to) }];
   });
   // An arrow ends at the edge of a role's bar, so that it does not cross the bar's label.
   const endOf = (process: ProcessId, at: SimTime, other: ProcessId): Point => {
@@ -161,8 +163,8 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
         major: isMajorEvent(note.event.kind),
       })),
     ticks: scale.ticks,
-    left: LABEL_W,
-    right: Math.max(LABEL_W + 40, width - RIGHT),
+    left: LANE_LABEL_WIDTH,
+    right: Math.max(LANE_LABEL_WIDTH + 40, width - RIGHT),
     top: TOP,
     height: Math.max(input.height, TOP + pitch * rows.length + 2),
     to: diagram.to,
@@ -228,8 +230,8 @@ const STEPS: readonly number[] = [
 ];
 
 /** Returns the arrow that passes closest to `point`, or null if none is within a few pixels. */
-export function arrowAt(layout: SpaceTimeLayout, point: Point): Arrow | null {
-  let best: Arrow | null = null;
+export function arrowAt(layout: SpaceTimeLayout, point: Point): SpaceTimeArrow | null {
+  let best: SpaceTimeArrow | null = null;
   let least = 6;
   for (const arrow of layout.arrows) {
     const distance = distanceTo(arrow, point);
@@ -254,7 +256,7 @@ export function eventMarkAt(layout: SpaceTimeLayout, point: Point): EventMark | 
   return best;
 }
 
-function distanceTo({ from, to }: Arrow, point: Point): number {
+function distanceTo({ from, to }: SpaceTimeArrow, point: Point): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = dx * dx + dy * dy;

@@ -1,19 +1,19 @@
-import type { FlightFamily } from '../../model/frame.ts';
+import type { MessageFamily } from '../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
-import { processOf, regionOf } from '../base/refs.ts';
+import { processOfRef, regionOfRef } from '../base/refs.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { activeFilterRef } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import { labelOf } from './labels.ts';
+import { messageContentLabel } from './labels.ts';
 
 /** The filter that decides which messages the space-time diagram shows. */
 export interface MessageFilter {
   readonly region: RegionId | null;
   readonly process: ProcessId | null;
   readonly hidden: readonly ProcessId[];
-  readonly familiesOff: readonly FlightFamily[];
+  readonly familiesOff: readonly MessageFamily[];
   /** True to include the messages between PD's members, which are mostly PD's own Raft traffic. */
   readonly showsPd: boolean;
 }
@@ -23,13 +23,13 @@ export function isPdOrEtcd(process: ProcessId): boolean {
   return /^(r-)?(pd|etcd)-/.test(process);
 }
 
-export function filterOf(
+export function currentMessageFilter(
   state: Pick<UiState, 'focus' | 'isFocused' | 'shown' | 'diagram' | 'familiesOff'>,
 ): MessageFilter {
   const ref = activeFilterRef(state);
-  const process = processOf(ref, state.shown);
+  const process = processOfRef(ref, state.shown);
   return {
-    region: regionOf(ref),
+    region: regionOfRef(ref),
     process,
     hidden: state.diagram.hidden,
     familiesOff: state.familiesOff,
@@ -38,7 +38,7 @@ export function filterOf(
   };
 }
 
-export function messagesIn(
+export function filteredMessages(
   piece: SpaceTime,
   { region, process, hidden, familiesOff, showsPd }: MessageFilter,
 ): SpaceTimeMessage[] {
@@ -61,17 +61,17 @@ const REACHES_US = [10_000, 100_000, 1_000_000, 5_000_000, 20_000_000];
 const SEARCH_MS = 2_000;
 
 /** Seeks to the arrival of the next (`by` 1) or previous (`by` -1) message that passes the diagram's filter. */
-export async function stepMessage(controller: Controller, by: 1 | -1): Promise<void> {
+export async function seekToAdjacentMessage(controller: Controller, by: 1 | -1): Promise<void> {
   const isFound = await controller.seekFound(async (engine) => {
     const state = controller.store.getState();
-    const filter = filterOf(state);
+    const filter = currentMessageFilter(state);
     const now = Math.floor(state.cursor);
     for (const reach of REACHES_US) {
       const [from, to] =
         by === 1 ? [now, Math.min(state.untilUs, now + reach)] : [Math.max(0, now - reach), now];
       if (to > state.newest) await engine.seek(to, SEARCH_MS);
       const piece = await engine.spaceTime(from, to, filter.region ?? 0);
-      const arrivals = messagesIn(piece, filter)
+      const arrivals = filteredMessages(piece, filter)
         .map(({ dueAt }) => dueAt)
         .filter((at) => (at - now) * by > 0 && at <= piece.to);
       if (arrivals.length > 0) return arrivals.reduce((a, b) => (by * (b - a) < 0 ? b : a));
@@ -82,5 +82,5 @@ export async function stepMessage(controller: Controller, by: 1 | -1): Promise<v
 }
 
 export function messageName({ content, label }: SpaceTimeMessage): string {
-  return labelOf(content ?? { what: label, of: [] });
+  return messageContentLabel(content ?? { what: label, of: [] });
 }

@@ -3,29 +3,30 @@ import { type ReactNode, useState } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { SPANS_US } from '../state/diagram.ts';
-import { tickMs } from '../strings/format.ts';
+import { DIAGRAM_TIME_SPANS_US } from '../state/diagram.ts';
+import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { RangeChip } from '../widgets/range-chip.tsx';
 import { MessageFamiliesCard } from './families.tsx';
-import { stepMessage } from './message-filter.ts';
+import { seekToAdjacentMessage } from './message-filter.ts';
 
 /** The toolbar of the message diagram: filters, buttons that step between messages, and the time span. A `note` replaces the default hint. */
 export function MessagesHeader({ note, children }: { note: string | null; children?: ReactNode }) {
   const { controller } = usePage();
   const range = useUi((state) => state.range);
   const diagram = useUi(({ diagram: { spanUs, hidden }, spaceTime }) => ({
-    spanUs: spanUs ?? SPANS_US.find((us) => us >= (spaceTime?.to ?? 0) - (spaceTime?.from ?? 0)) ?? 0,
+    spanUs:
+      spanUs ?? DIAGRAM_TIME_SPANS_US.find((us) => us >= (spaceTime?.to ?? 0) - (spaceTime?.from ?? 0)) ?? 0,
     hidden,
     isCut: spaceTime?.cut === true,
   }));
   const [isChoosing, setChoosing] = useState(false);
   const words = say.spacetime;
-  const spanAt = SPANS_US.indexOf(diagram.spanUs);
+  const spanAt = DIAGRAM_TIME_SPANS_US.indexOf(diagram.spanUs);
   const zoom = (by: 1 | -1) => {
-    const spanUs = SPANS_US[spanAt + by];
+    const spanUs = DIAGRAM_TIME_SPANS_US[spanAt + by];
     return (
       <button
         type="button"
@@ -48,12 +49,16 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
           className="btn min-h-[25px] px-1"
           aria-label={words.earlier}
           title={words.earlier}
-          onClick={() => void stepMessage(controller, -1)}
+          onClick={() => void seekToAdjacentMessage(controller, -1)}
         >
           <ChevronLeft size={14} />
         </button>
         <span>
-          <button type="button" className="btn min-h-[25px]" onClick={() => void stepMessage(controller, 1)}>
+          <button
+            type="button"
+            className="btn min-h-[25px]"
+            onClick={() => void seekToAdjacentMessage(controller, 1)}
+          >
             {words.later}
           </button>
         </span>
@@ -84,8 +89,8 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
       {range === null ? (
         <span className="flex items-center rounded-[7px] border border-line text-xs">
           {zoom(-1)}
-          <output aria-label={words.span(tickMs(diagram.spanUs / US_PER_MS))}>
-            {tickMs(diagram.spanUs / US_PER_MS)}
+          <output aria-label={words.span(formatAxisTickMs(diagram.spanUs / US_PER_MS))}>
+            {formatAxisTickMs(diagram.spanUs / US_PER_MS)}
           </output>
           {zoom(1)}
         </span>

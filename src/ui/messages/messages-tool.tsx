@@ -1,24 +1,24 @@
-import { messageOf } from '../base/refs.ts';
+import { messageOfRef } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
-import { AllMessages } from './all-messages.tsx';
+import { AllMessagesDiagram } from './all-messages.tsx';
 import { FlowView } from './flow/flow-view.tsx';
-import { useFlow } from './flow/use-flow.ts';
+import { useLastActionFlow } from './flow/use-flow.ts';
 import { messageStrings } from './labels.ts';
 
 /** The dock's Messages tool: a sequence diagram of the last action's messages, or a diagram of all messages around the playhead. */
 export function MessagesTool() {
   const { store, controller } = usePage();
-  const state = useFlow();
+  const state = useLastActionFlow();
   // A selected message appears only in the diagram of all messages. `spacetime` is that diagram's published name for embeds.
   const showsAll = useUi(
     ({ showsAllMessages, selection, embed }) =>
-      showsAllMessages || messageOf(selection) !== null || embed === 'spacetime',
+      showsAllMessages || messageOfRef(selection) !== null || embed === 'spacetime',
   );
   const hasChoice = useUi(({ embed }) => embed !== 'spacetime');
   const choose = (id: 'flow' | 'all') => {
-    if (messageOf(store.getState().selection) !== null) controller.select(null);
+    if (messageOfRef(store.getState().selection) !== null) controller.select(null);
     store.setState({ showsAllMessages: id === 'all' });
     controller.refresh();
   };
@@ -30,7 +30,7 @@ export function MessagesTool() {
     );
   if (state.is !== 'drawn' || !hasChoice)
     return (
-      <AllMessages
+      <AllMessagesDiagram
         isBehind={state.isBehind}
         note={state.is === 'too-little' ? messageStrings().flow.none : null}
       />
@@ -48,9 +48,9 @@ export function MessagesTool() {
     />
   );
   return showsAll ? (
-    <AllMessages isBehind={false} note={null}>
+    <AllMessagesDiagram isBehind={false} note={null}>
       {choice}
-    </AllMessages>
+    </AllMessagesDiagram>
   ) : (
     <FlowView {...state}>{choice}</FlowView>
   );

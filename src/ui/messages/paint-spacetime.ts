@@ -3,18 +3,18 @@ import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { regionOf } from '../base/refs.ts';
+import { regionOfRef } from '../base/refs.ts';
 import { cssFont, textWidth } from '../base/text-width.ts';
 import type { Font } from '../base/text-width.ts';
 import { messageKindOf } from '../state/exchanges.ts';
 import type { Palette } from '../theme/palette.ts';
-import type { Causality } from './causality.ts';
-import type { Brush } from '../base/canvas.ts';
+import type { CausalRelations } from './causality.ts';
+import type { CanvasContext } from '../base/canvas.ts';
 import { roundRect, strokeRound } from '../base/canvas.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { overlaps, rect } from '../base/geometry.ts';
 import { familyColour } from './families.tsx';
-import type { Arrow, LaneBar, EventMark, SpaceTimeLayout } from './layout-spacetime.ts';
+import type { SpaceTimeArrow, LaneBar, EventMark, SpaceTimeLayout } from './layout-spacetime.ts';
 import { say, eventLogText } from '../strings/index.ts';
 import { BAR_H } from './layout-spacetime.ts';
 import { messageName } from './message-filter.ts';
@@ -30,7 +30,7 @@ export interface SpaceTimeOptions {
   readonly cursor: SimTime;
   readonly selection: EntityRef | null;
   readonly selectedProcess: string | null;
-  readonly causality: Causality | null;
+  readonly causality: CausalRelations | null;
   readonly hovered: number | null;
 }
 
@@ -40,7 +40,7 @@ const CROWD = 160;
 const SPARSE_MAX = 12;
 
 export function paintSpaceTime(
-  ctx: Brush,
+  ctx: CanvasContext,
   layout: SpaceTimeLayout,
   options: SpaceTimeOptions,
   colours: Palette,
@@ -95,7 +95,7 @@ function colourOf({ family, label }: SpaceTimeMessage, colours: Palette): string
 
 /** Draws text at the first of `places` that overlaps nothing in `taken`. Draws nothing if no place is free. */
 function writeWhereFree(
-  ctx: Brush,
+  ctx: CanvasContext,
   words: string,
   font: Font,
   places: (w: number) => readonly Point[],
@@ -120,7 +120,7 @@ function writeWhereFree(
 }
 
 /** Returns small boxes along an arrow, which keep labels from overlapping it. */
-function tracksOf({ from, to }: Arrow): Rect[] {
+function tracksOf({ from, to }: SpaceTimeArrow): Rect[] {
   const count = Math.ceil(Math.abs(to.y - from.y) / 10);
   return Array.from({ length: count }, (_, i) => (i + 0.5) / count).map((share) =>
     rect(from.x + (to.x - from.x) * share - 1, from.y + (to.y - from.y) * share - 1, 2, 2),
@@ -132,7 +132,7 @@ function boxOf({ role, left, right, y }: LaneBar): Rect {
   return rect(left, y - h / 2, Math.max(2, right - left), h);
 }
 
-function paintBar(ctx: Brush, bar: LaneBar, colours: Palette, taken: Rect[]): void {
+function paintBar(ctx: CanvasContext, bar: LaneBar, colours: Palette, taken: Rect[]): void {
   const { role, left, y } = bar;
   const box = boxOf(bar);
   const { w } = box;
@@ -167,9 +167,9 @@ function paintBar(ctx: Brush, bar: LaneBar, colours: Palette, taken: Rect[]): vo
 }
 
 function nameArrow(
-  ctx: Brush,
+  ctx: CanvasContext,
   layout: SpaceTimeLayout,
-  { message, from, to }: Arrow,
+  { message, from, to }: SpaceTimeArrow,
   colour: string,
   taken: Rect[],
   ground: string,
@@ -191,7 +191,7 @@ interface Weight {
   readonly strong: boolean;
 }
 
-function weightOf({ message }: Arrow, options: SpaceTimeOptions, crowd: number): Weight {
+function weightOf({ message }: SpaceTimeArrow, options: SpaceTimeOptions, crowd: number): Weight {
   const { causality, hovered } = options;
   if (message.seq === hovered) return { alpha: 1, width: 2.2, accent: false, strong: true };
   if (causality !== null) {
@@ -201,7 +201,7 @@ function weightOf({ message }: Arrow, options: SpaceTimeOptions, crowd: number):
       return { alpha: 0.55, width: 1, accent: false, strong: false };
     return { alpha: 0.12, width: 1, accent: false, strong: false };
   }
-  const region = regionOf(options.selection);
+  const region = regionOfRef(options.selection);
   if (region !== null && message.region === region)
     return { alpha: 1, width: 1.8, accent: true, strong: true };
   if (region !== null) return { alpha: 0.18, width: 1, accent: false, strong: false };
@@ -220,7 +220,7 @@ function weightOf({ message }: Arrow, options: SpaceTimeOptions, crowd: number):
   };
 }
 
-function paintArrow(ctx: Brush, arrow: Arrow, weight: Weight, colours: Palette): void {
+function paintArrow(ctx: CanvasContext, arrow: SpaceTimeArrow, weight: Weight, colours: Palette): void {
   const { message, from } = arrow;
   const colour = weight.accent ? colours.accent : colourOf(message, colours);
   const { to } = arrow;
@@ -241,7 +241,7 @@ function paintArrow(ctx: Brush, arrow: Arrow, weight: Weight, colours: Palette):
 }
 
 /** Draws an arrowhead: filled for a request, open for a reply. */
-function paintHead(ctx: Brush, { from, to }: Arrow, width: number, filled: boolean): void {
+function paintHead(ctx: CanvasContext, { from, to }: SpaceTimeArrow, width: number, filled: boolean): void {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length < 7) return;
   const size = 4.5 + width;
@@ -255,7 +255,7 @@ function paintHead(ctx: Brush, { from, to }: Arrow, width: number, filled: boole
   else ctx.stroke();
 }
 
-function paintCross(ctx: Brush, x: number, y: number): void {
+function paintCross(ctx: CanvasContext, x: number, y: number): void {
   ctx.lineWidth = 1.6;
   ctx.beginPath();
   ctx.moveTo(x - 3.5, y - 3.5);
@@ -265,7 +265,7 @@ function paintCross(ctx: Brush, x: number, y: number): void {
   ctx.stroke();
 }
 
-function paintAxis(ctx: Brush, layout: SpaceTimeLayout, colours: Palette): void {
+function paintAxis(ctx: CanvasContext, layout: SpaceTimeLayout, colours: Palette): void {
   ctx.font = cssFont(FONTS.axis);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
@@ -296,7 +296,7 @@ function digitsOf({ ticks }: SpaceTimeLayout): number {
 }
 
 function paintLanes(
-  ctx: Brush,
+  ctx: CanvasContext,
   layout: SpaceTimeLayout,
   options: SpaceTimeOptions,
   colours: Palette,
@@ -323,7 +323,7 @@ function paintLanes(
 }
 
 function paintNotes(
-  ctx: Brush,
+  ctx: CanvasContext,
   layout: SpaceTimeLayout,
   options: SpaceTimeOptions,
   colours: Palette,
@@ -346,7 +346,7 @@ function paintNotes(
 }
 
 function paintNote(
-  ctx: Brush,
+  ctx: CanvasContext,
   { note, at, major }: EventMark,
   options: SpaceTimeOptions,
   colours: Palette,
@@ -370,7 +370,7 @@ function paintNote(
   ctx.globalAlpha = 1;
 }
 
-function paintCursor(ctx: Brush, layout: SpaceTimeLayout, cursor: SimTime, colours: Palette): void {
+function paintCursor(ctx: CanvasContext, layout: SpaceTimeLayout, cursor: SimTime, colours: Palette): void {
   const x = layout.x(cursor);
   if (x < layout.left - 1 || x > layout.right + 12) return;
   ctx.strokeStyle = colours.ink;

@@ -1,7 +1,7 @@
 import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
 import { say } from '../strings/index.ts';
-import type { Causality } from './causality.ts';
+import type { CausalRelations } from './causality.ts';
 import { messageName } from './message-filter.ts';
 
 /** The chain of causes from the root to the selected message. Each message in the chain is a button that goes to that message. */
@@ -11,7 +11,7 @@ export function CausalChainRow({
   choose,
 }: {
   piece: SpaceTime;
-  causality: Causality;
+  causality: CausalRelations;
   choose: (seq: number) => void;
 }) {
   const items = new Map(piece.items.map((item) => [item.seq, item]));

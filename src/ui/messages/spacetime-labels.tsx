@@ -8,14 +8,14 @@ import { useRealIds } from '../widgets/use-ids.ts';
 import { usePage } from '../state/context.ts';
 
 /** The tooltip for the message or event under the pointer. */
-export interface Hover {
+export interface HoverTooltip {
   readonly point: Point;
   readonly title: string;
   readonly lines: readonly string[];
   readonly seq: number;
 }
 
-export function HoverCard({ hover, canvas }: { hover: Hover; canvas: { w: number; h: number } }) {
+export function HoverCard({ hover, canvas }: { hover: HoverTooltip; canvas: { w: number; h: number } }) {
   return (
     <div
       aria-hidden="true"

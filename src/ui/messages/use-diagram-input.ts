@@ -2,11 +2,11 @@ import type { RefObject } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTime } from '../../model/spacetime.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { bytes } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
-import type { Causality } from './causality.ts';
+import type { CausalRelations } from './causality.ts';
 import type { Point } from '../base/geometry.ts';
 import { arrowAt, eventMarkAt } from './layout-spacetime.ts';
 import type { SpaceTimeLayout } from './layout-spacetime.ts';
@@ -16,21 +16,21 @@ import { useListeners } from '../widgets/listeners.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { cardLines } from './labels.ts';
 import { messageName } from './message-filter.ts';
-import type { Hover } from './spacetime-labels.tsx';
+import type { HoverTooltip } from './spacetime-labels.tsx';
 
 interface Shown {
   readonly layout: SpaceTimeLayout | null;
   readonly piece: SpaceTime | null;
   /** The sequence number of the selected message; null if none is selected. */
   readonly chosen: number | null;
-  readonly causality: Causality | null;
+  readonly causality: CausalRelations | null;
 }
 
 /** Handles pointer and keyboard input on the message diagram. The returned `visit` selects a message and seeks to it. */
 export function useDiagramInput(
   pane: RefObject<HTMLElement | null>,
   { layout, piece, chosen, causality }: Shown,
-  setHover: (hover: Hover | null) => void,
+  setHover: (hover: HoverTooltip | null) => void,
 ): { visit: (seq: number) => void; messageAt: (event: MouseEvent) => EntityRef | null } {
   const { store, controller } = usePage();
   const choose = (seq: number) => controller.select(refTo.message(seq));
@@ -85,13 +85,13 @@ function isDiagram(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.dataset['diagram'] !== undefined;
 }
 
-function under(layout: SpaceTimeLayout, point: Point): Hover | null {
+function under(layout: SpaceTimeLayout, point: Point): HoverTooltip | null {
   const mark = eventMarkAt(layout, point);
   if (mark !== null)
     return {
       point,
       title: withDisplayNames(eventLogText(mark.note.event)),
-      lines: [formatMoment(mark.note.at), serverName(mark.note.process)],
+      lines: [formatTimeToMs(mark.note.at), serverName(mark.note.process)],
       seq: -1,
     };
   const arrow = arrowAt(layout, point);
@@ -115,7 +115,7 @@ function step(
   key: string,
   { arrows }: SpaceTimeLayout,
   chosen: number | null,
-  causality: Causality | null,
+  causality: CausalRelations | null,
   cursor: number,
 ): number | null | undefined {
   const order = arrows.map(({ message }) => message);

@@ -2,8 +2,8 @@ import type { ExperimentState, ExperimentFigures } from '../../model/experiment.
 import type { FigureId } from '../../model/figure-table.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { effectOn } from './effect.ts';
-import { formatFigure } from './format-figure.ts';
+import { effectOnMetric } from './effect.ts';
+import { formatMetric } from './format-figure.ts';
 
 /**
  * When the runs with and without a click are compared, a write more than this many times slower than the other run's slowest counts as a
@@ -11,7 +11,7 @@ import { formatFigure } from './format-figure.ts';
  */
 const STALL_FACTOR = 10;
 
-export interface ClickRow {
+export interface ClickComparisonRow {
   readonly id?: FigureId;
   /** The id of the changefeed or view whose worst lag the row shows. */
   readonly lagOf?: string | null;
@@ -25,18 +25,21 @@ export interface ClickRow {
  * Returns the rows of the table that compares the runs with and without a user's click: up to three metrics, measured from the click to the
  * playhead.
  */
-export function clickRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
+export function clickComparisonRows(
+  experiment: ExperimentState,
+  changefeed: string | null,
+): ClickComparisonRow[] {
   return [...writeRows(experiment), ...lagRows(experiment, changefeed)];
 }
 
-function writeRows(experiment: ExperimentState): ClickRow[] {
+function writeRows(experiment: ExperimentState): ClickComparisonRow[] {
   const words = say.story.table;
   const { with: a, without: b } = experiment.latest;
-  const service = effectOn(experiment, 'withoutService') ?? effectOn(experiment, 'failedWrites');
+  const service = effectOnMetric(experiment, 'withoutService') ?? effectOnMetric(experiment, 'failedWrites');
   const hasWaits = a.waitedWrites + b.waitedWrites > 0;
   const hasFailures = a.failedWrites + b.failedWrites > 0;
-  const row = (name: string, id: FigureId, direction: number): ClickRow => {
-    const cells = [formatFigure(id, a[id]), formatFigure(id, b[id])] as const;
+  const row = (name: string, id: FigureId, direction: number): ClickComparisonRow => {
+    const cells = [formatMetric(id, a[id]), formatMetric(id, b[id])] as const;
     return { id, name, cells, isLit: cells[0] !== cells[1] && ((a[id] ?? 0) - (b[id] ?? 0)) * direction > 0 };
   };
   const direction =
@@ -44,7 +47,7 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   const slowest = row(words.slowest, 'slowestWriteMs', hasWaits ? direction : 0);
   if (hasFailures) return [slowest, row(words.failed, 'failedWrites', direction)];
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
-  const latency = effectOn(experiment, 'latency');
+  const latency = effectOnMetric(experiment, 'latency');
   const retried = row(words.retried, 'retriedWrites', 1);
   // If the click slowed its test write, the mean latency is not shown: that one write would raise it, as if the other writes were slower.
   if (experiment.pair.testWrites.length > 0) return [slowest, retried];
@@ -62,8 +65,8 @@ function stallsAlone(own: ExperimentFigures, other: ExperimentFigures): boolean 
   );
 }
 
-function lagRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
-  const effect = effectOn(experiment, 'lag', changefeed) ?? effectOn(experiment, 'lag');
+function lagRows(experiment: ExperimentState, changefeed: string | null): ClickComparisonRow[] {
+  const effect = effectOnMetric(experiment, 'lag', changefeed) ?? effectOnMetric(experiment, 'lag');
   const worstOf = ({ lags }: ExperimentFigures) =>
     lags.find(({ id }) => id === (effect?.subject ?? changefeed))?.worstUs;
   const [a, b] = [worstOf(experiment.latest.with), worstOf(experiment.latest.without)];

@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rewindTargetOf } from '../base/playable.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { banksOf } from '../subjects/banks.ts';
+import { bankAccountRangesOf } from '../subjects/banks.ts';
 import { unusedTxnName } from './txn-verbs.ts';
 import { disabledVerb, rewindingVerb, type Verb } from './verbs.ts';
 
@@ -38,7 +38,7 @@ export function clientVerb(
   frame: Frame,
   region: RegionRow | undefined,
 ): Verb {
-  const [bank] = banksOf(scenario);
+  const [bank] = bankAccountRangesOf(scenario);
   const id = bank === undefined ? 'write-key' : 'transfer';
   const wayBack = rewindTargetOf(frame);
   if (wayBack !== null) return rewindingVerb(id, wayBack);

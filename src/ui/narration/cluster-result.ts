@@ -6,23 +6,23 @@ import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { lastReadKeyOf } from '../subjects/for-story.ts';
 import { CLIENT_TRACE_KINDS, MERGE_TRACE_KINDS } from '../subjects/trace-kinds.ts';
-import { fetchRecords } from '../subjects/subject.ts';
+import { fetchTraceRecords } from '../subjects/subject.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 
 /** Sentences about the reads, merges and elections in a run, for the result shown at the end of a story about Regions or PD. */
 
-export interface ClusterResult {
+export interface ClusterResultTexts {
   readonly read: string | null;
   readonly merges: string | null;
   readonly elections: string | null;
 }
 
-export async function clusterResult(
+export async function describeClusterResult(
   scenario: ScenarioDoc,
   frame: Frame,
   ask: TraceFetcher,
-): Promise<ClusterResult> {
-  const records = (kinds: readonly TraceKind[]) => fetchRecords(ask, frame.at, kinds, null);
+): Promise<ClusterResultTexts> {
+  const records = (kinds: readonly TraceKind[]) => fetchTraceRecords(ask, frame.at, kinds, null);
   const topic = storyRowOf(scenario.id)?.topic;
   if (topic !== 'regions') {
     const elections = topic === 'timestamps' ? pdWords(await records(['pd.elected'])) : null;

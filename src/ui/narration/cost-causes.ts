@@ -1,28 +1,28 @@
-import { rootsOf } from '../../model/cause.ts';
-import { greatestFirst } from '../../model/disruption.ts';
+import { rootCausesOf } from '../../model/cause.ts';
+import { worstDisruptionsFirst } from '../../model/disruption.ts';
 import type { Disruption } from '../../model/disruption.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { isReaderEffect } from '../../model/outcome.ts';
+import { isReadClientEffect } from '../../model/outcome.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { isWorse } from './effect.ts';
-import type { DecidedExperiment } from './effect.ts';
+import type { MeasuredExperiment } from './effect.ts';
 
 const CAUSES_MAX = 2;
 
 /** Describes the known causes of the waits and the lag that a comparison of the runs with and without a click has found. */
-export function effectCauseTexts({ effects, costs }: DecidedExperiment, frame: Frame): string[] {
+export function effectCauseTexts({ effects, costs }: MeasuredExperiment, frame: Frame): string[] {
   const greatest = effects
     .filter(isWorse)
-    .flatMap((effect) => greatestFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
+    .flatMap((effect) => worstDisruptionsFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
   // The main causes of all metrics are ranked before any secondary cause.
   const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
-  const told = ranked.map((cause) => rootsOf(cause).map((says) => describeCause(says, frame)));
+  const told = ranked.map((cause) => rootCausesOf(cause).map((says) => describeCause(says, frame)));
   return [...new Set(told.flat())].slice(0, Math.max(CAUSES_MAX, told[0]?.length ?? 0));
 }
 
 function isBehind({ of, id, peak }: Disruption, effect: Effect): boolean {
   if (effect.figure === 'lag') return peak !== null && id === effect.subject;
-  if (isReaderEffect(effect)) return of === 'reader' && id === effect.subject;
+  if (isReadClientEffect(effect)) return of === 'reader' && id === effect.subject;
   return of === 'writes' && (effect.figure === 'withoutService' || effect.figure === 'failedWrites');
 }

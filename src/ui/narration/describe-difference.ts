@@ -1,6 +1,6 @@
 import type { Effect } from '../../model/outcome.ts';
-import { usesFirstPairOnly, PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
-import { readerClause } from '../../model/describe-outcome.ts';
+import { needsNoConfirmation, RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
+import { readEffectClause } from '../../model/describe-outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
 /** The most effects that one sentence lists. Effects are sorted most serious first, and a run with ten views has a lag for each. */
@@ -16,8 +16,8 @@ export function describeDifference(
   if (effects.length === 0) return isTooSoon ? words.tooSoon : words.none;
   const worse = effects.filter(({ a, b }) => b > a);
   const better = effects.filter(({ a, b }) => b < a);
-  const isRepeated = !effects.some(usesFirstPairOnly);
-  const pairs = isRepeated && who === 'variant' ? PAIRS_TO_CONFIRM : null;
+  const isRepeated = !effects.some(needsNoConfirmation);
+  const pairs = isRepeated && who === 'variant' ? RUN_PAIRS_TO_CONFIRM : null;
   return worse.length === 0
     ? words.verdict(words.who[who], false, pairs, listOf(better), null)
     : words.verdict(words.who[who], true, pairs, listOf(worse), better.length === 0 ? null : listOf(better));
@@ -45,6 +45,6 @@ function clauseOf({ figure, subject, a, b, isUsual }: Effect): string {
     case 'crossZoneBytes':
       return words[figure](b, a);
     default:
-      return tell(readerClause({ figure, subject, a, b }));
+      return tell(readEffectClause({ figure, subject, a, b }));
   }
 }

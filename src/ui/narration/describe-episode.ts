@@ -1,9 +1,9 @@
 import { must } from '../../base/assert.ts';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ExperimentState, CommandWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
@@ -12,39 +12,39 @@ import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { effectCauseTexts } from './cost-causes.ts';
 import { heldBackViewsText, viewRestartsText } from './design-effects.ts';
-import { nodeNumberOf } from './design-verbs/views.ts';
-import type { DecidedExperiment } from './effect.ts';
+import { computeNodeNumberOf } from './design-verbs/views.ts';
+import type { MeasuredExperiment } from './effect.ts';
 import {
   effectText,
-  isDecided,
+  hasMeasuredEffects,
   isEffectOutdated,
   isEffectOnView,
   isWorse,
-  withoutCommandsText,
-  troubleTopicsOf,
+  describeRunWithoutCommands,
+  troubleTopicsOfEffects,
 } from './effect.ts';
 import { groupByClick, clickCountOf } from './episode.ts';
 import type { Episode } from './episode.ts';
 import { hasHappened } from './evidence.ts';
-import type { Evidence, Step } from './evidence.ts';
+import type { CommandEvidence, ProtocolStep } from './evidence.ts';
 import { processLink } from './names.ts';
-import { highlightsOf } from './highlights.ts';
-import type { Highlights } from './highlights.ts';
-import { markNames } from './markup.ts';
+import { highlightsOfCommand } from './highlights.ts';
+import type { ActionHighlights } from './highlights.ts';
+import { markUpEntityNames } from './markup.ts';
 import { messageRecoveryText } from './message-steps.ts';
-import { narrationOf } from './narration.ts';
-import { electionOf, regionsLedBy } from './outage-steps.ts';
+import { narrateAction } from './narration.ts';
+import { firstElectionWon, regionsLedBy } from './outage-steps.ts';
 import { operatorCancellation } from './region-steps.ts';
 import {
-  isCatchingUp,
-  lastingTroubleText,
-  overdueTroubleText,
-  presentTroubleText,
+  isDeliveryCatchingUp,
+  describeBlockedWait,
+  describeOverdueWait,
+  describeCurrentWait,
   disasterRecoveryText,
 } from './situation.ts';
-import { letsPdBalance, addedStoreText } from './spare-store.ts';
-import { troubleOf, withReadsTrouble } from './trouble.ts';
-import type { TroubleTopic } from './trouble.ts';
+import { enablesPdBalancing, addedStoreText } from './spare-store.ts';
+import { worstProblemOfRun, appendReadProblems } from './trouble.ts';
+import type { RunProblemTopic } from './trouble.ts';
 import { describeAsOneTxn, txnProgressText } from './txn-steps.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { spanMovedOnText } from './span-steps.ts';
@@ -62,41 +62,41 @@ const SUSPECTS_MAX = 6;
  * The kinds of trouble that count as reported once a sentence says what is waiting now. Violated guarantees and readers' trouble are not
  * among them.
  */
-const PRESENT: readonly TroubleTopic[] = ['service', 'delivery', 'data'];
+const PRESENT: readonly RunProblemTopic[] = ['service', 'delivery', 'data'];
 
 /** For this long after an election is won, the narration stays on the election and reports no other wait. */
 const VOTE_US = 700_000;
 
-export interface Sentence {
+export interface TimedSentence {
   /** The time from which this sentence applies, as far as that is known. */
   readonly at: SimTime;
   /** The sentence's text, with the markup of `markup.ts`. */
   readonly words: string;
 }
 
-interface Draft extends Sentence {
+interface Draft extends TimedSentence {
   /** The kinds of trouble that the draft sentence already reports. */
-  readonly tells: readonly TroubleTopic[];
+  readonly tells: readonly RunProblemTopic[];
   /** True if the sentence is about an election, which is what the writes wait for. */
   readonly isElection?: boolean;
   /** True if the sentence reports no harmful effect to which earlier clicks may have contributed. */
   readonly isOfLastClick?: boolean;
 }
 
-export interface EpisodeDescription extends Sentence {
+export interface EpisodeDescription extends TimedSentence {
   /** The first half of the sentence: what was done. */
   readonly opening: string;
   /** The text of what was done, as in `opening`, but for the last of several clicks alone. */
   readonly lastOpening: string;
-  readonly steps: readonly Step[];
-  readonly highlights: Highlights;
+  readonly steps: readonly ProtocolStep[];
+  readonly highlights: ActionHighlights;
   readonly isClosed: boolean;
 }
 
 export interface EpisodeContext {
   readonly frame: Frame;
   readonly now: SimTime;
-  readonly marks: readonly MarkRow[];
+  readonly marks: readonly TimeAxisMark[];
   readonly design: DesignId | null;
   readonly ownWrite?: CommandWriteProgress | null | undefined;
 }
@@ -124,7 +124,8 @@ export function describeEpisode(
   const last = must(told.at(-1), 'a command of an episode');
   const closedAt = experiment?.closedAt ?? Infinity;
   // The comparison of the runs with and without the commands is final only once it was requested at or after its closing time.
-  const isClosed = moment.now >= closedAt && isDecided(experiment) && experiment.without.to === closedAt;
+  const isClosed =
+    moment.now >= closedAt && hasMeasuredEffects(experiment) && experiment.without.to === closedAt;
   // While the cluster is stuck until somebody acts, no expected step is shown. A disaster recovery needs only the downstream cluster.
   const isBlocked =
     last.command.do === 'recover'
@@ -151,7 +152,10 @@ export function describeEpisode(
     opening,
     lastOpening,
     steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked || isCancelled)),
-    highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
+    highlights: Object.assign(
+      {},
+      ...told.map(({ command, evidence }) => highlightsOfCommand(command, evidence)),
+    ),
     isClosed,
   };
 }
@@ -193,13 +197,13 @@ function withTrouble(
   const { outcome } = frame;
   // A lag peaks just before the changefeed catches up, too briefly for a sentence to be read. The final sentence about the commands reports
   // the peak.
-  const delivery = outcome.delivery.filter((each) => isClosed || !isCatchingUp(each));
-  const trouble = troubleOf({ ...outcome, delivery });
+  const delivery = outcome.delivery.filter((each) => isClosed || !isDeliveryCatchingUp(each));
+  const trouble = worstProblemOfRun({ ...outcome, delivery });
   const waiting =
-    tells === PRESENT || trouble?.topic === 'promise' ? null : presentTroubleText(frame, command);
+    tells === PRESENT || trouble?.topic === 'promise' ? null : describeCurrentWait(frame, command);
   if (waiting !== null && !isElection) return joined(lead, waiting);
   const isTold = trouble === null || trouble.topic === 'reads' || tells.includes(trouble.topic);
-  return withReadsTrouble(isTold ? words : joined(lead, trouble.words), outcome);
+  return appendReadProblems(isTold ? words : joined(lead, trouble.words), outcome);
 }
 
 function joined(first: string, second: string): string {
@@ -210,15 +214,15 @@ type ToldCommand = ReturnType<typeof tellCommand>;
 
 function tellCommand(
   command: ScenarioCommand,
-  mark: MarkRow | undefined,
-  known: Omit<Evidence, 'words' | 'healed'>,
+  mark: TimeAxisMark | undefined,
+  known: Omit<CommandEvidence, 'words' | 'healed'>,
 ) {
   const says = mark?.says ?? '';
   const healed = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
   const words = withZoneNames(tell(healed ?? says), known.frame);
   const evidence = { ...known, words, healed };
   if (mark?.kind !== 'refused')
-    return { command, evidence, refusal: null, ...narrationOf(command, evidence) };
+    return { command, evidence, refusal: null, ...narrateAction(command, evidence) };
   return { command, evidence, refusal: words, opening: '', steps: [], reply: undefined, doneAt: undefined };
 }
 
@@ -239,7 +243,7 @@ function openingOf(
     if (command.do === 'restart') return say.story.isBack(processLink(command.process));
   }
   const openings = groupByClick(done, ({ command }) => command).flatMap((click) =>
-    letsPdBalance(click.map(({ command }) => command))
+    enablesPdBalancing(click.map(({ command }) => command))
       ? say.balance.did
       : (inEveryCluster(click) ?? describeAsOneTxn(click) ?? click.map(({ opening }) => opening)),
   );
@@ -259,13 +263,13 @@ function openingOf(
 function inEveryCluster(done: readonly ToldCommand[]): string | null {
   const signals = done.map(({ command }) =>
     command.do === 'kill' || command.do === 'restart'
-      ? { did: command.do, node: nodeNumberOf(command.process) }
+      ? { did: command.do, node: computeNodeNumberOf(command.process) }
       : null,
   );
   const [signal] = signals;
   if (signal?.node === undefined || done.length < 2 || done.length !== done[0]?.evidence.frame.streams.length)
     return null;
-  if (!signals.every((each) => samePlain(each, signal))) return null;
+  if (!signals.every((each) => isDeepEqual(each, signal))) return null;
   const { actions } = say.story;
   return actions[signal.did === 'kill' ? 'killed' : 'restarted'](
     actions.nodeEverywhere(signal.node, done.length),
@@ -281,7 +285,7 @@ function sentenceOf(
 ): Draft {
   const last = must(told.at(-1), 'a command of an episode');
   const { evidence, reply } = last;
-  const then = (at: SimTime, words: string, tells: readonly TroubleTopic[] = []): Draft => ({
+  const then = (at: SimTime, words: string, tells: readonly RunProblemTopic[] = []): Draft => ({
     at,
     words: joined(opening, words),
     tells,
@@ -302,17 +306,17 @@ function sentenceOf(
   const cancelled = operatorCancellation(evidence);
   if (hasHappened(cancelled, evidence))
     return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason), obstacleOf(episode, frame)));
-  const lasting = recovery === null ? lastingTroubleText(frame, last.command) : null;
-  const closed = isClosed && isDecided(evidence.experiment) ? evidence.experiment : null;
+  const lasting = recovery === null ? describeBlockedWait(frame, last.command) : null;
+  const closed = isClosed && hasMeasuredEffects(evidence.experiment) ? evidence.experiment : null;
   if (hasHappened(reply, evidence) && !isCostly(closed, frame))
     return { ...then(reply.at, reply.words), isOfLastClick: isClosed };
   if (closed !== null) {
     const waiting = recovery === null ? stillWaiting(closed, frame, last.command) : null;
     const at = closed.closedAt ?? now;
     if (waiting !== null)
-      return then(at, joined(waiting, withoutCommandsText(closed, frame, episode.isMine)), PRESENT);
+      return then(at, joined(waiting, describeRunWithoutCommands(closed, frame, episode.isMine)), PRESENT);
     const words = closingSentence(episode, told, opening, closed, frame);
-    return { at, words, tells: troubleTopicsOf(closed), isOfLastClick: !hasCost(closed) };
+    return { at, words, tells: troubleTopicsOfEffects(closed), isOfLastClick: !hasCost(closed) };
   }
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
@@ -327,7 +331,7 @@ function closingSentence(
   episode: Episode,
   told: readonly ToldCommand[],
   opening: string,
-  closed: DecidedExperiment,
+  closed: MeasuredExperiment,
   frame: Frame,
 ): string {
   if (clickCountOf(episode) === 1 || !hasCost(closed)) return joined(opening, closingWords(told, closed));
@@ -338,14 +342,14 @@ function closingSentence(
     newsOf(told, last),
   );
   // Leave out the causes of ongoing waits, which the next sentence names.
-  const next = presentTroubleText(frame, last.command) ?? '';
-  const over = causes.filter((cause) => !next.includes(markNames(cause)));
-  const why = over.length === 0 ? '' : markNames(say.story.effects.because(over));
+  const next = describeCurrentWait(frame, last.command) ?? '';
+  const over = causes.filter((cause) => !next.includes(markUpEntityNames(cause)));
+  const why = over.length === 0 ? '' : markUpEntityNames(say.story.effects.because(over));
   return joined(joined(all, closingWords(told, closed)), why);
 }
 
 /** Returns the first violation of a kind that the run did not have before `from`. A repeated violation would read as the click's effect. */
-function newViolation(marks: readonly MarkRow[], from: SimTime, now: SimTime): MarkRow | undefined {
+function newViolation(marks: readonly TimeAxisMark[], from: SimTime, now: SimTime): TimeAxisMark | undefined {
   const violations = marks.filter(({ kind, at }) => kind === 'violation' && at <= now);
   const known = new Set(violations.filter(({ at }) => at < from).map(({ says }) => says[0]));
   return violations.find(({ says }) => !known.has(says[0]));
@@ -355,9 +359,9 @@ function newViolation(marks: readonly MarkRow[], from: SimTime, now: SimTime): M
  * Describes a wait that continues after the commands' effects were measured, and would make those measurements out of date at once; else
  * null.
  */
-function stillWaiting(closed: DecidedExperiment, frame: Frame, command: ScenarioCommand): string | null {
+function stillWaiting(closed: MeasuredExperiment, frame: Frame, command: ScenarioCommand): string | null {
   return isEffectOutdated(closed, frame)
-    ? overdueTroubleText(frame, command)
+    ? describeOverdueWait(frame, command)
     : heldBackViewsText(command, frame);
 }
 
@@ -371,11 +375,11 @@ function obstacleOf({ spec }: Episode, frame: Frame): string | null {
  * True if the comparison of the runs with and without the commands found an effect or a retry, or was cut short. A slowed test write does
  * not count.
  */
-function hasCost({ effects, pair, isCutShort }: DecidedExperiment): boolean {
+function hasCost({ effects, pair, isCutShort }: MeasuredExperiment): boolean {
   return effects.length + pair.retries.length > 0 || isCutShort;
 }
 
-function isCostly(closed: DecidedExperiment | null, frame: Frame): boolean {
+function isCostly(closed: MeasuredExperiment | null, frame: Frame): boolean {
   return (closed?.effects ?? []).some(
     (each) =>
       isWorse(each) &&
@@ -403,7 +407,7 @@ function isOfDisaster({ isMine, commands }: Episode): boolean {
 }
 
 /** Describes what the commands caused, once the comparison with a run without them has closed. */
-function closingWords(told: readonly ToldCommand[], experiment: DecidedExperiment): string {
+function closingWords(told: readonly ToldCommand[], experiment: MeasuredExperiment): string {
   const last = must(told.at(-1), 'a command of an episode');
   const { at, frame, now, isMine, design } = last.evidence;
   if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
@@ -420,7 +424,7 @@ function closingWords(told: readonly ToldCommand[], experiment: DecidedExperimen
   return joined(tested?.words ?? '', effects);
 }
 
-function testWriteResult({ command, evidence }: ToldCommand): Sentence | undefined {
+function testWriteResult({ command, evidence }: ToldCommand): TimedSentence | undefined {
   const write = slowedTestWrite(evidence);
   if (write === undefined) return undefined;
   // The sentence about a moved leader has no room for the retry, which the table counts.
@@ -432,7 +436,7 @@ function testWriteResult({ command, evidence }: ToldCommand): Sentence | undefin
 function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
   const { command, evidence } = last;
   const { frame, now } = evidence;
-  const election = 'region' in command || 'message' in command ? null : electionOf(evidence);
+  const election = 'region' in command || 'message' in command ? null : firstElectionWon(evidence);
   // The Region may have been merged away since.
   const voters = election && voterCountOf(frame, election.won.region);
   // An election belongs to this command only if it is among the command's protocol steps, which leave out elections with another cause.
@@ -447,7 +451,7 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
         now < at + VOTE_US || frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
     };
   }
-  const trouble = isRecovering ? null : presentTroubleText(frame, command);
+  const trouble = isRecovering ? null : describeCurrentWait(frame, command);
   const news = ledNothing(last) ?? viewRestartsText(command, evidence.experiment?.pair, frame);
   if (trouble !== null) return { at: evidence.at, words: trouble, tells: PRESENT };
   if (news !== null) return { at: evidence.at, words: news, tells: [] };
@@ -471,7 +475,7 @@ function ledNothing({ command, evidence }: ToldCommand): string | null {
  * cross-zone hop each way, which explains a change of latency.
  */
 function clientZoneOf({ command, evidence }: ToldCommand): string | null {
-  const { transfer } = highlightsOf(command, evidence);
+  const { transfer } = highlightsOfCommand(command, evidence);
   const { processes, stores, azs: zones } = evidence.frame;
   const az = processes.find(({ kind }) => kind === 'client')?.az;
   const isThere = (store: number) => stores.some(({ id, az: its }) => id === store && its === az);

@@ -1,12 +1,12 @@
-import type { ImportedCounts } from '../../model/imported-counts.ts';
+import type { ImportedRegionCounts } from '../../model/imported-counts.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { RehearsalProgress, RehearsalSpec } from '../../model/rehearsal.ts';
-import { describeOpenGaps } from '../../model/describe-outcome.ts';
+import { describeOpenOutages } from '../../model/describe-outcome.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rehearsesRestart } from '../../scenario/document/imported.ts';
-import { stoppedRegions, storeZones } from '../base/lookup.ts';
+import { unavailableRegions, zonesWithStores } from '../base/lookup.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import {
@@ -17,9 +17,9 @@ import {
   withRealIds,
   withRealRegions,
 } from '../subjects/imported.ts';
-import { pdTroubleText } from './situation.ts';
-import type { Sentence } from './describe-episode.ts';
-import { troubleOf } from './trouble.ts';
+import { describePdOutage } from './situation.ts';
+import type { TimedSentence } from './describe-episode.ts';
+import { worstProblemOfRun } from './trouble.ts';
 
 /** A sentence names at most this many stores. Beyond that it gives their number. */
 const NAMES_MAX = 3;
@@ -33,7 +33,7 @@ const TOLERANCE = 0.1;
  * Describes what is unavailable in an imported cluster and how far its planned change has got; null while there is nothing to say. Only the
  * present frame is used, so the text is true whatever the user has done.
  */
-export function describeImportedCluster(scenario: ScenarioDoc, frame: Frame): Sentence | null {
+export function describeImportedCluster(scenario: ScenarioDoc, frame: Frame): TimedSentence | null {
   const { census: counts, rehearsal } = frame;
   if (counts === null) return null;
   const change =
@@ -43,9 +43,9 @@ export function describeImportedCluster(scenario: ScenarioDoc, frame: Frame): Se
   const parts = [
     tellOutage(scenario, frame, counts, change !== null),
     change,
-    change === null ? pdTroubleText(frame) : null,
+    change === null ? describePdOutage(frame) : null,
     // A stall of writes is already described by `tellOutage`.
-    frame.outcome.service.stalled ? null : (troubleOf(frame.outcome)?.words ?? null),
+    frame.outcome.service.stalled ? null : (worstProblemOfRun(frame.outcome)?.words ?? null),
   ];
   const words = parts.filter((part) => part !== null).join(say.story.space);
   const { since = 0, until = null } = counts.outage ?? {};
@@ -62,15 +62,15 @@ function namesOf(scenario: ScenarioDoc, stores: readonly StoreId[]): string {
 function tellOutage(
   scenario: ScenarioDoc,
   frame: Frame,
-  counts: ImportedCounts,
+  counts: ImportedRegionCounts,
   isBrief: boolean,
 ): string | null {
   const words = say.imported;
   const { outage, regions } = counts;
-  const stopped = stoppedRegions(frame);
+  const stopped = unavailableRegions(frame);
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
   const away = stores.filter(({ health }) => health !== 'up');
-  const zones = storeZones(frame).filter(({ id }) => away.some(({ az: zone }) => zone === id));
+  const zones = zonesWithStores(frame).filter(({ id }) => away.some(({ az: zone }) => zone === id));
   const isWhole =
     away.length > zones.length &&
     stores.every(({ az: zone, health }) => health !== 'up' || zones.every(({ id }) => id !== zone));
@@ -90,7 +90,7 @@ function tellOutage(
   if (all > 0) return words.standStill(cause, all, regions, lost);
   // Every Region may work while a client cannot reach it.
   if (frame.outcome.service.stalled)
-    return describeOpenGaps(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
+    return describeOpenOutages(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
   // In a rolling restart, a store that is down is expected and is not reported.
   if (isBrief) return cause === null || rehearsesRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);
@@ -98,7 +98,7 @@ function tellOutage(
 }
 
 /** Describes the progress of emptying Offline stores, in a run that has no rehearsal plan. */
-function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): string | null {
+function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedRegionCounts): string | null {
   const words = say.imported;
   const { leaving, done, doneAt, obstacle } = counts;
   const planned = plannedStepCount(scenario, counts);
@@ -109,7 +109,7 @@ function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedCount
   );
   if (done === planned) return words.emptied(who, leaving.length, planned, doneAt);
   if (frame.run !== 'running' && obstacle === null) return words.notEmptied(who, planned - done, planned);
-  const why = pdTroubleText(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
+  const why = describePdOutage(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
   return why === null
     ? words.emptying(who, leaving.length, percentOf(done, planned), planned)
     : `${words.stalledEmptying(who, planned - done)}${say.story.space}${why}`;
@@ -120,7 +120,7 @@ function tellRehearsal(
   { speedup }: RehearsalSpec,
   progress: RehearsalProgress,
   frame: Frame,
-  counts: ImportedCounts,
+  counts: ImportedRegionCounts,
 ): string {
   const words = say.imported;
   const { state, moved, dropped, restarted, bytes, crossZoneBytes, lastAt } = progress;
@@ -149,7 +149,7 @@ function tellRehearsal(
   if (state === 'stalled') {
     const { obstacle } = counts;
     const why = obstacle === null ? words.waits : words.because(withRealIds(tell(obstacle), scenario));
-    return said(stays, words.stalled(done, planned, isRestart), pdTroubleText(frame) ?? why);
+    return said(stays, words.stalled(done, planned, isRestart), describePdOutage(frame) ?? why);
   }
   if (frame.run !== 'running') return words.unfinished(frame.at * speedup, done, planned, isRestart);
   return said(

@@ -1,5 +1,5 @@
 import type { Action } from '../../model/command.ts';
-import type { ExperimentFigures, PairComparison } from '../../model/experiment.ts';
+import type { ExperimentFigures, RunPairComparison } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { TRAFFIC_CHANGE_MIN } from '../../model/outcome.ts';
@@ -21,7 +21,7 @@ const STEADY_SHARE = 0.05;
 export function designEffectText(
   design: DesignId | null,
   effects: readonly Effect[],
-  pair: PairComparison,
+  pair: RunPairComparison,
   frame: Frame,
 ): string | null {
   if (effects.some(({ figure, a, b }) => figure === 'viewsRestarted' && b > a))
@@ -39,7 +39,7 @@ function nameOf({ id, params }: StreamRow, { streams }: Frame): string {
   return isUnique ? say.designs.sides[params.scope].inSentence : say.designs.cluster(id);
 }
 
-function restartWords(pair: PairComparison, frame: Frame): string {
+function restartWords(pair: RunPairComparison, frame: Frame): string {
   const counts = frame.streams.map((stream) => ({
     name: nameOf(stream, frame),
     count: restartedIn(pair.with, stream.id),
@@ -53,7 +53,7 @@ function restartWords(pair: PairComparison, frame: Frame): string {
  */
 export function viewRestartsText(
   told: Action,
-  pair: PairComparison | undefined,
+  pair: RunPairComparison | undefined,
   frame: Frame,
 ): string | null {
   if (told.do !== 'failActor' || pair === undefined) return null;
@@ -66,7 +66,7 @@ function restartedIn({ restarts }: ExperimentFigures, stream: string): number {
   return restarts.find(({ id }) => id === stream)?.views ?? 0;
 }
 
-function trafficWords(effects: readonly Effect[], { with: own, without }: PairComparison): string | null {
+function trafficWords(effects: readonly Effect[], { with: own, without }: RunPairComparison): string | null {
   const words = say.designs.effects;
   const effect = effects.find(({ figure }) => figure === 'crossZoneBytes');
   if (effect !== undefined) return words.trafficChanged(effect.a, effect.b);

@@ -1,13 +1,13 @@
 import { say } from '../strings/index.ts';
-import { hasTroubledView, sidesOf } from '../subjects/sides.ts';
+import { hasSlowedOrFailedView, comparisonSidesOf } from '../subjects/sides.ts';
 import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
-import { nameOfSide } from './design-table.ts';
+import { comparisonSideName } from './design-table.ts';
 import { msToUs } from './format-figure.ts';
 import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
 
 /** Describes a design's result compared with its baseline, as the first sentences of a story's ending; null if nothing was measured. */
-export function designResult(compared: DesignComparison): string | null {
-  const sides = sidesOf(compared);
+export function describeDesignResult(compared: DesignComparison): string | null {
+  const sides = comparisonSidesOf(compared);
   const [own, baseline] = sides;
   if (compared.design === 'partial-checkpoints') return ofViews(sides);
   if (own === undefined) return null;
@@ -59,7 +59,7 @@ function ofRecovery(own: ComparisonSide, baseline: ComparisonSide | undefined): 
     const ms = side?.figures.atRiskMs ?? null;
     return side === undefined || ms === null
       ? undefined
-      : { name: nameOfSide(side, 'inSentence'), us: msToUs(ms) };
+      : { name: comparisonSideName(side, 'inSentence'), us: msToUs(ms) };
   });
   if (loss === undefined) return null;
   if (recovery.rtoMs === null) {
@@ -94,7 +94,7 @@ function ofTraffic(...sides: [ComparisonSide, ComparisonSide]): string | null {
 }
 
 function ofViews(sides: readonly ComparisonSide[]): string | null {
-  const named = sides.map((side) => ({ side, name: nameOfSide(side, 'inSentence') }));
+  const named = sides.map((side) => ({ side, name: comparisonSideName(side, 'inSentence') }));
   const ages = named.flatMap(({ side, name }) => {
     const ms = side.figures.othersAgeMs;
     return ms === null ? [] : { name, us: msToUs(ms) };
@@ -106,7 +106,7 @@ function ofViews(sides: readonly ComparisonSide[]): string | null {
   const restarted = words.effects.restarted(restarts, hasMore);
   // If the compared sides restarted different numbers of views, that difference is the result.
   if (counts.size > 1) return restarted;
-  const isOfOthers = hasTroubledView(sides);
+  const isOfOthers = hasSlowedOrFailedView(sides);
   const sentences = [
     ...(counts.has(0) ? [] : [restarted]),
     ...(ages.length > 0 ? [words.results.ages(ages, isOfOthers)] : []),

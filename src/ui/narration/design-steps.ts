@@ -1,21 +1,21 @@
 import type { ActionOf } from '../../model/command.ts';
 import { say } from '../strings/index.ts';
-import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
-import { allEvents, expectedStep, firstEvent, stepIfFound } from './evidence.ts';
-import type { Evidence, Step } from './evidence.ts';
+import { isSlowView, computeNodeNumberOf } from './design-verbs/views.ts';
+import { eventsSinceCommand, expectedStep, firstEventSinceCommand, stepIfFound } from './evidence.ts';
+import type { CommandEvidence, ProtocolStep } from './evidence.ts';
 
 /**
  * Returns the protocol steps that follow a change of a view's speed. This file has the steps of the designs' own actions; those of an
  * outage are in `outage-steps.ts`.
  */
 
-export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence): Step[] {
+export function slowViewSteps(action: ActionOf['slowView'], evidence: CommandEvidence): ProtocolStep[] {
   const { steps } = say.story;
   const { view, rowUs } = action;
   const set = expectedStep(steps.takes(view, rowUs), evidence);
   const commitOf = (test: (event: { view: string; stream: string; at: number }) => boolean) =>
-    firstEvent(evidence, 'stream.committed', test);
-  if (!isSlow(action))
+    firstEventSinceCommand(evidence, 'stream.committed', test);
+  if (!isSlowView(action))
     return [
       set,
       expectedStep(
@@ -45,13 +45,13 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
  * Returns the first time that a barrier was sent to the view before the view had passed the previous barrier; Infinity if that never
  * happened.
  */
-function queuedSince(view: string, stream: string, evidence: Evidence): number {
-  const sent = allEvents(
+function queuedSince(view: string, stream: string, evidence: CommandEvidence): number {
+  const sent = eventsSinceCommand(
     evidence,
     'stream.injected',
     (event) => event.stream === stream && event.views.includes(view),
   );
-  const passed = allEvents(
+  const passed = eventsSinceCommand(
     evidence,
     'stream.passed',
     (event) => event.stream === stream && event.view === view,
@@ -61,38 +61,47 @@ function queuedSince(view: string, stream: string, evidence: Evidence): number {
   return sent.find(({ at }, i) => i > 0 && !isPassed(sent[i - 1]?.epoch ?? 0, at))?.at ?? Infinity;
 }
 
-function byMoment(a: Step, b: Step): number {
+function byMoment(a: ProtocolStep, b: ProtocolStep): number {
   return (a.at ?? 0) - (b.at ?? 0);
 }
 
 /** Returns a step for the first restart of each streaming cluster. */
-export function restartSteps(evidence: Evidence): Step[] {
+export function viewRestartSteps(evidence: CommandEvidence): ProtocolStep[] {
   const { streams } = evidence.frame;
   return streams.flatMap(({ id }) => {
-    const restart = firstEvent(evidence, 'stream.restarting', ({ stream }) => stream === id);
+    const restart = firstEventSinceCommand(evidence, 'stream.restarting', ({ stream }) => stream === id);
     const words = say.story.steps.viewsRestart(restart?.views.length ?? 0);
     return stepIfFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
   });
 }
 
 /** Returns a step for each view that has moved away from the compute node `process`. */
-export function viewMoveSteps(process: string, evidence: Evidence): Step[] {
-  return allEvents(evidence, 'stream.moved', ({ from }) => from === process).map(({ view, to, at }) => ({
-    words: say.story.steps.viewMoves(view, nodeNumberOf(to) ?? to),
-    at,
-  }));
+export function viewMoveSteps(process: string, evidence: CommandEvidence): ProtocolStep[] {
+  return eventsSinceCommand(evidence, 'stream.moved', ({ from }) => from === process).map(
+    ({ view, to, at }) => ({
+      words: say.story.steps.viewMoves(view, computeNodeNumberOf(to) ?? to),
+      at,
+    }),
+  );
 }
 
-export function unregisterSteps({ process }: ActionOf['unregisterNode'], evidence: Evidence): Step[] {
+export function unregisterNodeSteps(
+  { process }: ActionOf['unregisterNode'],
+  evidence: CommandEvidence,
+): ProtocolStep[] {
   const moves = viewMoveSteps(process, evidence);
-  const back = firstEvent(evidence, 'stream.running', ({ at }) => at >= (moves[0]?.at ?? Infinity));
+  const back = firstEventSinceCommand(
+    evidence,
+    'stream.running',
+    ({ at }) => at >= (moves[0]?.at ?? Infinity),
+  );
   return [...moves, ...stepIfFound(say.story.steps.viewsRun, back)];
 }
 
 /** Returns the steps in which the leader changed its route to a replica (through an agent, or direct), once for each replica and route. */
-export function agentSteps(evidence: Evidence): Step[] {
+export function replicationAgentSteps(evidence: CommandEvidence): ProtocolStep[] {
   const { steps } = say.story;
-  const every = allEvents(evidence, 'raft.agent-changed');
+  const every = eventsSinceCommand(evidence, 'raft.agent-changed');
   // A leader retries an agent that it cannot reach. Such a retry is not shown if the leader gives the agent up again.
   const changes = every.filter(
     ({ to, agent }) => agent === 0 || every.findLast((other) => other.to === to)?.agent === agent,
@@ -107,23 +116,26 @@ export function agentSteps(evidence: Evidence): Step[] {
     }));
 }
 
-export function disasterSteps(_: unknown, evidence: Evidence): Step[] {
+export function disasterSteps(_: unknown, evidence: CommandEvidence): ProtocolStep[] {
   const { steps } = say.story;
   return [expectedStep(steps.upstreamLost, evidence), expectedStep(steps.replicationStops, evidence)];
 }
 
 /** Returns the steps of a disaster recovery: the recovery tool's phases, and the first commit after them. */
-export function recoverySteps(_: unknown, evidence: Evidence): Step[] {
+export function recoverySteps(_: unknown, evidence: CommandEvidence): ProtocolStep[] {
   const { steps } = say.story;
   const names: Readonly<Record<string, string>> = say.recovery.phases;
   const hasGivenUp =
-    (firstEvent(evidence, 'recovery.refused') ?? firstEvent(evidence, 'recovery.failed')) !== undefined;
+    (firstEventSinceCommand(evidence, 'recovery.refused') ??
+      firstEventSinceCommand(evidence, 'recovery.failed')) !== undefined;
   return [
     expectedStep(steps.toolStarts, evidence),
-    ...allEvents(evidence, 'recovery.phase')
+    ...eventsSinceCommand(evidence, 'recovery.phase')
       .filter(({ phase }) => phase !== 'first-commit')
       .map(({ phase, at }) => ({ words: names[phase] ?? phase, at })),
-    ...(hasGivenUp ? [] : [expectedStep(steps.consistent, firstEvent(evidence, 'recovery.ended'))]),
-    ...stepIfFound(steps.serviceBack, firstEvent(evidence, 'recovery.served')),
+    ...(hasGivenUp
+      ? []
+      : [expectedStep(steps.consistent, firstEventSinceCommand(evidence, 'recovery.ended'))]),
+    ...stepIfFound(steps.serviceBack, firstEventSinceCommand(evidence, 'recovery.served')),
   ];
 }

@@ -1,10 +1,10 @@
 import { P99_MIN_COUNT } from '../../model/range.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
-import { sidesOf } from '../subjects/sides.ts';
+import { comparisonSidesOf } from '../subjects/sides.ts';
 import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
 import type { FigureId } from '../../model/figure-table.ts';
-import { formatFigure } from './format-figure.ts';
+import { formatMetric } from './format-figure.ts';
 
 /** A row of a design's table: one metric, with a cell for each compared side. */
 export interface DesignRow {
@@ -13,7 +13,7 @@ export interface DesignRow {
   readonly cells: readonly string[];
 }
 
-export function nameOfSide({ id, stream }: ComparisonSide, form: 'short' | 'inSentence'): string {
+export function comparisonSideName({ id, stream }: ComparisonSide, form: 'short' | 'inSentence'): string {
   if (id !== null) return say.designs.sides[id][form];
   return form === 'short' ? (stream?.id ?? '') : say.designs.cluster(stream?.id ?? '');
 }
@@ -24,7 +24,7 @@ export function nameOfSide({ id, stream }: ComparisonSide, form: 'short' | 'inSe
  */
 export function designColumns(compared: DesignComparison): ComparisonSide[] {
   const isAlternative = ({ isBaseline, stream }: ComparisonSide) => isBaseline || stream?.scope === 'global';
-  return sidesOf(compared).toSorted((a, b) => Number(isAlternative(a)) - Number(isAlternative(b)));
+  return comparisonSidesOf(compared).toSorted((a, b) => Number(isAlternative(a)) - Number(isAlternative(b)));
 }
 
 /** Returns the three rows of the table under a design's chart: what the design gains, and what that costs. */
@@ -33,7 +33,7 @@ export function designTableRows(design: DesignId, sides: readonly ComparisonSide
   const row = (name: string, id: FigureId) => ({
     id,
     name,
-    cells: sides.map(({ figures }) => formatFigure(id, figures[id])),
+    cells: sides.map(({ figures }) => formatMetric(id, figures[id])),
   });
   // If writes have failed, show their number: the latency of the remaining writes would look healthy.
   const writes = sides.some(({ figures }) => figures.failedWrites > 0)

@@ -1,6 +1,6 @@
 import type { ActionOf } from '../../model/command.ts';
 import { say } from '../strings/index.ts';
-import type { Evidence } from './evidence.ts';
+import type { CommandEvidence } from './evidence.ts';
 import { withServerLinks, zoneLink } from './names.ts';
 
 /**
@@ -8,7 +8,10 @@ import { withServerLinks, zoneLink } from './names.ts';
  * for their end.
  */
 
-export function faultOpening({ fault, with: given }: ActionOf['fault'], evidence: Evidence): string {
+export function describeFaultStart(
+  { fault, with: given }: ActionOf['fault'],
+  evidence: CommandEvidence,
+): string {
   const { actions } = say.story;
   const name = (param: string) => nameOf(String(given[param]), evidence);
   const isBothWays = given['ways'] !== 'one';
@@ -20,7 +23,7 @@ export function faultOpening({ fault, with: given }: ActionOf['fault'], evidence
   return actions.beganFault(withServerLinks(evidence.words));
 }
 
-export function healOpening(evidence: Evidence): string {
+export function describeFaultHeal(evidence: CommandEvidence): string {
   const { actions } = say.story;
   const { healed } = evidence;
   switch (healed?.[0]) {
@@ -38,7 +41,7 @@ export function healOpening(evidence: Evidence): string {
 }
 
 /** Returns the marked-up name of a process, or of a zone given as `az:az-1`. */
-function nameOf(id: string, evidence: Evidence): string {
+function nameOf(id: string, evidence: CommandEvidence): string {
   if (id.startsWith('az:')) return zoneLink(id.slice('az:'.length), evidence);
   return withServerLinks(id);
 }

@@ -2,11 +2,11 @@ import type { StateBeforeCommand } from '../../model/experiment.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { hasHappened } from './evidence.ts';
-import type { Evidence } from './evidence.ts';
-import { mergeEventsOf, splitEventsOf, transferEventsOf } from './region-steps.ts';
+import type { CommandEvidence } from './evidence.ts';
+import { mergeEventsOf, splitEventsOf, leaderTransferEventsOf } from './region-steps.ts';
 
 /** What the cluster diagram highlights after an action: the change in magenta, and the previous state in dashed lines. */
-export interface Highlights {
+export interface ActionHighlights {
   /** The Region that a split created, and the encoded split key. */
   readonly cut?: { readonly region: RegionId; readonly key: string };
   /** The key range of a Region that was merged into its neighbour. */
@@ -16,7 +16,7 @@ export interface Highlights {
   readonly lostSpans?: StateBeforeCommand['spans'];
 }
 
-export function highlightsOf(command: ScenarioCommand, evidence: Evidence): Highlights {
+export function highlightsOfCommand(command: ScenarioCommand, evidence: CommandEvidence): ActionHighlights {
   if (command.do === 'splitRegion') {
     const { proposed, cut } = splitEventsOf(command, evidence);
     if (proposed !== undefined && hasHappened(cut, evidence))
@@ -25,7 +25,7 @@ export function highlightsOf(command: ScenarioCommand, evidence: Evidence): High
     const { frozen, closed } = mergeEventsOf(command, evidence);
     if (frozen !== undefined && hasHappened(closed, evidence)) return { seam: frozen };
   } else if (command.do === 'transferLeader') {
-    const { told, elected } = transferEventsOf(command, evidence);
+    const { told, elected } = leaderTransferEventsOf(command, evidence);
     if (told !== undefined && hasHappened(elected, evidence))
       return { transfer: { region: told.region, from: told.store, to: told.to } };
   } else if (command.do === 'kill' || command.do === 'drainCapture') {

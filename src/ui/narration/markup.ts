@@ -13,7 +13,7 @@ export interface MarkupPiece {
 }
 
 /** Splits a sentence into pieces, at the markup that the template tag {@link marked} inserted. */
-export function piecesOf(text: string): readonly MarkupPiece[] {
+export function parseMarkup(text: string): readonly MarkupPiece[] {
   const pieces: MarkupPiece[] = [];
   let refs: EntityRef[] = [];
   for (const part of `]${text}`.split(MARKUP_BOUNDARY)) {
@@ -25,7 +25,7 @@ export function piecesOf(text: string): readonly MarkupPiece[] {
 }
 
 export function stripMarkup(text: string): string {
-  return piecesOf(text)
+  return parseMarkup(text)
     .map(({ words }) => words)
     .join('');
 }
@@ -34,7 +34,7 @@ export function stripMarkup(text: string): string {
  * Converts a caption's markup to the internal form: `[[region:2|these words]]`, and a `**phrase**`, which refers to the entity `points`. A
  * caption is the only external text that may have markup.
  */
-export function readCaption(caption: string, points: EntityRef = ''): string {
+export function convertCaptionMarkup(caption: string, points: EntityRef = ''): string {
   return caption.replaceAll(
     /\[\[([^|\]]*)\|([^]+?)\]\](?!\])|\*\*(.+?)\*\*/g,
     (_, refs?: string, words?: string, phrase?: string) =>
@@ -43,13 +43,13 @@ export function readCaption(caption: string, points: EntityRef = ''): string {
 }
 
 /** Converts a caption's markup. If the caption has no `**phrase**`, marks up the name of the entity `points`, or without `points` all names. */
-export function markCaption(caption: string, points: EntityRef | undefined): string {
-  const words = readCaption(caption, points);
-  return /\*\*.+\*\*/.test(caption) ? words : markNames(words, points);
+export function markUpCaption(caption: string, points: EntityRef | undefined): string {
+  const words = convertCaptionMarkup(caption, points);
+  return /\*\*.+\*\*/.test(caption) ? words : markUpEntityNames(words, points);
 }
 
 /** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */
-export function markNames(words: string, only?: EntityRef): string {
+export function markUpEntityNames(words: string, only?: EntityRef): string {
   const mark = (ref: EntityRef, name: string) => ((only ?? ref) === ref ? marked`[[${ref}|${name}]]` : name);
   return words.replaceAll(
     /(?<![\w-])(store|Region|capture) ?-?(\d+|[a-z])\b/gi,

@@ -1,25 +1,25 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { MessageRecovery } from '../../model/experiment.ts';
 import { say } from '../strings/index.ts';
-import { expectedStep, stepIfFound, type Evidence, type Step } from './evidence.ts';
-import { markNames } from './markup.ts';
-import { aftermathSteps } from './outage-steps.ts';
+import { expectedStep, stepIfFound, type CommandEvidence, type ProtocolStep } from './evidence.ts';
+import { markUpEntityNames } from './markup.ts';
+import { clusterRecoverySteps } from './outage-steps.ts';
 
 type Tampering = ActionOf['dropMessage' | 'delayMessage'];
 
 /** Describes the drop or delay of a message, as the predicate of a sentence; null unless it is a Raft message. */
-export function messageOpening(action: Tampering, evidence: Evidence): string | null {
+export function describeMessageFault(action: Tampering, evidence: CommandEvidence): string | null {
   const fate = fateOf(evidence);
   if (fate === null) return null;
-  const name = markNames(
+  const name = markUpEntityNames(
     say.arrow.name(fate.label, say.story.process(fate.from), say.story.process(fate.to)),
   );
   return action.do === 'dropMessage' ? say.arrow.dropped(name) : say.arrow.delayed(name, action.byUs);
 }
 
-export function messageSteps(action: Tampering, evidence: Evidence): Step[] {
+export function messageFaultSteps(action: Tampering, evidence: CommandEvidence): ProtocolStep[] {
   const fate = fateOf(evidence);
-  if (fate === null) return aftermathSteps(evidence);
+  if (fate === null) return clusterRecoverySteps(evidence);
   const { steps } = say.arrow;
   return [
     expectedStep(action.do === 'dropMessage' ? steps.dropped : steps.delayed, evidence),
@@ -29,7 +29,7 @@ export function messageSteps(action: Tampering, evidence: Evidence): Step[] {
 }
 
 /** Describes what Raft has done so far about a dropped or delayed message; null after any other action. */
-export function messageRecoveryText(evidence: Evidence): string | null {
+export function messageRecoveryText(evidence: CommandEvidence): string | null {
   const fate = fateOf(evidence);
   if (fate === null) return null;
   const { end, at } = fate;
@@ -38,6 +38,6 @@ export function messageRecoveryText(evidence: Evidence): string | null {
   return evidence.now >= (evidence.experiment?.closedAt ?? Infinity) ? say.arrow.open : '';
 }
 
-function fateOf({ at, experiment }: Evidence): MessageRecovery | null {
+function fateOf({ at, experiment }: CommandEvidence): MessageRecovery | null {
   return experiment?.message?.at === at ? experiment.message : null;
 }

@@ -1,16 +1,16 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { withNodeNames } from '../base/cause-text.ts';
+import { replaceNodeIds } from '../base/cause-text.ts';
 import { storeIdOf } from '../base/server-name.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
-import type { Evidence } from './evidence.ts';
-import { markNames } from './markup.ts';
+import type { CommandEvidence } from './evidence.ts';
+import { markUpEntityNames } from './markup.ts';
 
 /** Replaces the server ids in an action's text by marked-up display names: `capture-b` becomes "capture B", as in every other sentence. */
 export function withServerLinks(words: string): string {
-  return markNames(
-    withNodeNames(words).replaceAll(
+  return markUpEntityNames(
+    replaceNodeIds(words).replaceAll(
       /(?<![\w-])((?:r-)?store-\d+|capture-[a-z])(?![\w#-])/g,
       say.story.process,
     ),
@@ -22,7 +22,7 @@ export function processLink(process: ProcessId): string {
   return marked`[[${store === 0 ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
 }
 
-export function zoneLink(zone: string, { frame }: Evidence): string {
+export function zoneLink(zone: string, { frame }: CommandEvidence): string {
   const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
   return marked`[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
 }

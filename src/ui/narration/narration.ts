@@ -4,57 +4,57 @@ import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
-import { disasterSteps, recoverySteps, slowViewSteps, unregisterSteps } from './design-steps.ts';
-import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
-import { expectedStep, firstEvent, hasHappened, stepIfFound } from './evidence.ts';
-import type { Evidence, Step } from './evidence.ts';
-import { faultOpening, healOpening } from './fault-openings.ts';
-import { messageOpening, messageSteps } from './message-steps.ts';
+import { disasterSteps, recoverySteps, slowViewSteps, unregisterNodeSteps } from './design-steps.ts';
+import { isSlowView, computeNodeNumberOf } from './design-verbs/views.ts';
+import { expectedStep, firstEventSinceCommand, hasHappened, stepIfFound } from './evidence.ts';
+import type { CommandEvidence, ProtocolStep } from './evidence.ts';
+import { describeFaultStart, describeFaultHeal } from './fault-openings.ts';
+import { describeMessageFault, messageFaultSteps } from './message-steps.ts';
 import { withServerLinks, processLink, zoneLink } from './names.ts';
-import { aftermathSteps } from './outage-steps.ts';
+import { clusterRecoverySteps } from './outage-steps.ts';
 import {
   membershipSteps,
   mergeEventsOf,
   mergeSteps,
   splitEventsOf,
   splitSteps,
-  transferEventsOf,
-  transferSteps,
+  leaderTransferEventsOf,
+  leaderTransferSteps,
 } from './region-steps.ts';
-import { statementOpening, statementSteps } from './txn-steps.ts';
+import { describeTxnStatement, statementSteps } from './txn-steps.ts';
 import { captureJoinSteps, spanMoveEventsOf, moveSteps } from './span-steps.ts';
-import { slowedTestWrite, writeReply } from './write-steps.ts';
+import { slowedTestWrite, describeWriteReply } from './write-steps.ts';
 
 /** The functions that narrate one kind of action. */
 interface Narration<A> {
   /** Returns what was done, as the predicate of a sentence: "killed capture B". The text must be true at `evidence.now`. */
-  opening(action: A, evidence: Evidence): string;
-  steps(action: A, evidence: Evidence): Step[];
+  opening(action: A, evidence: CommandEvidence): string;
+  steps(action: A, evidence: CommandEvidence): ProtocolStep[];
   /** What the system answered, for an action that asks something. */
-  reply?(action: A, evidence: Evidence): Reply | undefined;
+  reply?(action: A, evidence: CommandEvidence): TimedReply | undefined;
   /** Returns when the action was complete. Only actions whose duration is reported have this method. */
-  doneAt?(action: A, evidence: Evidence): SimTime | undefined;
+  doneAt?(action: A, evidence: CommandEvidence): SimTime | undefined;
 }
 
-export interface Reply {
+export interface TimedReply {
   readonly at: SimTime;
   readonly words: string;
 }
 
 const actions = () => say.story.actions;
-const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermathSteps(evidence);
+const whatFollows = (_: unknown, evidence: CommandEvidence): ProtocolStep[] => clusterRecoverySteps(evidence);
 
 /** The default narration, which quotes the action's own text: "chose to restart every store, one after the other". */
 const CHOSEN: Narration<unknown> = {
   opening: (_, { words }) => actions().chose(withServerLinks(words)),
   steps: whatFollows,
 };
-const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(withServerLinks(words));
+const askedPd = (_: unknown, { words }: CommandEvidence): string => actions().askedPd(withServerLinks(words));
 const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
 /** Finds the answer to a typed operation by its text, since an earlier operation may be answered after this one was sent. */
-const answerTo = (action: Action, evidence: Evidence) =>
-  firstEvent(evidence, 'client.answered', ({ typed }) => typed === typedActionText(action));
+const answerTo = (action: Action, evidence: CommandEvidence) =>
+  firstEventSinceCommand(evidence, 'client.answered', ({ typed }) => typed === typedActionText(action));
 
 /** The narration of an operation that was typed for a client. Its text is the user's, and is not searched for server names. */
 const TYPED: Narration<Action> = {
@@ -68,25 +68,28 @@ const TYPED: Narration<Action> = {
 
 const WRITE: Narration<Action> = {
   ...TYPED,
-  reply: (action, evidence) => writeReply(evidence) ?? TYPED.reply?.(action, evidence),
+  reply: (action, evidence) => describeWriteReply(evidence) ?? TYPED.reply?.(action, evidence),
 };
 
 const TAMPERING: Narration<ActionOf['dropMessage' | 'delayMessage']> = {
-  opening: (action, evidence) => messageOpening(action, evidence) ?? CHOSEN.opening(action, evidence),
-  steps: messageSteps,
+  opening: (action, evidence) => describeMessageFault(action, evidence) ?? CHOSEN.opening(action, evidence),
+  steps: messageFaultSteps,
 };
 
-const STATEMENT = { opening: statementOpening, steps: statementSteps };
+const STATEMENT = { opening: describeTxnStatement, steps: statementSteps };
 
 /** The narration of a disaster-recovery tool. The result of a recovery is described elsewhere, from the frame, together with its disaster. */
 const TOOL: Narration<unknown> = {
   ...CHOSEN,
   reply(_, evidence) {
-    const failed = firstEvent(evidence, 'recovery.refused') ?? firstEvent(evidence, 'recovery.failed');
+    const failed =
+      firstEventSinceCommand(evidence, 'recovery.refused') ??
+      firstEventSinceCommand(evidence, 'recovery.failed');
     if (failed !== undefined) return { at: failed.at, words: say.story.failed(tell(failed.reason)) };
-    const meta = firstEvent(evidence, 'redo.meta-read');
+    const meta = firstEventSinceCommand(evidence, 'redo.meta-read');
     if (meta !== undefined) return { at: meta.at, words: say.story.redoReaches(meta.resolved) };
-    const copied = firstEvent(evidence, 'backup.ended') ?? firstEvent(evidence, 'backup.restored');
+    const copied =
+      firstEventSinceCommand(evidence, 'backup.ended') ?? firstEventSinceCommand(evidence, 'backup.restored');
     return copied && { at: copied.at, words: say.story.copiedKeys(copied.keys, copied.at - evidence.at) };
   },
 };
@@ -98,17 +101,21 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
   };
 }
 
-function stops(how: 'dies' | 'freezes', processes: readonly ProcessId[], evidence: Evidence): Step[] {
+function stops(
+  how: 'dies' | 'freezes',
+  processes: readonly ProcessId[],
+  evidence: CommandEvidence,
+): ProtocolStep[] {
   const [only] = processes.length === 1 ? processes : [];
-  if (only === undefined) return aftermathSteps(evidence, processes);
+  if (only === undefined) return clusterRecoverySteps(evidence, processes);
   // The step names a compute node only by number: the sentence already names the streaming cluster, or says that the node has stopped in
   // all of them.
-  const node = nodeNumberOf(only);
+  const node = computeNodeNumberOf(only);
   const name = node === undefined ? say.story.process(only) : say.story.node(node);
-  return [expectedStep(say.story.steps[how](name), evidence), ...aftermathSteps(evidence, processes)];
+  return [expectedStep(say.story.steps[how](name), evidence), ...clusterRecoverySteps(evidence, processes)];
 }
 
-function inZone(zone: string, { frame }: Evidence): readonly ProcessId[] {
+function inZone(zone: string, { frame }: CommandEvidence): readonly ProcessId[] {
   return frame.processes.flatMap((row) => (row.az === zone ? [row.id] : []));
 }
 
@@ -116,11 +123,11 @@ function cutZoneOf({ fault, with: given }: ActionOf['fault']): string | null {
   return fault === 'partition-az' ? String(given['az']) : null;
 }
 
-function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
+function ddlSteps({ op }: ActionOf['ddl'], evidence: CommandEvidence): ProtocolStep[] {
   const { steps } = say.story;
-  const version = firstEvent(evidence, 'ddl.submitted')?.version;
+  const version = firstEventSinceCommand(evidence, 'ddl.submitted')?.version;
   const its = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
-    firstEvent(evidence, kind, (event) => event.version === version);
+    firstEventSinceCommand(evidence, kind, (event) => event.version === version);
   return [
     expectedStep(steps.jobCommits, its('ddl.done')),
     expectedStep(steps.barsTables(isGlobalBarrier(op)), its('ddl.pulled')),
@@ -152,12 +159,11 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
   transferLeader: {
     opening: (action, evidence) =>
-      actions()[hasHappened(transferEventsOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'](
-        action.region,
-        action.store,
-      ),
-    steps: transferSteps,
-    doneAt: (action, evidence) => transferEventsOf(action, evidence).ready?.at,
+      actions()[
+        hasHappened(leaderTransferEventsOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'
+      ](action.region, action.store),
+    steps: leaderTransferSteps,
+    doneAt: (action, evidence) => leaderTransferEventsOf(action, evidence).ready?.at,
   },
   addPeer: MEMBERSHIP,
   removePeer: MEMBERSHIP,
@@ -188,15 +194,15 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     steps: ({ process }, evidence) => [
       ...stepIfFound(
         say.story.steps.registers,
-        firstEvent(evidence, 'capture.registered', (event) => event.process === process),
+        firstEventSinceCommand(evidence, 'capture.registered', (event) => event.process === process),
       ),
-      ...aftermathSteps(evidence),
+      ...clusterRecoverySteps(evidence),
     ],
   },
   resume: { opening: ({ process }) => actions().thawed(processLink(process)), steps: whatFollows },
   killAz: {
     opening: ({ az: zone }, evidence) => actions().cutPower(zoneLink(zone, evidence)),
-    steps: ({ az: zone }, evidence) => aftermathSteps(evidence, inZone(zone, evidence)),
+    steps: ({ az: zone }, evidence) => clusterRecoverySteps(evidence, inZone(zone, evidence)),
   },
   restartAz: {
     opening: ({ az: zone }, evidence) => actions().restoredPower(zoneLink(zone, evidence)),
@@ -264,14 +270,14 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   resignPd: CHOSEN,
 
   fault: {
-    opening: faultOpening,
+    opening: describeFaultStart,
     steps(action, evidence) {
       const zone = cutZoneOf(action);
       // Captures in a zone that is cut off lose their spans too, but a second row of steps would not fit.
-      return aftermathSteps(evidence, zone === null ? [] : inZone(zone, evidence));
+      return clusterRecoverySteps(evidence, zone === null ? [] : inZone(zone, evidence));
     },
   },
-  heal: { opening: (_, evidence) => healOpening(evidence), steps: whatFollows },
+  heal: { opening: (_, evidence) => describeFaultHeal(evidence), steps: whatFollows },
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
   continueRun: CHOSEN,
@@ -293,13 +299,13 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       expectedStep(say.story.steps.sent, evidence),
       expectedStep(
         say.story.steps.answered,
-        firstEvent(evidence, 'stream.answered', (event) => event.text === text),
+        firstEventSinceCommand(evidence, 'stream.answered', (event) => event.text === text),
       ),
       // A query changes nothing, so a restart after it has another cause.
-      ...(/^\s*select\b/i.test(text) ? [] : aftermathSteps(evidence)),
+      ...(/^\s*select\b/i.test(text) ? [] : clusterRecoverySteps(evidence)),
     ],
     reply({ text }, evidence) {
-      const answered = firstEvent(evidence, 'stream.answered', (event) => event.text === text);
+      const answered = firstEventSinceCommand(evidence, 'stream.answered', (event) => event.text === text);
       if (answered === undefined) return undefined;
       const words = tell(answered.says);
       const isOneOfMany = evidence.frame.streams.length > 1;
@@ -310,27 +316,30 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     },
   },
   slowView: {
-    opening: (action) => actions()[isSlow(action) ? 'slowedView' : 'spedUpView'](action.view),
+    opening: (action) => actions()[isSlowView(action) ? 'slowedView' : 'spedUpView'](action.view),
     steps: slowViewSteps,
   },
   failActor: {
     opening: ({ view }) => actions().failedView(view),
-    steps: (_, evidence) => [expectedStep(say.story.steps.actorFails, evidence), ...aftermathSteps(evidence)],
+    steps: (_, evidence) => [
+      expectedStep(say.story.steps.actorFails, evidence),
+      ...clusterRecoverySteps(evidence),
+    ],
   },
   failUpload: CHOSEN,
   unregisterNode: {
     opening: ({ process }) => actions().unregistered(processLink(process)),
-    steps: unregisterSteps,
+    steps: unregisterNodeSteps,
   },
   failCommit: CHOSEN,
 };
 
 /** Returns an action's opening text, steps, reply and completion time, from its entry in `NARRATIONS`. */
-export function narrationOf(action: Action, evidence: Evidence) {
+export function narrateAction(action: Action, evidence: CommandEvidence) {
   return apply(action.do, action, evidence);
 }
 
-function apply<K extends ActionKind>(kind: K, action: ActionOf[K], evidence: Evidence) {
+function apply<K extends ActionKind>(kind: K, action: ActionOf[K], evidence: CommandEvidence) {
   const narration = NARRATIONS[kind];
   return {
     opening: narration.opening(action, evidence),

@@ -1,18 +1,18 @@
-import { describeWait, waitsOf } from '../../model/cause.ts';
+import { describeWait, currentWaitsOf } from '../../model/cause.ts';
 import type { Wait } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import {
   describeCommandProblems,
   describeDelivery,
   describeReads,
-  describeService,
+  describeWriteService,
 } from '../../model/describe-outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
-import { isLockWait } from '../../model/outcome.ts';
+import { isLockWaitGap } from '../../model/outcome.ts';
 
 /** A scenario with the checks and the outcome of its run. Both a frame and a report can supply `checks` and `outcome`. */
 export interface JudgedRun {
@@ -38,8 +38,8 @@ export function outcomePartsOf(run: JudgedRun): readonly OutcomePart[] {
   const { scenario, outcome } = run;
   const words = say.outcome;
   const { withoutServiceMs, gaps } = outcome.service;
-  const service = describeService(withRealRegions(outcome, scenario)).map(tell);
-  if (withoutServiceMs > 0 && !gaps.every(isLockWait))
+  const service = describeWriteService(withRealRegions(outcome, scenario)).map(tell);
+  if (withoutServiceMs > 0 && !gaps.every(isLockWaitGap))
     service.push(words.withoutService(withoutServiceMs, outcome.atMs));
   const delivery = [
     ...describeDelivery(outcome).map(tell),
@@ -49,10 +49,10 @@ export function outcomePartsOf(run: JudgedRun): readonly OutcomePart[] {
   const reads = outcome.atMs === 0 ? [] : describeReads(outcome).map(tell);
   const commands = describeCommandProblems(outcome).map(tell);
   const stage = { azs: scenario.cluster.azs, tables: null };
-  const waiting = waitsOf(outcome)
+  const waiting = currentWaitsOf(outcome)
     .slice(0, WAITS_MAX)
     .map((wait) =>
-      isImported(scenario) ? tellRealWait(wait, scenario) : describeCause(describeWait(wait), stage),
+      isImportedScenario(scenario) ? tellRealWait(wait, scenario) : describeCause(describeWait(wait), stage),
     );
   return [
     ...(waiting.length > 0 ? [{ id: 'waiting', sentences: waiting } as const] : []),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { advancePlayhead, slowMotionOf, STEP_DISPLAY_US } from './pace.ts';
+import { advancePlayhead, slowMotionForSteps, STEP_DISPLAY_US } from './pace.ts';
 
 test('slow motion gives each step its time, and no long frame skips one', () => {
   const steps = [900, 3_100, 1_000_000].map((at) => ({ words: '', at }));
-  const pace = slowMotionOf(0, steps, 0.25);
+  const pace = slowMotionForSteps(0, steps, 0.25);
   const reached: number[] = [];
   for (let [at, viewerUs] = [0, 0]; at < 1_000_000; viewerUs += 100_000) {
     at = advancePlayhead(pace, at, 100_000, 0.25);

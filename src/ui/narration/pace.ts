@@ -1,6 +1,6 @@
 import type { UndoRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Step } from './evidence.ts';
+import type { ProtocolStep } from './evidence.ts';
 
 /** Each step of a protocol is shown for at least this much real time, in µs. */
 export const STEP_DISPLAY_US = 900_000;
@@ -18,7 +18,11 @@ export interface SpeedRange {
 }
 
 /** Returns slow-motion ranges between the steps that would follow each other too fast at `rate`. */
-export function slowMotionOf(from: SimTime, steps: readonly Step[], rate: number): SpeedRange[] {
+export function slowMotionForSteps(
+  from: SimTime,
+  steps: readonly ProtocolStep[],
+  rate: number,
+): SpeedRange[] {
   const moments = [from, ...steps.flatMap(({ at }) => (at === null ? [] : [at]))].sort((a, b) => a - b);
   const lasting = (start: SimTime, to: SimTime, viewerUs: number): SpeedRange[] => {
     const slower = (to - start) / viewerUs;
@@ -32,7 +36,7 @@ export function slowMotionOf(from: SimTime, steps: readonly Step[], rate: number
   ];
 }
 
-export function rateAt(stretches: readonly SpeedRange[], at: SimTime, rate: number): number {
+export function playbackRateAt(stretches: readonly SpeedRange[], at: SimTime, rate: number): number {
   const own = stretches.filter(({ from, to }) => from <= at && at < to).map((each) => each.rate);
   return own.length === 0 ? rate : Math.min(...own);
 }
@@ -48,7 +52,7 @@ export function advancePlayhead(
   rate: number,
 ): SimTime {
   const edges = stretches.flatMap(({ from, to }) => [from, to]).filter((edge) => edge > at);
-  return Math.min(at + viewerUs * rateAt(stretches, at, rate), ...edges);
+  return Math.min(at + viewerUs * playbackRateAt(stretches, at, rate), ...edges);
 }
 
 /** The approximate duration of one inverse transaction, when the downstream cluster is rolled back after a disaster. */
@@ -61,7 +65,7 @@ const READING = { us: 1_200_000, rate: 0.1 };
  * Returns the slow-motion ranges for a rollback of the downstream cluster (undo), so that each inverse transaction can be seen. Playback
  * slows already in the read phase, so as not to skip the first ones. The ranges are bounded, in case the undo is stuck.
  */
-export function undoPace(undo: UndoRow | null = null): SpeedRange[] {
+export function undoSlowMotion(undo: UndoRow | null = null): SpeedRange[] {
   if (undo === null || undo.phase === 'over') return [];
   const { phase, since: from, total } = undo;
   if (phase === 'reads') return [{ from, to: from + READING.us, rate: READING.rate }];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RangeFigures } from '../../model/range.ts';
-import { rangeName, rangeNote, rangeRows } from './range-table.ts';
+import { formatTimeRange, timeRangeTableNote, timeRangeTableRows } from './range-table.ts';
 import type { RangeTableOptions } from './range-table.ts';
 
 const EMPTY: RangeFigures = {
@@ -16,12 +16,12 @@ const BUSY: RangeFigures = {
 };
 
 function tableOf(columns: readonly RangeFigures[], topic: Partial<RangeTableOptions> = {}) {
-  const rows = rangeRows(columns, { design: null, hasReads: false, ...topic });
+  const rows = timeRangeTableRows(columns, { design: null, hasReads: false, ...topic });
   return Object.fromEntries(rows.map(({ name, cells }) => [name, cells]));
 }
 
 test('a range is named exactly to the millisecond', () => {
-  expect(rangeName({ from: 3_820_000, to: 5_499_999 })).toBe('3.82–5.5\u00a0s');
+  expect(formatTimeRange({ from: 3_820_000, to: 5_499_999 })).toBe('3.82–5.5\u00a0s');
 });
 
 test('a table has the writes, their latency and the changefeed, with a dash where nothing was measured', () => {
@@ -30,7 +30,7 @@ test('a table has the writes, their latency and the changefeed, with a dash wher
     'Median · p99': ['3.3 ms · 1.3 s', '– · –'],
     'CDC p99 · worst lag': ['717 ms · 2.5 s', '– · –'],
   });
-  expect(rangeNote([BUSY, EMPTY])).toBe('');
+  expect(timeRangeTableNote([BUSY, EMPTY])).toBe('');
 });
 
 test('it has no row for a changefeed that the run lacks, and no CDC p99 where nothing arrived', () => {
@@ -52,15 +52,15 @@ test('a p99 of fewer than 100 values is marked, and the note says how many there
     true,
     false,
   ]);
-  expect(rangeNote(few)).toBe('*The slowest of only 30 and 99 writes');
-  expect(rangeNote([{ ...BUSY, latencyCount: 7, cdcCount: 5 }])).toBe(
+  expect(timeRangeTableNote(few)).toBe('*The slowest of only 30 and 99 writes');
+  expect(timeRangeTableNote([{ ...BUSY, latencyCount: 7, cdcCount: 5 }])).toBe(
     '*The slowest of only 7 writes, 5 changes',
   );
-  expect(rangeNote([{ ...BUSY, cdcCount: 1 }])).toBe('*The slowest of only 1 change');
+  expect(timeRangeTableNote([{ ...BUSY, cdcCount: 1 }])).toBe('*The slowest of only 1 change');
 });
 
 test('a range whose counts are not exact says so', () => {
-  expect(rangeNote([BUSY, { ...BUSY, isExact: false }])).toMatch(/^Approximate/);
+  expect(timeRangeTableNote([BUSY, { ...BUSY, isExact: false }])).toMatch(/^Approximate/);
 });
 
 test('each design adds the figures of its own chart', () => {

@@ -2,12 +2,12 @@ import { P99_MIN_COUNT } from '../../model/range.ts';
 import type { RangeFigures, TimeRange } from '../../model/range.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { briefDuration, bytes, count, decimal, secondsWithTenths } from '../strings/format.ts';
+import { briefDuration, bytes, formatCount, formatDecimal, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { msToUs } from './format-figure.ts';
 
 /** A row of the table of measured time ranges, with one or two values in each cell. */
-export interface RangeRow {
+export interface TimeRangeTableRow {
   readonly name: string;
   readonly cells: readonly string[];
 }
@@ -25,29 +25,29 @@ const orDash = (format: (value: number) => string) => (value: number | null | un
   value === null || value === undefined ? NOTHING : format(value);
 const latency = orDash((ms) => briefDuration(msToUs(ms)));
 const age = orDash((ms) => secondsWithTenths(msToUs(ms)));
-const rate = orDash((perS) => decimal(perS, perS > 0 && perS < 9.95 ? 1 : 0));
+const rate = orDash((perS) => formatDecimal(perS, perS > 0 && perS < 9.95 ? 1 : 0));
 const isFew = (values: number) => values > 0 && values < P99_MIN_COUNT;
 const p99 = (ms: number | null, values: number) => latency(ms) + (isFew(values) ? FOOTNOTE : '');
 
 /** Formats a time range as `3.82–5.5 s`, rounded to the millisecond. */
-export function rangeName({ from, to }: TimeRange): string {
+export function formatTimeRange({ from, to }: TimeRange): string {
   const inSeconds = (us: number) => Math.round(us / US_PER_MS) / (US_PER_S / US_PER_MS);
   return `${inSeconds(from)}–${inSeconds(to)}\u00a0s`;
 }
 
 /** Returns the rows of the table of time ranges: every metric that applies to at least one column. */
-export function rangeRows(
+export function timeRangeTableRows(
   columns: readonly RangeFigures[],
   { design, hasReads }: RangeTableOptions,
-): RangeRow[] {
+): TimeRangeTableRow[] {
   const words = say.range.rows;
-  const row = (name: string, of: (figures: RangeFigures) => readonly string[]): RangeRow => ({
+  const row = (name: string, of: (figures: RangeFigures) => readonly string[]): TimeRangeTableRow => ({
     name,
     cells: columns.map((figures) => of(figures).join(' · ')),
   });
   const rowIf = (applies: (figures: RangeFigures) => boolean, ...given: Parameters<typeof row>) =>
     columns.some(applies) ? [row(...given)] : [];
-  const designRows: Record<DesignId, () => RangeRow[]> = {
+  const designRows: Record<DesignId, () => TimeRangeTableRow[]> = {
     'rawkv-cdc': () => [],
     ticdc: () => [row(say.designs.rows.usualLag, ({ medianLagMs }) => [age(medianLagMs)])],
     undo: () => [row(words.atRisk, (each) => [age(each.medianAtRiskMs), age(each.worstAtRiskMs)])],
@@ -64,11 +64,11 @@ export function rangeRows(
   };
   const hasCdc = columns.some(({ cdcCount }) => cdcCount > 0);
   return [
-    row(words.writes, ({ answered, writesPerS }) => [count(answered), rate(writesPerS)]),
+    row(words.writes, ({ answered, writesPerS }) => [formatCount(answered), rate(writesPerS)]),
     ...rowIf(
       ({ failed, waiting }) => failed + waiting > 0,
       words.unanswered,
-      ({ failed, waiting }) => [count(failed), count(waiting)],
+      ({ failed, waiting }) => [formatCount(failed), formatCount(waiting)],
     ),
     row(words.latency, (each) => [latency(each.writeP50Ms), p99(each.writeP99Ms, each.latencyCount)]),
     ...rowIf(
@@ -86,7 +86,7 @@ export function rangeRows(
 }
 
 /** Returns the note below the table of time ranges that says which values are approximate or rest on few samples; '' if none. */
-export function rangeNote(columns: readonly RangeFigures[]): string {
+export function timeRangeTableNote(columns: readonly RangeFigures[]): string {
   const words = say.range;
   if (columns.some(({ isExact }) => !isExact)) return words.approximate;
   const writes = columns.map(({ latencyCount }) => latencyCount).filter(isFew);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { advancePlayhead } from './pace.ts';
-import { isStoryOver, progressOf, fastForwardOf, watchDurationUs } from './reading.ts';
+import { isStoryOver, storyProgressAt, fastForwardRanges, watchDurationUs } from './reading.ts';
 
 const S = 1_000_000;
 const scenario = {
@@ -16,8 +16,13 @@ const scenario = {
 test('the playhead hurries between what is told, and slows down before each', () => {
   const reached = new Map<number, number>();
   let [now, viewerUs] = [0, 0];
-  while (!isStoryOver(scenario, progressOf(scenario, [], now), now)) {
-    now = advancePlayhead(fastForwardOf(scenario, progressOf(scenario, [], now)), now, 10_000, scenario.rate);
+  while (!isStoryOver(scenario, storyProgressAt(scenario, [], now), now)) {
+    now = advancePlayhead(
+      fastForwardRanges(scenario, storyProgressAt(scenario, [], now)),
+      now,
+      10_000,
+      scenario.rate,
+    );
     viewerUs += 10_000;
     for (const moment of [20, 40])
       if (now >= moment * S && !reached.has(moment)) reached.set(moment, viewerUs / S);
@@ -32,10 +37,10 @@ test('the playhead hurries between what is told, and slows down before each', ()
 
 test('a run that ends by itself is not over before, and one that awaits an event hurries less', () => {
   const draining = { ...scenario, stopWhenDrained: true };
-  expect(isStoryOver(draining, progressOf(draining, [], 50 * S), 50 * S)).toBe(false);
+  expect(isStoryOver(draining, storyProgressAt(draining, [], 50 * S), 50 * S)).toBe(false);
   const waiting = {
     ...scenario,
     beats: [{ id: 'led', on: { kind: 'ts.led' as const, nth: 1 }, caption: 'Led.' }],
   };
-  expect(fastForwardOf(waiting, progressOf(waiting, [], S))[0]?.rate).toBeCloseTo(1.6);
+  expect(fastForwardRanges(waiting, storyProgressAt(waiting, [], S))[0]?.rate).toBeCloseTo(1.6);
 });

@@ -1,10 +1,10 @@
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { widthInLetters } from '../strings/format.ts';
 import { writtenCaptions } from './narrate.ts';
-import { rateAt, type SpeedRange } from './pace.ts';
+import { playbackRateAt, type SpeedRange } from './pace.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import { stripMarkup } from './markup.ts';
 
@@ -20,7 +20,7 @@ const QUIET_US = 2.5 * US_PER_S;
 const BLIND_SPEED_MAX = 16;
 
 /** Returns the real time needed to read a sentence, in µs, at about 200 words a minute. */
-export function readingUs(words: string): number {
+export function readingTimeUs(words: string): number {
   return Math.max(READ_MIN_US, widthInLetters(stripMarkup(words)) * READ_LETTER_US);
 }
 
@@ -35,9 +35,9 @@ export function writtenCaptionTimes({ beats }: ScenarioDoc): CaptionTimes {
  * short at `times.reached`, since no captions have been searched for beyond it. The reading time of a caption from before `shownFrom`
  * starts at `shownFrom`.
  */
-export function readingPaceOf(
+export function captionReadingPace(
   scenario: ScenarioDoc,
-  marks: readonly MarkRow[],
+  marks: readonly TimeAxisMark[],
   times: CaptionTimes,
   now: SimTime,
   rate: number,
@@ -50,7 +50,7 @@ export function readingPaceOf(
   const stop = { from: to, to, rate };
   if (caption === undefined) return [stop];
   const from = Math.max(caption.at, shownFrom);
-  const slower = (to - from) / readingUs(caption.words);
+  const slower = (to - from) / readingTimeUs(caption.words);
   return [slower < rate ? { from, to, rate: slower } : stop];
 }
 
@@ -63,9 +63,9 @@ export interface StoryProgress {
   readonly awaitsEvent: boolean;
 }
 
-export function progressOf(
+export function storyProgressAt(
   scenario: ScenarioDoc,
-  marks: readonly MarkRow[],
+  marks: readonly TimeAxisMark[],
   now: SimTime,
   shownFrom: SimTime = 0,
 ): StoryProgress {
@@ -78,7 +78,7 @@ export function progressOf(
   );
   return {
     seenAt: Math.max(
-      Math.max(at, shownFrom) + readingUs(words) * scenario.rate,
+      Math.max(at, shownFrom) + readingTimeUs(words) * scenario.rate,
       done + AFTER_US * scenario.rate,
     ),
     nextAt: ahead.length === 0 ? null : Math.min(...ahead),
@@ -99,7 +99,7 @@ export function isStoryOver(
 }
 
 /** Returns the range to fast-forward: from the end of the current caption or command to the script's next one. */
-export function fastForwardOf(scenario: ScenarioDoc, progress: StoryProgress): SpeedRange[] {
+export function fastForwardRanges(scenario: ScenarioDoc, progress: StoryProgress): SpeedRange[] {
   const { seenAt: from, nextAt, awaitsEvent } = progress;
   if (isStoryOver(scenario, progress, from)) return [];
   const to = nextAt === null ? scenario.untilUs : nextAt - BEFORE_US * scenario.rate;
@@ -110,22 +110,26 @@ export function fastForwardOf(scenario: ScenarioDoc, progress: StoryProgress): S
 }
 
 /** How long a story takes to watch, in µs, given the marks of its whole run. */
-export function watchDurationUs(scenario: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
+export function watchDurationUs(
+  scenario: ScenarioDoc,
+  marks: readonly TimeAxisMark[],
+  endAt: SimTime,
+): number {
   const times = {
     at: writtenCaptions(scenario, marks, endAt, Infinity).map(({ at }) => at),
     reached: Infinity,
   };
   let viewerUs = 0;
   for (let now = 0; now < endAt;) {
-    const progress = progressOf(scenario, marks, now);
+    const progress = storyProgressAt(scenario, marks, now);
     if (isStoryOver(scenario, progress, now)) break;
     const pace = [
-      ...readingPaceOf(scenario, marks, times, now, scenario.rate),
-      ...fastForwardOf(scenario, progress),
+      ...captionReadingPace(scenario, marks, times, now, scenario.rate),
+      ...fastForwardRanges(scenario, progress),
     ];
     const edges = [endAt, progress.seenAt, progress.nextAt ?? endAt, ...pace.map(({ to }) => to)];
     const next = Math.min(...edges.filter((edge) => edge > now));
-    viewerUs += (next - now) / rateAt(pace, now, scenario.rate);
+    viewerUs += (next - now) / playbackRateAt(pace, now, scenario.rate);
     now = next;
   }
   return viewerUs;

@@ -2,17 +2,21 @@ import type { ActionOf } from '../../model/command.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
-import { allEvents, expectedStep, firstEvent, stepIfFound } from './evidence.ts';
-import type { Evidence, TimedEvent, Step } from './evidence.ts';
+import { eventsSinceCommand, expectedStep, firstEventSinceCommand, stepIfFound } from './evidence.ts';
+import type { CommandEvidence, TimedEvent, ProtocolStep } from './evidence.ts';
 
 /** Captures that subscribe again after the same error do so within this time of each other. */
 const BURST_US = 50_000;
 
 /** Finds the milestone events of a Region split, as far as the trace has them. */
-export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: Evidence) {
-  const proposed = firstEvent(evidence, 'region.split-proposed', (event) => event.region === region);
+export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: CommandEvidence) {
+  const proposed = firstEventSinceCommand(
+    evidence,
+    'region.split-proposed',
+    (event) => event.region === region,
+  );
   const fresh = proposed?.newRegion ?? 0;
-  const cut = firstEvent(
+  const cut = firstEventSinceCommand(
     evidence,
     'region.updated',
     (event) => event.region === fresh && event.reason === 'split-new',
@@ -21,23 +25,30 @@ export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: Evi
   return { proposed, cut, elected, ready: readyAfter(evidence, fresh, elected, elected?.store) };
 }
 
-export function mergeEventsOf({ region }: ActionOf['mergeRegion'], evidence: Evidence) {
-  const frozen = firstEvent(
+export function mergeEventsOf({ region }: ActionOf['mergeRegion'], evidence: CommandEvidence) {
+  const frozen = firstEventSinceCommand(
     evidence,
     'region.updated',
     (event) => event.region === region && event.reason === 'prepare-merge',
   );
-  const closed = firstEvent(evidence, 'region.merge-committed', (event) => event.source === region);
+  const closed = firstEventSinceCommand(
+    evidence,
+    'region.merge-committed',
+    (event) => event.source === region,
+  );
   return { frozen, closed, ready: readyAfter(evidence, closed?.region ?? 0, closed) };
 }
 
-export function transferEventsOf({ region, store }: ActionOf['transferLeader'], evidence: Evidence) {
-  const told = firstEvent(
+export function leaderTransferEventsOf(
+  { region, store }: ActionOf['transferLeader'],
+  evidence: CommandEvidence,
+) {
+  const told = firstEventSinceCommand(
     evidence,
     'raft.transfer-started',
     (event) => event.region === region && event.to === store,
   );
-  const asks = firstEvent(
+  const asks = firstEventSinceCommand(
     evidence,
     'raft.role-changed',
     (event) => event.region === region && event.store === store && event.role === 'candidate',
@@ -46,7 +57,7 @@ export function transferEventsOf({ region, store }: ActionOf['transferLeader'], 
   return { told, asks, elected, ready: readyAfter(evidence, region, elected, store) };
 }
 
-export function splitSteps(action: ActionOf['splitRegion'], evidence: Evidence): Step[] {
+export function splitSteps(action: ActionOf['splitRegion'], evidence: CommandEvidence): ProtocolStep[] {
   const { proposed, cut, elected, ready } = splitEventsOf(action, evidence);
   const { steps } = say.story;
   return [
@@ -61,7 +72,7 @@ export function splitSteps(action: ActionOf['splitRegion'], evidence: Evidence):
   ];
 }
 
-export function mergeSteps(action: ActionOf['mergeRegion'], evidence: Evidence): Step[] {
+export function mergeSteps(action: ActionOf['mergeRegion'], evidence: CommandEvidence): ProtocolStep[] {
   const { frozen, closed, ready } = mergeEventsOf(action, evidence);
   const { steps } = say.story;
   return [
@@ -72,8 +83,11 @@ export function mergeSteps(action: ActionOf['mergeRegion'], evidence: Evidence):
   ];
 }
 
-export function transferSteps(action: ActionOf['transferLeader'], evidence: Evidence): Step[] {
-  const { told, asks, elected, ready } = transferEventsOf(action, evidence);
+export function leaderTransferSteps(
+  action: ActionOf['transferLeader'],
+  evidence: CommandEvidence,
+): ProtocolStep[] {
+  const { told, asks, elected, ready } = leaderTransferEventsOf(action, evidence);
   const { steps } = say.story;
   return [
     expectedStep(steps.campaignNow, told),
@@ -88,7 +102,7 @@ export function transferSteps(action: ActionOf['transferLeader'], evidence: Evid
  * Returns the text of the step about a new leader's hybrid clock. The leader advances the clock only if it is behind the Region's largest
  * timestamp, and then to just past that.
  */
-function clockStep({ store, maxTs, clock }: TimedEvent<'ts.led'>, { experiment }: Evidence): string {
+function clockStep({ store, maxTs, clock }: TimedEvent<'ts.led'>, { experiment }: CommandEvidence): string {
   const { steps } = say.story;
   if (clock <= maxTs) return steps.clockBehind;
   const wasAhead = experiment?.before?.clocks.some(([id, ts]) => id === store && ts > maxTs) === true;
@@ -96,9 +110,12 @@ function clockStep({ store, maxTs, clock }: TimedEvent<'ts.led'>, { experiment }
 }
 
 /** Returns the protocol steps of adding, removing or moving a replica. */
-export function membershipSteps({ region }: { readonly region: RegionId }, evidence: Evidence): Step[] {
+export function membershipSteps(
+  { region }: { readonly region: RegionId },
+  evidence: CommandEvidence,
+): ProtocolStep[] {
   const ofRegion = (event: { readonly region: RegionId }) => event.region === region;
-  const changed = firstEvent(
+  const changed = firstEventSinceCommand(
     evidence,
     'region.updated',
     (event) => ofRegion(event) && event.reason === 'conf-change',
@@ -106,19 +123,25 @@ export function membershipSteps({ region }: { readonly region: RegionId }, evide
   const { steps } = say.story;
   return [
     expectedStep(steps.membershipChanges, changed),
-    ...stepIfFound(steps.snapshotSent, firstEvent(evidence, 'raft.snapshot-sent', ofRegion)),
-    expectedStep(steps.done, firstEvent(evidence, 'pd.operator-finished', ofRegion)),
+    ...stepIfFound(steps.snapshotSent, firstEventSinceCommand(evidence, 'raft.snapshot-sent', ofRegion)),
+    expectedStep(steps.done, firstEventSinceCommand(evidence, 'pd.operator-finished', ofRegion)),
   ];
 }
 
 /** Returns the event in which PD cancelled the operator that the command created, if PD did. */
-export function operatorCancellation(evidence: Evidence): TimedEvent<'pd.operator-cancelled'> | undefined {
-  const created = firstEvent(evidence, 'pd.operator-created', ({ at }) => at === evidence.at);
-  return firstEvent(evidence, 'pd.operator-cancelled', ({ operator }) => operator === created?.operator);
+export function operatorCancellation(
+  evidence: CommandEvidence,
+): TimedEvent<'pd.operator-cancelled'> | undefined {
+  const created = firstEventSinceCommand(evidence, 'pd.operator-created', ({ at }) => at === evidence.at);
+  return firstEventSinceCommand(
+    evidence,
+    'pd.operator-cancelled',
+    ({ operator }) => operator === created?.operator,
+  );
 }
 
-function leaderOf(evidence: Evidence, region: RegionId, store?: StoreId) {
-  return firstEvent(
+function leaderOf(evidence: CommandEvidence, region: RegionId, store?: StoreId) {
+  return firstEventSinceCommand(
     evidence,
     'raft.role-changed',
     (event) => event.region === region && event.role === 'leader' && event.store === (store ?? event.store),
@@ -127,29 +150,35 @@ function leaderOf(evidence: Evidence, region: RegionId, store?: StoreId) {
 
 /** Finds the event after which a new leader can timestamp writes: it has fresh timestamps from PD, or has advanced its hybrid clock. */
 function readyAfter(
-  evidence: Evidence,
+  evidence: CommandEvidence,
   region: RegionId,
   after: { readonly at: SimTime } | undefined,
   store?: StoreId,
 ) {
   const test = (event: TimedEvent<'ts.synced' | 'ts.led'>) =>
     event.region === region && event.store === (store ?? event.store) && event.at >= (after?.at ?? Infinity);
-  return firstEvent(evidence, 'ts.led', test) ?? firstEvent(evidence, 'ts.synced', test);
+  return (
+    firstEventSinceCommand(evidence, 'ts.led', test) ?? firstEventSinceCommand(evidence, 'ts.synced', test)
+  );
 }
 
 function capturesFollow(
-  evidence: Evidence,
+  evidence: CommandEvidence,
   region: RegionId,
   after: { readonly at: SimTime } | undefined,
-): Step[] {
+): ProtocolStep[] {
   if (evidence.frame.changefeeds.length === 0) return [];
-  const scans = allEvents(
+  const scans = eventsSinceCommand(
     evidence,
     'cdc.initialized',
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
   const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_US);
-  const asked = firstEvent(evidence, 'cdc.subscribed', ({ requestId }) => requestId === last?.requestId);
+  const asked = firstEventSinceCommand(
+    evidence,
+    'cdc.subscribed',
+    ({ requestId }) => requestId === last?.requestId,
+  );
   const step = expectedStep(say.story.steps.capturesFollow, last);
   return [asked === undefined ? step : { ...step, beganAt: asked.at }];
 }

@@ -1,13 +1,13 @@
-import { samePlain } from '../../base/same.ts';
-import { faultEndsOf } from '../../hunt/healing.ts';
-import { blocksUntilAction, needsAction, waitsOf } from '../../model/cause.ts';
+import { isDeepEqual } from '../../base/same.ts';
+import { faultEndingCommands } from '../../hunt/healing.ts';
+import { blocksUntilAction, waitNeedsUserAction, currentWaitsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import { blocksRequests } from '../../model/operator-priority.ts';
-import type { NotCarriedOut } from '../../model/outcome.ts';
+import { blocksUserOperators } from '../../model/operator-priority.ts';
+import type { UnfulfilledCommand } from '../../model/outcome.ts';
 import { inverseAction } from '../../scenario/actions/inverse.ts';
-import { isAddedTo, type OriginalScenario } from '../../scenario/document/commands.ts';
+import { userAddedPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
@@ -37,7 +37,7 @@ export function repairsForCause(cause: Cause | null): RepairButton[] {
   if ((end === 'restart' || end === 'resume') && process !== undefined)
     return [{ action: { do: end, process }, words: say.offers[end](say.story.process(process)) }];
   if (end === 'commit' && cause.says[0] === 'cause.txn-idle') return txnEndActions(cause.says[1]);
-  return needsAction(cause) && fault !== null
+  return waitNeedsUserAction(cause) && fault !== null
     ? [{ action: { do: 'heal', id: fault }, words: say.story.waysOut.heal }]
     : [];
 }
@@ -46,17 +46,17 @@ export function repairsForCause(cause: Cause | null): RepairButton[] {
  * Returns buttons that repair what the story's scripted commands have left broken, and resume any stopped changefeed. Empty until the user
  * has acted.
  */
-export function repairsLeft(
+export function remainingRepairButtons(
   frame: Frame,
   commands: readonly ScenarioCommand[],
   original: OriginalScenario | null,
 ) {
-  const mine = commands.filter(isAddedTo(original));
+  const mine = commands.filter(userAddedPredicate(original));
   if (mine.length === 0) return [];
-  const ends = faultEndsOf(commands);
+  const ends = faultEndingCommands(commands);
   const due = commands.filter((each, i) => !mine.includes(each) && ends[i] === undefined).map(inverseAction);
   const ways = new Map<string, RepairButton>();
-  const offer = (action: Action, words: string, isDue = due.some((each) => samePlain(each, action))) => {
+  const offer = (action: Action, words: string, isDue = due.some((each) => isDeepEqual(each, action))) => {
     if (isDue) ways.set(words, { action, words });
   };
   const words = say.offers;
@@ -81,14 +81,15 @@ export function repairsLeft(
 
 /** Returns the buttons for a blocked command: repair its obstacle, or cancel PD's operator. */
 export function repairsForCommand(
-  { cause, command }: NotCarriedOut,
+  { cause, command }: UnfulfilledCommand,
   commands: readonly Action[],
   { pd, pdCause }: Frame,
 ): RepairButton[] {
   const action = commands[command ?? -1];
   const region = action !== undefined && 'region' in action ? action.region : 0;
   const hasOperator =
-    pdCause === null && pd.some(({ operators }) => operators.some((each) => blocksRequests(each, region)));
+    pdCause === null &&
+    pd.some(({ operators }) => operators.some((each) => blocksUserOperators(each, region)));
   const cancel: RepairButton = { action: { do: 'removeOperator', region }, words: say.story.waysOut.cancel };
   return [...repairsForCause(cause), ...(hasOperator ? [cancel] : [])];
 }
@@ -100,13 +101,14 @@ export function idleTxnCauseOf({ outcome, at }: Frame, commands: readonly Scenar
       (each) => (each.do === 'txnCommit' || each.do === 'txnRollback') && each.txn === txn && each.at >= at,
     );
   return (
-    waitsOf(outcome).find(({ cause }) => cause.end === 'commit' && !willEnd(cause.says[1]))?.cause ?? null
+    currentWaitsOf(outcome).find(({ cause }) => cause.end === 'commit' && !willEnd(cause.says[1]))?.cause ??
+    null
   );
 }
 
 /** What keeps the cluster from working until somebody acts; null if nothing does. */
 export function blockingCauseOf({ pdCause, outcome }: Frame): Cause | null {
-  return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(blocksUntilAction) ?? null;
+  return [pdCause, ...currentWaitsOf(outcome).map(({ cause }) => cause)].find(blocksUntilAction) ?? null;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { blocksUntilAction, innermostChainLink, describeWait, waitsOf } from '../../model/cause.ts';
+import { blocksUntilAction, innermostChainLink, describeWait, currentWaitsOf } from '../../model/cause.ts';
 import type { Cause, Wait } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
@@ -8,19 +8,19 @@ import { describeCause } from '../base/cause-text.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { heldBackViewsText } from './design-effects.ts';
-import { markNames } from './markup.ts';
-import { readsTroubleText } from './trouble.ts';
+import { markUpEntityNames } from './markup.ts';
+import { describeReadClientProblem } from './trouble.ts';
 
 /** Sentences about what is waiting in the cluster. They use only the present frame, so they are true whatever led to it. */
 
 /** Describes a wait that will not end until somebody acts; null if there is none. */
-export function lastingTroubleText(frame: Frame, told?: Action): string | null {
-  const waits = waitsOf(frame.outcome).filter(({ cause }) => blocksUntilAction(cause));
-  return gravest(waits, frame, told) ?? pdTroubleText(frame);
+export function describeBlockedWait(frame: Frame, told?: Action): string | null {
+  const waits = currentWaitsOf(frame.outcome).filter(({ cause }) => blocksUntilAction(cause));
+  return gravest(waits, frame, told) ?? describePdOutage(frame);
 }
 
 /** Describes the loss of PD, if it lasts until somebody acts; else null. Cached timestamps may hide that loss from every write. */
-export function pdTroubleText(frame: Frame): string | null {
+export function describePdOutage(frame: Frame): string | null {
   const { pdCause } = frame;
   if (pdCause === null || !blocksUntilAction(pdCause)) return null;
   return say.story.situations.noPd(
@@ -33,19 +33,19 @@ export function pdTroubleText(frame: Frame): string | null {
  * Describes what waits, why, and until what; null if no wait lasts long enough to be read. `told` is the action that the sentence has just
  * named.
  */
-export function presentTroubleText(frame: Frame, told?: Action): string | null {
-  const waits = waitsOf(frame.outcome);
+export function describeCurrentWait(frame: Frame, told?: Action): string | null {
+  const waits = currentWaitsOf(frame.outcome);
   if (waits.length === 0) return null;
   const lasting = waits.filter(({ cause }) => !isPassing(cause, told));
-  return lastingTroubleText(frame, told) ?? gravest(lasting, frame, told) ?? heldBackViewsText(told, frame);
+  return describeBlockedWait(frame, told) ?? gravest(lasting, frame, told) ?? heldBackViewsText(told, frame);
 }
 
 /**
- * Like `presentTroubleText`, for a wait that has outlasted the measurement of a command's effects. By then even a wait for an ordinary
+ * Like `describeCurrentWait`, for a wait that has outlasted the measurement of a command's effects. By then even a wait for an ordinary
  * recovery step is reported.
  */
-export function overdueTroubleText(frame: Frame, told: Action): string | null {
-  return presentTroubleText(frame, told) ?? gravest(waitsOf(frame.outcome), frame, told);
+export function describeOverdueWait(frame: Frame, told: Action): string | null {
+  return describeCurrentWait(frame, told) ?? gravest(currentWaitsOf(frame.outcome), frame, told);
 }
 
 /**
@@ -58,7 +58,7 @@ function isPassing({ end, says, fault }: Cause, told: Action | undefined): boole
 }
 
 /** True if a changefeed or view is behind, but waits only for an ordinary step of its recovery. */
-export function isCatchingUp({ state, wrong, cause }: Delivery): boolean {
+export function isDeliveryCatchingUp({ state, wrong, cause }: Delivery): boolean {
   return state === 'behind' && wrong === 0 && cause !== null && isPassing(cause, undefined);
 }
 
@@ -66,7 +66,7 @@ export function isCatchingUp({ state, wrong, cause }: Delivery): boolean {
 function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
   // Writes that fail are worse than anything that only waits.
   const refusal = waits.find(({ refused }) => refused);
-  if (refusal !== undefined) return markNames(describeCause(describeWait(refusal), frame));
+  if (refusal !== undefined) return markUpEntityNames(describeCause(describeWait(refusal), frame));
   const own = told && waits.find(({ cause }) => isRootOf(told, cause));
   // Skip a client that something else has stopped: it would read as the action's effect, and hide the real effect.
   const wait = own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
@@ -74,7 +74,7 @@ function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined)
   return (
     clientWords(wait, frame, own !== undefined) ??
     commonWords(wait, frame, own !== undefined) ??
-    markNames(describeCause(own === undefined ? describeWait(wait) : tellEnd(wait), frame))
+    markUpEntityNames(describeCause(own === undefined ? describeWait(wait) : tellEnd(wait), frame))
   );
 }
 
@@ -106,7 +106,7 @@ function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
  * stopped client has no write that could wait.
  */
 function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
-  if (what[0] === 'waiter.reader') return isRootTold ? readsTroubleText(frame.outcome) : null;
+  if (what[0] === 'waiter.reader') return isRootTold ? describeReadClientProblem(frame.outcome) : null;
   if (!isClientStopped({ what, cause })) return null;
   const words = say.story.situations;
   return isRootTold ? words.sendsNothing : words.noClient(describeCause(cause.says, frame));
@@ -115,7 +115,7 @@ function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
 /** Returns the special sentence for one of the most common waits; null for any other wait. */
 function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   const words = say.story.situations;
-  const root = markNames(describeCause(cause.says, frame));
+  const root = markUpEntityNames(describeCause(cause.says, frame));
   const first = cause.chain[0]?.[0];
   const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);

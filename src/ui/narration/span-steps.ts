@@ -1,9 +1,9 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
-import { expectedStep, firstEvent, hasHappened, filterEvidence } from './evidence.ts';
-import type { Evidence, TimedEvent, Step } from './evidence.ts';
-import { takeoverSteps } from './outage-steps.ts';
+import { expectedStep, firstEventSinceCommand, hasHappened, filterEvidence } from './evidence.ts';
+import type { CommandEvidence, TimedEvent, ProtocolStep } from './evidence.ts';
+import { spanTakeoverSteps } from './outage-steps.ts';
 
 /** Narrates the span moves that a command asked for. The TiCDC owner may move other spans for other reasons at the same time. */
 
@@ -11,14 +11,14 @@ import { takeoverSteps } from './outage-steps.ts';
  * Finds the events in which the span began to move, and in which the target capture took it over. The spans of a lost capture start from
  * `Absent`, so they do not match.
  */
-export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence: Evidence) {
+export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence: CommandEvidence) {
   const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;
-  const began = firstEvent(
+  const began = firstEventSinceCommand(
     evidence,
     'span.state-changed',
     ({ from, to, secondary }) => from === 'Replicating' && to === 'Prepare' && isTarget(secondary),
   );
-  const done = firstEvent(
+  const done = firstEventSinceCommand(
     evidence,
     'span.state-changed',
     ({ span, to, primary }) => span === began?.span && to === 'Replicating' && isTarget(primary),
@@ -26,7 +26,7 @@ export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence:
   return { began, done };
 }
 
-export function moveSteps(action: ActionOf['moveSpan'], evidence: Evidence): Step[] {
+export function moveSteps(action: ActionOf['moveSpan'], evidence: CommandEvidence): ProtocolStep[] {
   const { began, done } = spanMoveEventsOf(action, evidence);
   if (began === undefined) return [];
   return stepsOf(
@@ -35,8 +35,8 @@ export function moveSteps(action: ActionOf['moveSpan'], evidence: Evidence): Ste
   );
 }
 
-export function captureJoinSteps(_: unknown, evidence: Evidence): Step[] {
-  const registered = firstEvent(evidence, 'capture.registered');
+export function captureJoinSteps(_: unknown, evidence: CommandEvidence): ProtocolStep[] {
+  const registered = firstEventSinceCommand(evidence, 'capture.registered');
   return [
     expectedStep(say.story.steps.registers, registered),
     ...stepsOf(evidence, ({ primary, secondary }) => (secondary ?? primary) === registered?.capture),
@@ -44,7 +44,7 @@ export function captureJoinSteps(_: unknown, evidence: Evidence): Step[] {
 }
 
 /** Returns a sentence if the balancer has moved the span on to another capture since; else null. */
-export function spanMovedOnText(action: Action, evidence: Evidence): string | null {
+export function spanMovedOnText(action: Action, evidence: CommandEvidence): string | null {
   if (action.do !== 'moveSpan') return null;
   const { done } = spanMoveEventsOf(action, evidence);
   if (!hasHappened(done, evidence) || evidence.frame.at < done.at) return null;
@@ -57,9 +57,12 @@ export function spanMovedOnText(action: Action, evidence: Evidence): string | nu
     : say.story.movedOn(say.story.process(holder.process));
 }
 
-function stepsOf(evidence: Evidence, isOwn: (change: TimedEvent<'span.state-changed'>) => boolean): Step[] {
+function stepsOf(
+  evidence: CommandEvidence,
+  isOwn: (change: TimedEvent<'span.state-changed'>) => boolean,
+): ProtocolStep[] {
   const own = filterEvidence(evidence, ({ at, event }) =>
     event.kind === 'span.state-changed' ? isOwn({ ...event, at }) : event.kind === 'cdc.initialized',
   );
-  return takeoverSteps(own, 0, []);
+  return spanTakeoverSteps(own, 0, []);
 }

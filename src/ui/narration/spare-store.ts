@@ -4,7 +4,7 @@ import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 
 /** The newest store, if it has no replica and PD will not balance any to it. */
-export function idleStoreOf(frame: Frame): StoreId | null {
+export function unusedNewStoreOf(frame: Frame): StoreId | null {
   const store = newestStoreOf(frame);
   const isOff = frame.pd.some(({ schedulers }) => schedulers?.includes('balance-region') === false);
   return isOff && store?.peers === 0 && store.health === 'up' ? store.id : null;
@@ -14,13 +14,13 @@ export function idleStoreOf(frame: Frame): StoreId | null {
 export function addedStoreText(actions: readonly Action[], frame: Frame): string | null {
   const store = newestStoreOf(frame);
   const isAdded = actions.at(-1)?.do === 'addStore';
-  if (store === undefined || !(isAdded || letsPdBalance(actions.slice(-2)))) return null;
-  return isAdded && idleStoreOf(frame) !== null
+  if (store === undefined || !(isAdded || enablesPdBalancing(actions.slice(-2)))) return null;
+  return isAdded && unusedNewStoreOf(frame) !== null
     ? say.balance.isOff
     : say.balance.replicas(store.id, store.peers);
 }
 
-export function letsPdBalance(actions: readonly Action[]): boolean {
+export function enablesPdBalancing(actions: readonly Action[]): boolean {
   return (
     actions.length > 1 &&
     actions.every(

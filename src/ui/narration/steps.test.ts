@@ -4,8 +4,8 @@ import type { Frame } from '../../model/frame.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { testFrame } from '../base/testing.ts';
-import type { Evidence } from './evidence.ts';
-import { transferSteps } from './region-steps.ts';
+import type { CommandEvidence } from './evidence.ts';
+import { leaderTransferSteps } from './region-steps.ts';
 import { stepsOfWrite } from './write-steps.ts';
 
 const FRAME: Frame = { ...testFrame(), changefeeds: [] };
@@ -25,8 +25,8 @@ function lastStep(event: TraceEvent, clockBefore = 0) {
     records: [WON, event].map((each, n) => ({ n, at: n, by: 'store-2', item: n, cause: 0, event: each })),
     before: { leaders: [], spans: [], clocks: [[2, clockBefore as Ts]] },
   };
-  const evidence = { at: 0, frame: FRAME, experiment } as Evidence;
-  return transferSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);
+  const evidence = { at: 0, frame: FRAME, experiment } as CommandEvidence;
+  return leaderTransferSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);
 }
 
 test.each([

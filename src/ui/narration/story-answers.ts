@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../model/trace.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { say } from '../strings/index.ts';
-import { ENDING_TRACE_KINDS } from '../subjects/trace-kinds.ts';
+import { STORY_RESULT_TRACE_KINDS } from '../subjects/trace-kinds.ts';
 import type { MeasuredRun } from '../subjects/sides.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 
@@ -31,10 +31,10 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
  * Returns the sentence that answers a story's title, for the few stories in which neither the picture nor the design's result does; else
  * null.
  */
-export async function storyAnswer(run: MeasuredRun, ask: TraceFetcher): Promise<string | null> {
+export async function answerToStoryTitle(run: MeasuredRun, ask: TraceFetcher): Promise<string | null> {
   const answer = ANSWERS[run.scenario.id];
   if (answer === undefined) return null;
-  const kinds = ENDING_TRACE_KINDS[run.scenario.id];
+  const kinds = STORY_RESULT_TRACE_KINDS[run.scenario.id];
   const filter = { before: run.frame.at, limit: Infinity, region: null, process: null, text: '' };
   const records = kinds === undefined ? [] : (await ask({ ...filter, kinds })).records;
   return answer(

@@ -1,6 +1,6 @@
 import type { ExperimentSpec, ExperimentState, CommandWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { episodeAt, episodesOf } from './episode.ts';
@@ -8,14 +8,14 @@ import { stripMarkup } from './markup.ts';
 import { narrate } from './narrate.ts';
 import type { Narrative } from './narrate.ts';
 import { traceNarrationStart } from './script.ts';
-import { ownWriteAt } from './write-steps.ts';
+import { latestUserWriteAt } from './write-steps.ts';
 
 /** The part of an engine that a narrator needs. */
 interface Run {
   readonly doc: ScenarioDoc;
   readonly at: SimTime;
   frame(): Frame;
-  marks(): readonly MarkRow[];
+  marks(): readonly TimeAxisMark[];
   followCommand?(write: CommandWriteProgress['write']): {
     advance(until: SimTime, itemsMax: number): boolean;
     readonly followed: CommandWriteProgress;
@@ -38,7 +38,7 @@ export function narrateRun(
   const { commands } = scenario;
   const episodes = episodesOf(original, scenario, commands);
   const episode = episodeAt(episodes, now);
-  const write = ownWriteAt(episodes, now);
+  const write = latestUserWriteAt(episodes, now);
   const follower = write && run.followCommand?.(write);
   while (follower?.advance(now + aheadUs, 10_000) === false);
   const copies = episode === null ? null : run.experiment(episode.spec);

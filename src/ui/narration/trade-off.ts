@@ -1,26 +1,26 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import {
   flatCurveReasonOf,
   hiddenLowerBounds,
   isBeyondChance,
-  isLowerBound,
-  type PlottedId,
+  isFigureLowerBound,
+  type PlottedFigureId,
   type PointReason,
   type PointResult,
   type PointStatus,
 } from '../../model/trade-off.ts';
-import type { PointNote } from '../../model/words/point.ts';
+import type { TradeOffRemark } from '../../model/words/point.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import { DIALS, type Dial } from '../../scenario/trade-off/dials.ts';
-import { notesOn } from '../../scenario/trade-off/notes.ts';
-import { lengthOfRuns, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
+import { notesOnTradeOff } from '../../scenario/trade-off/notes.ts';
+import { longestRunUs, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
 import { resultOfPoint, type PlanResults } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { say, tell } from '../strings/index.ts';
-import { sideIdOf } from '../subjects/sides.ts';
-import { formatFigure } from './format-figure.ts';
+import { comparisonSideIdOf } from '../subjects/sides.ts';
+import { formatMetric } from './format-figure.ts';
 import type { MetricComparison } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
 
@@ -69,7 +69,10 @@ export function formatSettingValue({ dial: id, values }: VaryPlan, value: string
 }
 
 /** Returns the legend's name for a point's line; '' if the plot has only one line. */
-export function nameOfLine({ against, dial, points }: VaryPlan, { line, run, stream }: PlannedPoint): string {
+export function plotLineName(
+  { against, dial, points }: VaryPlan,
+  { line, run, stream }: PlannedPoint,
+): string {
   const { lines } = say.tradeOff;
   const design = designOf(points[0]?.run ?? null);
   if (points.every((point) => point.line === 'own')) return '';
@@ -81,19 +84,19 @@ export function nameOfLine({ against, dial, points }: VaryPlan, { line, run, str
   const side =
     design === 'partial-checkpoints'
       ? run.cluster.streaming?.[stream]?.scope
-      : sideIdOf(design, run, way, line === 'baseline');
+      : comparisonSideIdOf(design, run, way, line === 'baseline');
   return say.designs.sides[side ?? 'view'].short;
 }
 
 /** Formats a plotted value. Unlike in tables, zero is printed as "0". */
-export function formatPlottedValue(id: PlottedId, value: number | null): string {
-  return value === 0 ? '0' : formatFigure(id, value);
+export function formatPlottedValue(id: PlottedFigureId, value: number | null): string {
+  return value === 0 ? '0' : formatMetric(id, value);
 }
 
-export function formatPointFigure(id: PlottedId, result: PointResult | null): string {
+export function formatPointMetric(id: PlottedFigureId, result: PointResult | null): string {
   if (result === null) return '…';
   const value = result.figures[id];
-  return `${isLowerBound(id, result.status) && value !== null ? '≥\u00a0' : ''}${formatPlottedValue(id, value)}`;
+  return `${isFigureLowerBound(id, result.status) && value !== null ? '≥\u00a0' : ''}${formatPlottedValue(id, value)}`;
 }
 
 export function describePointReason(reason: PointReason): string {
@@ -120,7 +123,7 @@ export function describeTradeOff(curves: TradeOffCurves): string {
   if (result === null) return words.running(opening);
   if (result.status !== 'ok') {
     const bounds = hiddenLowerBounds(result, plan.figures).map((id) =>
-      words.bound(words.figures[id], formatPointFigure(id, result)),
+      words.bound(words.figures[id], formatPointMetric(id, result)),
     );
     const reasons = [...result.why.slice(0, 2).map(describePointReason), ...bounds];
     return words.bad(opening, words.endings[result.status], reasons.slice(0, 3).join(' '));
@@ -129,17 +132,21 @@ export function describeTradeOff(curves: TradeOffCurves): string {
   const fine = all.filter((each) => each.result?.status === 'ok');
   const [upper, lower] = plan.figures.map((id) => contrastOf(plan, id, fine));
   const isDial = plan.against !== 'flags' && fine.length === all.length;
-  if (plan.dial && upper && lower && isDial && samePlain(plan.figures, DIALS[plan.dial].figures))
+  if (plan.dial && upper && lower && isDial && isDeepEqual(plan.figures, DIALS[plan.dial].figures))
     return words.dials[plan.dial].says(opening, upper, lower);
   return words.says(opening, [upper ?? [], lower ?? []].flat());
 }
 
-function contrastOf(plan: VaryPlan, id: PlottedId, points: readonly ShownPoint[]): MetricComparison | null {
+function contrastOf(
+  plan: VaryPlan,
+  id: PlottedFigureId,
+  points: readonly ShownPoint[],
+): MetricComparison | null {
   const [own, other] = points.flatMap(({ point, result }) => {
     const value = result?.figures[id] ?? null;
     return value === null
       ? []
-      : { value, words: formatPlottedValue(id, value), line: nameOfLine(plan, point) };
+      : { value, words: formatPlottedValue(id, value), line: plotLineName(plan, point) };
   });
   if (own === undefined) return null;
   const gap =
@@ -171,8 +178,8 @@ export function noteOnTradeOff(curves: TradeOffCurves): Note {
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
   const all = shownPoints(curves);
   // The warnings of runs are too long for this note. The setting's card shows them.
-  const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOn(plan)];
-  const has = (kind: PointNote['is']) => cautions.some(({ is }) => is === kind);
+  const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOnTradeOff(plan)];
+  const has = (kind: TradeOffRemark['is']) => cautions.some(({ is }) => is === kind);
   const offer =
     has('rpoMoment') && !plan.figures.includes('medianAtRiskMs')
       ? { label: words.showMedian, change: { figures: 'medianAtRiskMs,rpoMs' } }
@@ -190,7 +197,7 @@ function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
   // A longer run would not help if the disaster came too early, since the disaster keeps its time.
   const needsTime = ({ result }: ShownPoint) =>
     result?.status === 'unfinished' && !result.why.some((why) => 'is' in why && why.is === 'earlyDisaster');
-  const until = Math.min(LIMITS.untilUs, 2 * lengthOfRuns(plan));
+  const until = Math.min(LIMITS.untilUs, 2 * longestRunUs(plan));
   const offer = all.some(needsTime) ? { label: words.longer, change: { until } } : undefined;
   for (const status of ['broken', 'unjudged', 'unfinished', 'degraded'] as const) {
     const values = all.flatMap(({ point, result }) =>
@@ -209,7 +216,7 @@ function noteOnFlatness(plan: VaryPlan, all: readonly ShownPoint[]): Note | null
   const lines = plan.points
     .filter(({ value }) => value === plan.values[0])
     .map((first) => ({
-      name: nameOfLine(plan, first),
+      name: plotLineName(plan, first),
       flat: flatCurveReasonOf(
         all.flatMap(({ point, result }) => (point.line === first.line ? (result ?? []) : [])),
         plan.figures,

@@ -1,11 +1,11 @@
 import type { Outcome } from '../../model/outcome.ts';
-import { isStuck } from '../../model/outcome.ts';
+import { isDeliveryStuck } from '../../model/outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
-export type TroubleTopic = 'promise' | 'service' | 'reads' | 'delivery' | 'data';
+export type RunProblemTopic = 'promise' | 'service' | 'reads' | 'delivery' | 'data';
 
-export interface Trouble {
-  readonly topic: TroubleTopic;
+export interface RunProblem {
+  readonly topic: RunProblemTopic;
   readonly words: string;
 }
 
@@ -13,24 +13,24 @@ export interface Trouble {
  * Returns the most serious reason why a run is broken or degraded; null if it is neither. The text has no age and no lag, which would
  * change with every frame and make a screen reader repeat it.
  */
-export function troubleOf(outcome: Outcome): Trouble | null {
+export function worstProblemOfRun(outcome: Outcome): RunProblem | null {
   if (outcome.result === 'broken') return { topic: 'promise', words: say.outcome.troubles.broken };
   if (outcome.result !== 'degraded') return null;
   const { failed, failedReads } = outcome.service;
-  const found: readonly (readonly [TroubleTopic, string | null])[] = [
+  const found: readonly (readonly [RunProblemTopic, string | null])[] = [
     ['service', stallWords(outcome)],
     ['delivery', deliveryWords(outcome)],
     ['data', damageWords(outcome)],
     ['service', failed > 0 ? say.outcome.troubles.failed(failed) : null],
     ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads]) : null],
-    ['reads', readsTroubleText(outcome)],
+    ['reads', describeReadClientProblem(outcome)],
   ];
   for (const [topic, words] of found) if (words !== null) return { topic, words };
   return null;
 }
 
 /** Describes the read clients' trouble in a degraded run; null if they have none, or if a violated guarantee takes precedence. */
-export function readsTroubleText({ result, reads }: Outcome): string | null {
+export function describeReadClientProblem({ result, reads }: Outcome): string | null {
   if (result !== 'degraded' || reads === undefined || reads.failed + reads.stuck + reads.stopped === 0)
     return null;
   const { openGaps, stuck, failed } = reads;
@@ -41,8 +41,8 @@ export function readsTroubleText({ result, reads }: Outcome): string | null {
 }
 
 /** Appends the read clients' trouble to a text, unless the text has it already. */
-export function withReadsTrouble(words: string, outcome: Outcome): string {
-  const reads = readsTroubleText(outcome);
+export function appendReadProblems(words: string, outcome: Outcome): string {
+  const reads = describeReadClientProblem(outcome);
   const isTold = outcome.reads?.waits.some(({ reader }) => words.includes(tell(['waiter.reader', reader])));
   if (reads === null || words.endsWith(reads) || isTold === true) return words;
   return words === '' ? reads : `${words}${say.story.space}${reads}`;
@@ -63,7 +63,7 @@ function deliveryWords({ delivery }: Outcome): string | null {
   const words = say.outcome.troubles;
   const wrong = delivery.find((each) => each.wrong > 0);
   if (wrong !== undefined) return tell(['outcome.wrong', ['name.changefeed', wrong.id], wrong.wrong]);
-  const stuck = delivery.filter(isStuck);
+  const stuck = delivery.filter(isDeliveryStuck);
   const changefeed = stuck.find(({ kind }) => kind === 'changefeed');
   if (changefeed === undefined) return stuck.length === 0 ? null : words.views(stuck.length);
   const { id, state } = changefeed;

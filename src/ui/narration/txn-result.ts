@@ -68,7 +68,11 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
 } satisfies Partial<Record<StoryId, Answer>>;
 
 /** Returns the sentences that answer the title of a story about named transactions; null for other stories. */
-export async function txnResult(story: string, now: SimTime, ask: TraceFetcher): Promise<string | null> {
+export async function describeTxnStoryResult(
+  story: string,
+  now: SimTime,
+  ask: TraceFetcher,
+): Promise<string | null> {
   const answer = ANSWERS[story];
   if (answer === undefined) return null;
   const { records } = await ask({ ...TXN_TIMELINE_FILTER, before: now });

@@ -1,7 +1,7 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { say, tell } from '../strings/index.ts';
-import { allEvents, expectedStep, hasHappened } from './evidence.ts';
-import type { Evidence, TimedEvent, Step } from './evidence.ts';
+import { eventsSinceCommand, expectedStep, hasHappened } from './evidence.ts';
+import type { CommandEvidence, TimedEvent, ProtocolStep } from './evidence.ts';
 
 type Statement = ActionOf['txnBegin' | 'txnUpdate' | 'txnCommit' | 'txnRollback'];
 
@@ -10,10 +10,10 @@ const MOVES_LOCKS: ReadonlySet<string> = new Set(['splitRegion', 'mergeRegion', 
 
 interface Told {
   readonly command: Action;
-  readonly evidence: Evidence;
+  readonly evidence: CommandEvidence;
 }
 
-export function statementOpening(action: Statement): string {
+export function describeTxnStatement(action: Statement): string {
   const words = say.txn.did;
   if (action.do !== 'txnUpdate') return words[action.do](action.txn);
   const { txn, account, rows = 1, to, amount } = action;
@@ -23,7 +23,7 @@ export function statementOpening(action: Statement): string {
 }
 
 /** Returns a step for the answer to this transaction statement, after steps for the earlier statements that were sent with it. */
-export function statementSteps(action: Statement, evidence: Evidence): Step[] {
+export function statementSteps(action: Statement, evidence: CommandEvidence): ProtocolStep[] {
   const words = say.txn.steps;
   const answers = answersTo(action.txn, evidence);
   const own = answerTo(action, evidence);
@@ -46,7 +46,7 @@ export function describeAsOneTxn(told: readonly Told[]): string | null {
   const { txn, account, rows = 1, rowBytes = 0, to } = update;
   if (rest.length > 0) return null;
   if (to !== undefined)
-    return commit?.do === 'txnCommit' && commit.txn === txn ? statementOpening(update) : null;
+    return commit?.do === 'txnCommit' && commit.txn === txn ? describeTxnStatement(update) : null;
   if (commit === undefined) return say.txn.did.hold(txn, account, rows);
   return commit.do === 'txnCommit' && commit.txn === txn
     ? say.txn.did.large(txn, rows, rows * rowBytes)
@@ -69,7 +69,7 @@ function isStatement(action: Action): action is Statement {
   return 'txn' in action;
 }
 
-function answerWords(action: Statement, evidence: Evidence): string {
+function answerWords(action: Statement, evidence: CommandEvidence): string {
   const found = answerTo(action, evidence);
   if (!hasHappened(found, evidence)) return '';
   const words = say.txn.answered;
@@ -86,13 +86,13 @@ function answerWords(action: Statement, evidence: Evidence): string {
 }
 
 /** Describes which locks were moved or lost. That happens only to locks in a leader's memory; locks in the Raft log stay with their Region. */
-function fateOfLocks(evidence: Evidence, isMove: boolean): string {
+function fateOfLocks(evidence: CommandEvidence, isMove: boolean): string {
   const words = say.txn.fate;
   const countOf = (found: readonly { readonly at: number; readonly count: number }[]) =>
     found.reduce((sum, { at, count }) => sum + (at <= evidence.now ? count : 0), 0);
-  const lost = countOf(allEvents(evidence, 'txn.locks-lost'));
+  const lost = countOf(eventsSinceCommand(evidence, 'txn.locks-lost'));
   const moved = (['split', 'transfer', 'merge'] as const).flatMap((why) => {
-    const count = countOf(allEvents(evidence, 'txn.locks-moved', (event) => event.why === why));
+    const count = countOf(eventsSinceCommand(evidence, 'txn.locks-moved', (event) => event.why === why));
     return count === 0 ? [] : [words[why](count)];
   });
   const told = [...moved, ...(lost === 0 ? [] : [words.lost(lost)])];
@@ -104,11 +104,13 @@ function fateOfLocks(evidence: Evidence, isMove: boolean): string {
   return locks.some(({ startTs }) => isNamed(startTs)) ? words.kept : '';
 }
 
-function answersTo(txn: string, evidence: Evidence): TimedEvent<'client.answered'>[] {
-  return allEvents(evidence, 'client.answered', ({ typed }) => typed.split(' ').includes(`txn=${txn}`));
+function answersTo(txn: string, evidence: CommandEvidence): TimedEvent<'client.answered'>[] {
+  return eventsSinceCommand(evidence, 'client.answered', ({ typed }) =>
+    typed.split(' ').includes(`txn=${txn}`),
+  );
 }
 
-function answerTo(action: Statement, evidence: Evidence): TimedEvent<'client.answered'> | undefined {
+function answerTo(action: Statement, evidence: CommandEvidence): TimedEvent<'client.answered'> | undefined {
   return answersTo(action.txn, evidence).find((answer) => isOf(action.do, answer));
 }
 

@@ -2,14 +2,14 @@ import type { Action } from '../../model/command.ts';
 import { UPDATE_ROWS_MAX } from '../../model/actions/txn.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { isReader } from '../../model/reads.ts';
+import { isReadClient } from '../../model/reads.ts';
 import { recordKey } from '../../model/record-key.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rewindTargetOf } from '../base/playable.ts';
 import { say } from '../strings/index.ts';
-import { banksOf } from '../subjects/banks.ts';
-import type { Bank } from '../subjects/banks.ts';
+import { bankAccountRangesOf } from '../subjects/banks.ts';
+import type { BankAccountRange } from '../subjects/banks.ts';
 import { disabledVerb, rewindingVerb } from './verbs.ts';
 import type { TxnVerbId, Verb } from './verbs.ts';
 
@@ -27,14 +27,14 @@ export function txnVerbs(
   frame: Frame,
   region: RegionRow | undefined,
 ): Verb[] {
-  const banks = banksOf(scenario);
+  const banks = bankAccountRangesOf(scenario);
   const [largest] = banks.toSorted((a, b) => b.count - a.count);
   if (largest === undefined) return [];
   const wayBack = rewindTargetOf(frame);
   if (wayBack !== null) return IDS.map((id) => rewindingVerb(id, wayBack));
   const client = frame.processes.find(
     ({ id, kind, cluster, health }) =>
-      kind === 'client' && cluster === 'upstream' && health === 'up' && !isReader(id),
+      kind === 'client' && cluster === 'upstream' && health === 'up' && !isReadClient(id),
   );
   if (client === undefined) return IDS.map((id) => disabledVerb(id, say.txn.why.noClient));
   const [hold, large] = [unusedTxnName('hold', commands), unusedTxnName('large', commands)];
@@ -71,7 +71,7 @@ export function unusedTxnName(stem: string, commands: readonly Action[]): string
 
 /** Picks an account that no named transaction has locked or asked for, from the middle of the chosen Region if that Region has any. */
 function accountToHold(
-  banks: readonly Bank[],
+  banks: readonly BankAccountRange[],
   commands: readonly Action[],
   { transactions }: Frame,
   region: RegionRow | undefined,
@@ -83,16 +83,17 @@ function accountToHold(
     commands.flatMap((each) => (each.do === 'txnCommit' || each.do === 'txnRollback' ? each.txn : [])),
   );
   for (const each of commands)
-    if (each.do === 'txnUpdate' && !ended.has(each.txn)) taken.add(recordKey(ACCOUNTS.id, each.account));
+    if (each.do === 'txnUpdate' && !ended.has(each.txn))
+      taken.add(recordKey(ACCOUNTS_TABLE.id, each.account));
   // This code runs on every render, so only a sample of a large bank's accounts is considered.
   const free = banks
     .flatMap(({ first, count }) => {
       const length = Math.min(count, 32);
       return Array.from({ length }, (_, i) => first + Math.floor((i * count) / length));
     })
-    .filter((account) => !taken.has(recordKey(ACCOUNTS.id, account)));
+    .filter((account) => !taken.has(recordKey(ACCOUNTS_TABLE.id, account)));
   const inRegion = free.filter((account) => {
-    const key = encodeRawKey(recordKey(ACCOUNTS.id, account));
+    const key = encodeRawKey(recordKey(ACCOUNTS_TABLE.id, account));
     return region !== undefined && key >= region.startKey && (region.endKey === '' || key < region.endKey);
   });
   return inRegion[Math.floor(inRegion.length / 2)] ?? free[0];

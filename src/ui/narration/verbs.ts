@@ -2,14 +2,14 @@ import type { Action } from '../../model/command.ts';
 import type { CaptureRow, Frame, RegionRow, StoreRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
-import { blocksRequests } from '../../model/operator-priority.ts';
+import { blocksUserOperators } from '../../model/operator-priority.ts';
 import { rangesTouch } from '../../model/region.ts';
 import { rewindTargetOf } from '../base/playable.ts';
 import type { RewindTarget } from '../base/playable.ts';
-import { processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
+import { processOfRef, refTo, regionOfRef, storeOfRef } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
-import type { Highlights } from './highlights.ts';
+import type { ActionHighlights } from './highlights.ts';
 import { zoneCutFault, cutZoneAction } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 
@@ -61,7 +61,7 @@ export function rewindingVerb(id: VerbId, wayBack: RewindTarget): Verb {
   return { id, action: null, why: say.story.verbs.why.backAt(wayBack.to), wayBack, about: [] };
 }
 
-export function isDisabled(verb: Verb): boolean {
+export function isButtonDisabled(verb: Verb): boolean {
   return verb.action === null && verb.wayBack === undefined;
 }
 
@@ -69,14 +69,14 @@ export function isDisabled(verb: Verb): boolean {
  * Returns the Region that the action buttons (verbs) work on: the selected one, else the one chosen last, else the middle one. If the last
  * one was merged away, returns the Region that took its keys.
  */
-export function chosenRegion(
+export function actionTargetRegion(
   frame: Frame,
   selection: EntityRef | null,
   last: RegionRow | null,
 ): RegionRow | undefined {
   const regions = upstreamRegions(frame.regions);
   return (
-    regions.find(({ id }) => id === regionOf(selection)) ??
+    regions.find(({ id }) => id === regionOfRef(selection)) ??
     regions.find(({ id }) => id === last?.id) ??
     (last === null ? undefined : regions.findLast(({ startKey }) => startKey <= last.startKey)) ??
     regions[Math.floor(regions.length / 2)]
@@ -91,7 +91,7 @@ export function defaultVerbs(
   frame: Frame,
   region: RegionRow | undefined,
   selection: EntityRef | null,
-  transfer: Highlights['transfer'],
+  transfer: ActionHighlights['transfer'],
   willWait = false,
 ): readonly Verb[] {
   const { why } = say.story.verbs;
@@ -109,10 +109,10 @@ export function defaultVerbs(
     regions.find((other) => rangesTouch(region, other)) ??
     regions.find((other) => rangesTouch(other, region));
   const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleIn(neighbour);
-  const heir = heirOf(frame, region, storeOf(selection), transfer);
+  const heir = heirOf(frame, region, storeOfRef(selection), transfer);
   const about = [refTo.region(region.id)];
   // If the Region cannot be split and the user has not selected it, Split goes to the largest Region that can.
-  const candidates = region.hasTwoKeys || region.id === regionOf(selection) ? [region] : regions;
+  const candidates = region.hasTwoKeys || region.id === regionOfRef(selection) ? [region] : regions;
   const [halved] = candidates
     .filter((row) => row.hasTwoKeys && obstacleIn(row) === null)
     .sort((a, b) => b.keys - a.keys);
@@ -153,7 +153,7 @@ function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader && isUp(row.process));
   if (pd === undefined) return why.noPd;
   if (pd.unheard?.includes(id) === true) return why.unheard(id);
-  return pd.operators.some((operator) => blocksRequests(operator, id)) ? why.busy(id) : null;
+  return pd.operators.some((operator) => blocksUserOperators(operator, id)) ? why.busy(id) : null;
 }
 
 /**
@@ -164,7 +164,7 @@ function heirOf(
   frame: Frame,
   region: RegionRow,
   clicked: StoreId | null,
-  transfer: Highlights['transfer'],
+  transfer: ActionHighlights['transfer'],
 ): StoreId | undefined {
   const isVoter = (store: StoreId) =>
     frame.peers.some((peer) => peer.region === region.id && peer.store === store && !peer.learner);
@@ -189,7 +189,7 @@ function heirOf(
 /** Returns the button that cuts off, or reconnects, the zone of the selected read client, or else of the first one. */
 function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   const readers = frame.reads?.readers ?? [];
-  const az = (readers.find(({ process }) => process === processOf(selection, frame)) ?? readers[0])?.az;
+  const az = (readers.find(({ process }) => process === processOfRef(selection, frame)) ?? readers[0])?.az;
   if (az === undefined || frame.captures.length > 0 || frame.azs.length < 2) return null;
   const cut = zoneCutFault(frame.faults, az);
   const action: Action = cut === undefined ? cutZoneAction(az) : { do: 'heal', id: cut.id };
@@ -210,7 +210,7 @@ export function killVerb(frame: Frame, selection: EntityRef | null): Verb {
   const { why, target } = say.story.verbs;
   const load = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);
   const alive = frame.captures.filter(({ health }) => health !== 'down').sort((a, b) => load(b) - load(a));
-  const victim = alive.find(({ process }) => process === processOf(selection, frame)) ?? alive[0];
+  const victim = alive.find(({ process }) => process === processOfRef(selection, frame)) ?? alive[0];
   if (victim === undefined)
     return disabledVerb('kill', frame.captures.length === 0 ? why.noCapture : why.allDown);
   const { process } = victim;

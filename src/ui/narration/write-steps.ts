@@ -16,7 +16,7 @@ import { describeCause } from '../base/cause-text.ts';
 import { upstreamRegions, voterCountOf } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { Episode } from './episode.ts';
-import type { Evidence, Step } from './evidence.ts';
+import type { CommandEvidence, ProtocolStep } from './evidence.ts';
 
 /** The progress of the write that the cluster diagram follows step by step. Before the write has a timestamp, `stampedAt` is Infinity. */
 export interface DrawnWrite extends WriteAttempt {
@@ -41,7 +41,7 @@ export function areCommitsDurable({ rules }: Pick<ScenarioDoc, 'rules'>): boolea
   return !rules.off.includes('R-ACK-AFTER-PERSIST');
 }
 
-export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boolean): Step[] {
+export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boolean): ProtocolStep[] {
   const { steps } = say.story;
   const replicas = voterCountOf(frame, attempt.region) ?? 1;
   const committed = isDurable ? steps.onDisks(Math.floor(replicas / 2) + 1, replicas) : steps.committed;
@@ -56,7 +56,10 @@ export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boo
 }
 
 /** Returns the user's newest `put` or `delete` up to `now`; null if there is none. */
-export function ownWriteAt(episodes: readonly Episode[], now: SimTime): CommandWriteProgress['write'] | null {
+export function latestUserWriteAt(
+  episodes: readonly Episode[],
+  now: SimTime,
+): CommandWriteProgress['write'] | null {
   const writes = episodes
     .flatMap(({ isMine, commands }) => (isMine ? commands : []))
     .flatMap((each) =>
@@ -69,7 +72,7 @@ export function ownWriteAt(episodes: readonly Episode[], now: SimTime): CommandW
  * Returns the steps and the drawing of the user's own write, which stay on show through any action taken while the write is under way. Null
  * once an action follows the write's end.
  */
-export function followOwnWrite(
+export function followUserWrite(
   own: CommandWriteProgress | null | undefined,
   episode: Episode,
   frame: Frame,
@@ -110,7 +113,7 @@ export function followTestWrite(
   now: SimTime,
 ): DrawnWrite | null {
   if (now >= (experiment?.closedAt ?? Infinity)) return null;
-  const told = followOwnWrite(experiment?.testWrite, episode, frame, now, true);
+  const told = followUserWrite(experiment?.testWrite, episode, frame, now, true);
   return told && { ...told.followed, isTest: true };
 }
 
@@ -118,14 +121,14 @@ export function followTestWrite(
 export function slowedTestWrite({
   experiment,
   now,
-}: Pick<Evidence, 'experiment' | 'now'>): SlowedTestWrite | undefined {
+}: Pick<CommandEvidence, 'experiment' | 'now'>): SlowedTestWrite | undefined {
   return experiment?.pair.testWrites.find(
     ({ key, at }) => key === experiment.testWrite?.write.key && at <= now,
   );
 }
 
 /** Describes the answer to the user's write, with its timestamp, and its arrival downstream. */
-export function writeReply({ ownWrite, at, now }: Evidence) {
+export function describeWriteReply({ ownWrite, at, now }: CommandEvidence) {
   const attempt = ownWrite?.write.at === at ? ownWrite.attempts.at(-1) : undefined;
   if (attempt === undefined || attempt.answeredAt === null) return undefined;
   const { ts, answeredAt, copiedAt } = attempt;

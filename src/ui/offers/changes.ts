@@ -1,16 +1,19 @@
 import type { Inspection, InspectionFact } from '../../model/inspection.ts';
 
-export interface Change {
+export interface InspectionChange {
   readonly name: string;
   readonly was: string;
   readonly now: string;
 }
 
 /** Returns the facts that differ between two inspections of the same entity, in the order of the newer inspection. */
-export function changesBetween(before: Inspection<string>, now: Inspection<string>): readonly Change[] {
+export function diffInspections(
+  before: Inspection<string>,
+  now: Inspection<string>,
+): readonly InspectionChange[] {
   const key = (fact: InspectionFact<string>) => `${fact.group}/${fact.name}`;
   const old = new Map(before.facts.map((fact) => [key(fact), fact.value]));
-  const changes: Change[] = [];
+  const changes: InspectionChange[] = [];
   for (const fact of now.facts) {
     const was = old.get(key(fact));
     if (was !== undefined && was !== fact.value) changes.push({ name: fact.name, was, now: fact.value });

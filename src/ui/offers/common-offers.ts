@@ -1,7 +1,7 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
-import { isReady } from './offer.ts';
+import { isOneClickAction } from './offer.ts';
 import type { Offer, ReadyOffer } from './offer.ts';
 
 /** The most common kinds of action, ordered so that each reverse takes the place of the action that it undoes. */
@@ -29,7 +29,7 @@ export function commonOffers(
   frame: Frame,
   judged: readonly Offer[],
 ): (ReadyOffer & { readonly label: string })[] {
-  const possible = judged.filter(isReady).filter(({ impossible }) => impossible === '');
+  const possible = judged.filter(isOneClickAction).filter(({ impossible }) => impossible === '');
   const isDown =
     possible.every(({ action }) => action.do !== 'kill') ||
     possible.some(({ action }) => action.do === 'restart');

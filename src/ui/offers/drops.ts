@@ -1,12 +1,12 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
-import { regionOf, storeOf } from '../base/refs.ts';
+import { regionOfRef, storeOfRef } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { Action } from '../../model/command.ts';
 import type { ReadyOffer } from './offer.ts';
-import { isReady } from './offer.ts';
+import { isOneClickAction } from './offer.ts';
 import { regionOffers } from './region-offers.ts';
 
 /** A store onto which a replica can be dragged. */
@@ -28,11 +28,11 @@ export function dropTargetsFor(
   ref: EntityRef,
   judged: readonly ReadyOffer[] | null = null,
 ): readonly DropTarget[] {
-  const from = storeOf(ref);
-  const region = frame.regions.find((row) => row.id === regionOf(ref) && row.cluster === 'upstream');
+  const from = storeOfRef(ref);
+  const region = frame.regions.find((row) => row.id === regionOfRef(ref) && row.cluster === 'upstream');
   if (region === undefined || from === null) return [];
   const { id } = region;
-  const all = judged ?? regionOffers(frame, region).filter(isReady);
+  const all = judged ?? regionOffers(frame, region).filter(isOneClickAction);
   return frame.stores
     .filter((row) => row.cluster === region.cluster && row.id !== from)
     .map(({ id: store }) => {
@@ -44,7 +44,7 @@ export function dropTargetsFor(
             { do: 'movePeer', region: id, from, to: store },
             { do: 'addPeer', region: id, store },
           ];
-      const offers = wanted.flatMap((action) => all.filter((offer) => samePlain(offer.action, action)));
+      const offers = wanted.flatMap((action) => all.filter((offer) => isDeepEqual(offer.action, action)));
       const possible = offers.filter((offer) => offer.impossible === '');
       const why = offers[0]?.impossible ?? say.drag.hasReplica;
       return { store, offers: possible, impossible: possible.length > 0 ? '' : why };

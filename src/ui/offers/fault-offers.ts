@@ -1,7 +1,7 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { errorsOf, nameOfError } from '../../model/target-errors.ts';
+import { injectableErrorsOf, nameOfError } from '../../model/target-errors.ts';
 import { refTo } from '../base/refs.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
@@ -80,7 +80,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
       offers.push(asking('clock-skew', { process: row.id }, 'offsetUs', say.offers.skewClock(name), own));
   }
   for (const row of frame.processes)
-    for (const error of errorsOf(row)) {
+    for (const error of injectableErrorsOf(row)) {
       const detail = nameOfError(error, row.kind) ?? error;
       const words = say.offers.targetError(row.id, detail);
       offers.push({

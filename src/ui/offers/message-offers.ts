@@ -1,7 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { acceptsActions } from '../base/playable.ts';
-import { flightOf, messageOf } from '../base/refs.ts';
+import { inFlightMessageOfRef, messageOfRef } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
 import { formOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
@@ -14,9 +14,9 @@ const DELAYS = [
 
 /** Returns the actions offered for one message in flight. */
 export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
-  const message = messageOf(ref);
+  const message = messageOfRef(ref);
   if (message === null) return [];
-  const flight = flightOf(ref, frame);
+  const flight = inFlightMessageOfRef(ref, frame);
   // Work out the refusals here: a click on a message's arrow may rewind the run, and the engine cannot be asked about that beforehand.
   const doomed = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
   const gone = acceptsActions(frame) ? doomed : tell(['no.run-left']);

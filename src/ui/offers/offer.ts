@@ -4,11 +4,11 @@ import type { DraftAction } from '../../scenario/actions/index.ts';
 
 interface Common {
   readonly words: string;
-  /** The menu action's label up to release 0.5, if `formerLabel` cannot derive it. */
+  /** The menu action's label up to release 0.5, if `legacyMenuLabel` cannot derive it. */
   readonly formerly?: string;
   /** The part of the label that distinguishes this menu entry from others of its kind, if the action itself lacks that text. */
   readonly detail?: string;
-  /** Why the action cannot be done, or '' if it can. The engine's refusals are added by `withRefusals`. */
+  /** Why the action cannot be done, or '' if it can. The engine's refusals are added by `markRefusedActions`. */
   readonly impossible: string;
   readonly about: readonly EntityRef[];
   readonly group: 'messages' | 'reads' | 'regions' | 'processes' | 'faults' | 'data';
@@ -57,6 +57,6 @@ export function formOffer(
   return { group, action, words, impossible: '', about, asks, example };
 }
 
-export function isReady(each: Offer): each is ReadyOffer {
+export function isOneClickAction(each: Offer): each is ReadyOffer {
   return each.asks === null;
 }

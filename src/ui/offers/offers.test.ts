@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import type { FlightRow } from '../../model/frame.ts';
+import type { InFlightMessageRow } from '../../model/frame.ts';
 import { flightRow, testFrame } from '../base/testing.ts';
-import { changesBetween } from './changes.ts';
+import { diffInspections } from './changes.ts';
 import type { Offer } from './offer.ts';
-import { isReady } from './offer.ts';
+import { isOneClickAction } from './offer.ts';
 import { allOffers, offersFor } from './offers.ts';
 import { actionToCheck } from './refusals.ts';
 
@@ -20,7 +20,7 @@ describe('offersFor', () => {
       const text = formatAction(actionToCheck(offer));
       const parsed = parseAction(text);
       expect(parsed, text).toMatchObject({ ok: true });
-      if (isReady(offer)) expect(parsed).toEqual({ ok: true, value: offer.action });
+      if (isOneClickAction(offer)) expect(parsed).toEqual({ ok: true, value: offer.action });
     }
   });
 
@@ -78,14 +78,14 @@ describe('offersFor', () => {
       since: 0,
     };
     const offers = offersFor({ ...frame, faults: [fault] }, 'az:az-2');
-    const cutting = offers.filter((offer) => offer.group === 'faults' && isReady(offer));
+    const cutting = offers.filter((offer) => offer.group === 'faults' && isOneClickAction(offer));
     expect(cutting.map(textOf)).toEqual(['fault id=cut-az-2 fault=partition-az az=az-2', 'heal id=cut-az-2']);
   });
 });
 
 describe('messages', () => {
   const flight = flightRow({ id: 1_207.25, family: 'raft', from: 'store-1' });
-  const offered = (change: Partial<FlightRow>) =>
+  const offered = (change: Partial<InFlightMessageRow>) =>
     offersFor({ ...frame, flights: [{ ...flight, ...change }] }, 'message:1207.25');
 
   it('can be dropped, delayed and repeated by the number of the whole batch', () => {
@@ -128,7 +128,7 @@ describe('changesBetween', () => {
         { group: 'raft', name: 'commit', value: commit, term: '' },
       ],
     });
-    expect(changesBetween(inspection('6', '20'), inspection('6', '21'))).toEqual([
+    expect(diffInspections(inspection('6', '20'), inspection('6', '21'))).toEqual([
       { name: 'commit', was: '20', now: '21' },
     ]);
   });

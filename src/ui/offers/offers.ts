@@ -1,11 +1,11 @@
 import type { ActionKind } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { messageOf, processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
+import { messageOfRef, processOfRef, refTo, regionOfRef, storeOfRef } from '../base/refs.ts';
 import { faultOffers } from './fault-offers.ts';
 import { loadOffers } from './load-offers.ts';
 import { messageOffers } from './message-offers.ts';
-import { isReady } from './offer.ts';
+import { isOneClickAction } from './offer.ts';
 import type { Offer, ReadyOffer } from './offer.ts';
 import { processOffers } from './process-offers.ts';
 import { regionOffers } from './region-offers.ts';
@@ -33,13 +33,13 @@ export function allOffers(frame: Frame): readonly Offer[] {
 /** Returns the menu actions for one entity. A peer has the actions of its Region, then those of its store. */
 export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
   // There are too many messages for `allOffers`, so a message's menu actions are built on request.
-  if (messageOf(ref) !== null) return messageOffers(frame, ref);
+  if (messageOfRef(ref) !== null) return messageOffers(frame, ref);
   const wanted = new Set<EntityRef>([ref]);
-  const region = regionOf(ref);
+  const region = regionOfRef(ref);
   if (region !== null) wanted.add(refTo.region(region));
-  const store = storeOf(ref);
+  const store = storeOfRef(ref);
   const process =
-    store !== null ? frame.stores.find((row) => row.id === store)?.process : processOf(ref, frame);
+    store !== null ? frame.stores.find((row) => row.id === store)?.process : processOfRef(ref, frame);
   if (process !== undefined && process !== null) wanted.add(refTo.process(process));
   return allOffers(frame).filter((offer) => offer.about.some((about) => wanted.has(about)));
 }
@@ -47,7 +47,7 @@ export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
 /** Returns the one-click menu actions of the given kind for the entity `ref`. */
 export function readyOffersOfKind(frame: Frame, ref: EntityRef, kind: ActionKind): readonly ReadyOffer[] {
   return offersFor(frame, ref)
-    .filter(isReady)
+    .filter(isOneClickAction)
     .filter(({ action }) => action.do === kind);
 }
 

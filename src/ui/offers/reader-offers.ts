@@ -1,6 +1,6 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { ReaderRow } from '../../model/read-rows.ts';
+import type { ReadClientRow } from '../../model/read-rows.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
@@ -55,7 +55,7 @@ export function readerOffers(frame: Frame): readonly Offer[] {
 
 type Change = Required<Omit<ActionOf['setReads'], 'do' | 'reader'>>;
 
-function isSo(reader: ReaderRow, { replicaRead, stalenessUs, bounded }: Change): boolean {
+function isSo(reader: ReadClientRow, { replicaRead, stalenessUs, bounded }: Change): boolean {
   return (
     reader.replicaRead === replicaRead &&
     reader.stalenessUs === stalenessUs &&

@@ -1,9 +1,9 @@
 import type { Frame } from '../../model/frame.ts';
-import { isReady, type Offer } from './offer.ts';
+import { isOneClickAction, type Offer } from './offer.ts';
 
 /** True if the menu action would change nothing, such as a restart of a running store. */
-export function isRedundant(offer: Offer, frame: Frame): boolean {
-  if (!isReady(offer)) return false;
+export function isRedundantAction(offer: Offer, frame: Frame): boolean {
+  if (!isOneClickAction(offer)) return false;
   const { action } = offer;
   const healthOf = (process: string) => frame.processes.find(({ id }) => id === process)?.health;
   const stateOf = (changefeed: string) => frame.changefeeds.find(({ id }) => id === changefeed)?.state;

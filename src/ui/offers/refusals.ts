@@ -3,14 +3,14 @@ import type { Frame } from '../../model/frame.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { acceptsActions } from '../base/playable.ts';
-import { isReady, type Offer } from './offer.ts';
+import { isOneClickAction, type Offer } from './offer.ts';
 
 export function actionToCheck(offer: Offer): Action {
-  return isReady(offer) ? offer.action : offer.example;
+  return isOneClickAction(offer) ? offer.action : offer.example;
 }
 
 /** Marks each menu action as impossible if the engine has refused it. `refusals` has the same order as `offers`. */
-export function withRefusals<O extends Offer>(
+export function markRefusedActions<O extends Offer>(
   frame: Frame,
   offers: readonly O[],
   refusals: readonly (RefusalStatement | null)[],

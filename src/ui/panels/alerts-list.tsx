@@ -1,6 +1,6 @@
 import { Siren } from 'lucide-react';
 import type { AlertRow } from '../../model/frame.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 
 /** Lists the alerts that a real Prometheus would be firing now, each with its alerting rule. */
@@ -18,7 +18,7 @@ export function AlertsList({ alerts }: { readonly alerts: readonly AlertRow[] })
               <div className="font-mono break-words text-2xs text-ink-2">{say.checks.rule(expr, forS)}</div>
               <div className="font-mono break-words text-2xs text-ink-3">{series}</div>
             </div>
-            <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(since)}</span>
+            <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(since)}</span>
           </li>
         ))}
       </ul>

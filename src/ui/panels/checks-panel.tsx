@@ -1,8 +1,8 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import type { CheckRow } from '../../model/frame.ts';
-import { formatMoment } from '../../model/time.ts';
-import { actInScript } from '../state/apply-click.ts';
-import { count } from '../strings/format.ts';
+import { formatTimeToMs } from '../../model/time.ts';
+import { actKeepingScript } from '../state/apply-click.ts';
+import { formatCount } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-labels.ts';
 import { firstViolations } from '../base/violations.ts';
@@ -40,9 +40,9 @@ export function ChecksPanel() {
           onClick={() => void controller.seek(mark.at)}
           className="mb-2 flex w-full items-baseline gap-3 rounded-md border border-bad bg-bad-soft px-3 py-2 text-left text-xs text-bad"
         >
-          <span className="num shrink-0">{formatMoment(mark.at)}</span>
+          <span className="num shrink-0">{formatTimeToMs(mark.at)}</span>
           <span className="flex-1">{tell(mark.says)}</span>
-          {times > 1 && <span className="num shrink-0">{say.checks.times(count(times))}</span>}
+          {times > 1 && <span className="num shrink-0">{say.checks.times(formatCount(times))}</span>}
         </button>
       ))}
       {shown !== null && scenario !== null && (
@@ -68,11 +68,11 @@ export function ChecksPanel() {
           {faults.map((fault) => (
             <div key={fault.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
               <span className="flex-1">{tell(fault.says)}</span>
-              <span className="num text-2xs text-ink-3">{formatMoment(fault.since)}</span>
+              <span className="num text-2xs text-ink-3">{formatTimeToMs(fault.since)}</span>
               <button
                 type="button"
                 className="btn min-h-[24px]"
-                onClick={() => void actInScript(controller, { do: 'heal', id: fault.id })}
+                onClick={() => void actKeepingScript(controller, { do: 'heal', id: fault.id })}
               >
                 {say.checks.heal}
               </button>
@@ -114,6 +114,6 @@ function CheckIcon({ check, hasCaveat }: { check: CheckRow; hasCaveat: boolean }
 }
 
 function tallyOf({ violations, evaluations }: CheckRow): string {
-  if (violations > 0) return say.checks.violated(count(violations));
-  return evaluations > 0 ? count(evaluations) : say.checks.never;
+  if (violations > 0) return say.checks.violated(formatCount(violations));
+  return evaluations > 0 ? formatCount(evaluations) : say.checks.never;
 }

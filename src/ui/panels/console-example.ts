@@ -2,8 +2,8 @@ import type { Action } from '../../model/command.ts';
 import { typedActionText } from '../../model/actions/raw.ts';
 import { rewindTargetOf } from '../base/playable.ts';
 import { clientVerb } from '../narration/client-verb.ts';
-import { chosenRegion, nameOfVerb } from '../narration/verbs.ts';
-import { actInScript } from '../state/apply-click.ts';
+import { actionTargetRegion, nameOfVerb } from '../narration/verbs.ts';
+import { actKeepingScript } from '../state/apply-click.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -25,7 +25,8 @@ export async function runExample(controller: Controller): Promise<void> {
   const lines = linesOf(store.getState());
   if (typeof lines === 'string') return controller.toast('info', lines);
   for (const line of lines) {
-    if (store.signal.aborted || !(await actInScript(controller, line)).ok || store.signal.aborted) return;
+    if (store.signal.aborted || !(await actKeepingScript(controller, line)).ok || store.signal.aborted)
+      return;
     if (!(await controller.runUntil({ on: 'log', words: `${typedActionText(line)} →` })).ok) return;
   }
   if (playing) controller.play();
@@ -37,7 +38,7 @@ export async function runExample(controller: Controller): Promise<void> {
  */
 function linesOf({ scenario, commands, frame, selection, lastRegion }: UiState): readonly Action[] | string {
   if (scenario === null || frame === null) return [];
-  const region = chosenRegion(frame, selection, lastRegion);
+  const region = actionTargetRegion(frame, selection, lastRegion);
   const verb = clientVerb(scenario, commands, frame, region);
   if (verb.action === null) return say.story.verbs.cannot(nameOfVerb(verb), verb.why);
   const { action, also = [] } = verb;

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import { DISASTER_ACTIONS } from '../../model/actions/disasters.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { isCommandLine } from '../../scenario/actions/command-lines.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { RAW_ACTIONS } from '../../model/actions/raw.ts';
 import { TXN_ACTIONS } from '../../model/actions/txn.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
-import { banksOf } from '../subjects/banks.ts';
+import { bankAccountRangesOf } from '../subjects/banks.ts';
 import { runExample } from './console-example.ts';
 
 const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
@@ -46,13 +46,13 @@ export function ConsolePanel() {
               onClick={() => void controller.seek(record.at)}
               className="block w-full py-[3px] text-left hover:bg-shade"
             >
-              <span className="num mr-2 text-2xs text-ink-3">{formatMoment(record.at)}</span>
+              <span className="num mr-2 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
               <span className="num mr-2 break-all text-ink">{record.event.typed}</span>{' '}
               <span className="num inline-block break-all text-ink-2">→ {tell(record.event.answer)}</span>
             </button>
           ) : (
             <p key={record.n} className="py-[3px] text-ink-2">
-              <span className="num mr-2 text-2xs text-ink-3">{formatMoment(record.at)}</span>
+              <span className="num mr-2 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
               {eventLogText(record.event)}
             </p>
           ),
@@ -66,7 +66,7 @@ export function ConsolePanel() {
 /** The button that runs the console's example. The first answer replaces the button, so `onStart` must move the focus elsewhere. */
 function Example({ onStart }: { onStart: () => void }) {
   const { controller } = usePage();
-  const hasBank = useUi(({ scenario }) => scenario !== null && banksOf(scenario).length > 0);
+  const hasBank = useUi(({ scenario }) => scenario !== null && bankAccountRangesOf(scenario).length > 0);
   const isRunning = useRef(false);
   const start = () => {
     if (isRunning.current) return;

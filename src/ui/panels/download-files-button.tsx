@@ -1,5 +1,5 @@
 import { Download } from 'lucide-react';
-import { archiveOf } from '../base/archive.ts';
+import { zipFiles } from '../base/archive.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -10,7 +10,7 @@ export function DownloadFilesButton() {
   const take = async (): Promise<void> => {
     const files = await engine.written();
     if (files.length === 0) controller.toast('info', say.written.nothing);
-    else saveFile(`${store.getState().scenario?.id ?? 'raftide'}.zip`, await archiveOf(files));
+    else saveFile(`${store.getState().scenario?.id ?? 'raftide'}.zip`, await zipFiles(files));
   };
   return (
     <button type="button" className="btn self-start" onClick={() => void take().catch(crashed)}>

@@ -8,8 +8,8 @@ import { formatInspection } from '../../model/words/format-inspection.ts';
 import { asDisplayLine } from '../base/server-name.ts';
 import type { Offer } from '../offers/offer.ts';
 import { offersFor } from '../offers/offers.ts';
-import { changesBetween } from '../offers/changes.ts';
-import { refTo, regionOf } from '../base/refs.ts';
+import { diffInspections } from '../offers/changes.ts';
+import { refTo, regionOfRef } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, currentVocabulary } from '../strings/index.ts';
 import { Menu } from '../widgets/menu.tsx';
@@ -20,7 +20,7 @@ import { FollowerProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { DownloadFilesButton } from './download-files-button.tsx';
-import { OfferItems } from '../actions/offer-items.tsx';
+import { OfferMenuItems } from '../actions/offer-items.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
 /** The inspector: the selected entity's state, what changed since the last step, and the actions available on the entity. */
@@ -84,7 +84,7 @@ export function InspectorPanel() {
  * scripts rely.
  */
 function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
-  const region = regionOf(inspection.ref);
+  const region = regionOfRef(inspection.ref);
   const byStore = (words: string, id: string) => {
     const row = peers.find((each) => each.region === region && each.peer === Number(id));
     return row === undefined ? words : say.map.storeName(row.store);
@@ -101,7 +101,7 @@ function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
 }
 
 function Changes({ before, now }: { before: Inspection<string>; now: Inspection<string> }) {
-  const changes = changesBetween(before, now);
+  const changes = diffInspections(before, now);
   return (
     <p
       className="mx-[14px] mb-1 rounded-md bg-shade px-[9px] py-[5px] text-2xs text-ink-2"
@@ -150,7 +150,7 @@ function Actions({ offers }: { offers: readonly Offer[] }) {
           className="offer-menu"
           onClose={() => setMenu(null)}
         >
-          <OfferItems offers={offers} />
+          <OfferMenuItems offers={offers} />
         </Menu>
       )}
     </span>

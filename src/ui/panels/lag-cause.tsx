@@ -3,15 +3,15 @@ import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
-import type { ChainLink } from '../../model/words/causes.ts';
-import { isAddedTo } from '../../scenario/document/commands.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
+import type { WaitChainLink } from '../../model/words/causes.ts';
+import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { refTo } from '../base/refs.ts';
 import { commandLabel } from '../state/command-labels.ts';
-import { age } from '../strings/format.ts';
-import { deliveryOf } from '../base/lookup.ts';
+import { formatAge } from '../strings/format.ts';
+import { changefeedDeliveryOf } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
@@ -20,8 +20,8 @@ import { say } from '../strings/index.ts';
  * command at the root.
  */
 export function LagCause({ frame, changefeed }: { frame: Frame; changefeed: ChangefeedRow }) {
-  const { lagMs = null, starting = true, cause = null } = deliveryOf(frame, changefeed.id) ?? {};
-  const calm = lagMs === null || starting ? say.lane.noCheckpoint : say.lane.calm(age(lagMs));
+  const { lagMs = null, starting = true, cause = null } = changefeedDeliveryOf(frame, changefeed.id) ?? {};
+  const calm = lagMs === null || starting ? say.lane.noCheckpoint : say.lane.calm(formatAge(lagMs));
   if (lagMs === null && !starting) return null;
   return (
     <section data-blame="" aria-label={say.inspector.cause}>
@@ -46,7 +46,7 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
     endsAtMs,
   } = cause;
   const command = commandBehind(cause, commands, frame);
-  const isMine = isAddedTo(original);
+  const isMine = userAddedPredicate(original);
   const leftMs = endsAtMs === null ? null : Math.max(0, endsAtMs - frame.outcome.atMs);
   return (
     <p className="mt-1 grid grid-cols-[auto_1fr] items-baseline gap-x-2 text-xs text-ink-2">
@@ -63,7 +63,7 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
       />
       {command !== undefined && (
         <Step
-          words={`${say.lane[isMine(command) ? 'byYou' : 'byStory'](formatMoment(command.at))}: ${withDisplayNames(commandLabel(command, commands))}`}
+          words={`${say.lane[isMine(command) ? 'byYou' : 'byStory'](formatTimeToMs(command.at))}: ${withDisplayNames(commandLabel(command, commands))}`}
           onClick={() => {
             controller.pause();
             void controller.seek(command.at);
@@ -89,7 +89,7 @@ function Step({ words, onClick }: { words: string; onClick: () => void }) {
   );
 }
 
-function refOf(link: ChainLink): EntityRef | null {
+function refOf(link: WaitChainLink): EntityRef | null {
   switch (link[0]) {
     case 'via.span':
       return link[2] && refTo.process(link[2]);

@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'react';
 import type { LogLine } from '../../model/log.ts';
 import { withDisplayNames } from '../../model/log.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
-import { isAddedTo } from '../../scenario/document/commands.ts';
+import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { asDisplayLine } from '../base/server-name.ts';
 import type { UiState } from '../state/store.ts';
-import { count } from '../strings/format.ts';
+import { formatCount } from '../strings/format.ts';
 import { refTo, existsInFrame } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
@@ -75,16 +75,16 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
       onClick={go}
       className={`flex min-h-[24px] w-full items-baseline gap-3 border-t border-hairline px-[14px] py-[3px] text-left text-xs -outline-offset-2 hover:bg-shade ${isNow ? 'bg-shade' : ''}`}
     >
-      <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(record.at)}</span>
+      <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
       <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
         {asDisplayLine(withIds(lineOfRecord(record, store.getState())))}
       </span>
       {times > 1 && (
         <span
           className="num shrink-0 rounded-full bg-shade px-[7px] text-2xs text-ink-2"
-          title={say.log.times(count(times))}
+          title={say.log.times(formatCount(times))}
         >
-          ×{count(times)}
+          ×{formatCount(times)}
         </span>
       )}
     </button>
@@ -96,7 +96,7 @@ function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiStat
   if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return eventLogText(event);
   const added = commands
     .filter((command) => command.at === at && command.do === event.action)
-    .filter(isAddedTo(original));
+    .filter(userAddedPredicate(original));
   const mine = added.every((command) => isTestWrite(command, commands)) ? 'byTest' : 'byYou';
   if (event.action === 'continueRun') return eventLogText(event);
   return say.log[added.length === 0 ? 'byScript' : mine](
@@ -121,7 +121,7 @@ function Filters() {
         onChoose={(id) => controller.setLogFilter({ showsAll: id === 'all' })}
         choices={[
           { id: 'matters', words: words.matters },
-          { id: 'all', words: words.every(count(matched)) },
+          { id: 'all', words: words.every(formatCount(matched)) },
         ]}
       />
       <SelectionFilterChips all={words.wholeCluster} />

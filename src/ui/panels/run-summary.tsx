@@ -2,9 +2,9 @@ import { memo, useMemo } from 'react';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { configDeviationsOf, isDuration } from '../../scenario/document/deviations.ts';
+import { configDeviationsOf, isDurationSetting } from '../../scenario/document/deviations.ts';
 import type { SettingDeviation } from '../../scenario/document/deviations.ts';
-import { timersOf } from '../../scenario/document/timers.ts';
+import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { storyShowsRule } from '../../scenario/rules/index.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -66,7 +66,7 @@ export const RunSummary = memo(function RunSummary() {
 
 function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
   const words = say.timers;
-  const { timers, canSwitch } = timersOf(scenario);
+  const { timers, canSwitch } = timersInUseOf(scenario);
   const columns = useMemo(
     () =>
       (canSwitch ? (['watchable', 'real'] as const) : [timers]).map((id) => ({
@@ -141,5 +141,5 @@ function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
 
 function valueWords(departure: SettingDeviation, value: SettingDeviation['real']): string {
   if (typeof value === 'boolean') return value ? say.rules.on : say.rules.off;
-  return typeof value === 'number' && isDuration(departure) ? formatDuration(value) : String(value);
+  return typeof value === 'number' && isDurationSetting(departure) ? formatDuration(value) : String(value);
 }

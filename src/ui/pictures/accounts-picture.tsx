@@ -1,9 +1,9 @@
 import { ArrowDown, Ban, Lock, Unplug } from 'lucide-react';
 import { Fragment } from 'react';
 import { physicalMs } from '../../model/ts.ts';
-import { age } from '../strings/format.ts';
+import { formatAge } from '../strings/format.ts';
 import { accountNumber } from '../subjects/accounts.ts';
-import type { PictureOf } from '../subjects/picture.ts';
+import type { PictureDataOfKind } from '../subjects/picture.ts';
 import { say } from '../strings/index.ts';
 import { refTo } from '../base/refs.ts';
 import { processTitle } from './drawing.tsx';
@@ -14,7 +14,7 @@ const CARDS_MAX = 2;
 const FIGURES_MAX = 14;
 
 /** Shows a bank's accounts and their sum, as bars if there are many. `right` is the correct sum, or null if unknown. */
-export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> }) {
+export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accounts'> }) {
   const { accounts, sum, cluster, right, rolledBack = [] } = picture;
   const { syncpoint, redo } = picture.points;
   const isWrong = right !== null && sum !== right && accounts.length > 0;
@@ -69,8 +69,8 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
         <small>{together}</small>
         <b>{sum}</b>
         <small className="subject-points">
-          {syncpoint !== undefined && <span>{say.breaking.syncpoint(age(physicalMs(syncpoint)))}</span>}
-          {redo !== undefined && <span>{say.breaking.redo(age(physicalMs(redo)))}</span>}
+          {syncpoint !== undefined && <span>{say.breaking.syncpoint(formatAge(physicalMs(syncpoint)))}</span>}
+          {redo !== undefined && <span>{say.breaking.redo(formatAge(physicalMs(redo)))}</span>}
         </small>
       </span>
     </figure>
@@ -78,7 +78,7 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
 }
 
 /** Shows the upstream cluster, and each capture directly above the accounts that it replicates. */
-function Source({ picture: { source, accounts } }: { picture: PictureOf<'accounts'> }) {
+function Source({ picture: { source, accounts } }: { picture: PictureDataOfKind<'accounts'> }) {
   if (source === undefined) return null;
   return (
     <div className="subject-source" style={{ gridTemplateColumns: `repeat(${accounts.length}, 1fr)` }}>

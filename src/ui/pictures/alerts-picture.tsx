@@ -1,9 +1,9 @@
 import type { AlertGauge } from '../../model/frame.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { decimal } from '../strings/format.ts';
+import { formatDecimal } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { Box, Drawing, Text } from './drawing.tsx';
+import { Box, SvgFigure, Text } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
 
 /**
@@ -19,7 +19,7 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
   const rowH = h / Math.max(1, kept.length);
   const barW = hasLabels ? (isWide ? 13 : 7.5) * em : w;
   return (
-    <Drawing sheet={sheet} name={words.name}>
+    <SvgFigure sheet={sheet} name={words.name}>
       {gauges
         .filter((gauge) => kept.includes(gauge))
         .map((gauge, index) => {
@@ -28,7 +28,7 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
           const fires = heldS !== null && heldS >= forS;
           const bar = rect(w - barW, y - 0.8 * em, barW, 1.6 * em);
           const reading = words.reading(
-            value === null ? '–' : decimal(value, Number.isInteger(value) ? 0 : 1),
+            value === null ? '–' : formatDecimal(value, Number.isInteger(value) ? 0 : 1),
             `${comparison} ${threshold}`,
           );
           // The metric is the part of the expression left of the comparison.
@@ -68,7 +68,7 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
             </g>
           );
         })}
-    </Drawing>
+    </SvgFigure>
   );
 }
 

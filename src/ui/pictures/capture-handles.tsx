@@ -6,7 +6,7 @@ import { say } from '../strings/index.ts';
 import { StageButton } from '../stage/stage-button.tsx';
 import { InlineRepairButton } from '../stage/zone-rows.tsx';
 import { processTitle } from './drawing.tsx';
-import { statusOf } from './status.ts';
+import { roleOrHealthText } from './status.ts';
 
 /** Click targets over a picture that draws the captures itself: each capture can be selected, and restarted when it is down. */
 export function CaptureHandles({
@@ -20,7 +20,7 @@ export function CaptureHandles({
 }) {
   const words = say.story.stage;
   return frame.captures.map(({ process, health, owner }, index) => {
-    const role = statusOf(health, owner ? words.owner : '');
+    const role = roleOrHealthText(health, owner ? words.owner : '');
     const verb = health === 'down' ? 'restart' : 'resume';
     return (
       <Fragment key={process}>

@@ -3,15 +3,15 @@ import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { storeIdOf } from '../base/server-name.ts';
-import { age, shortTs } from '../strings/format.ts';
+import { formatAge, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
-import { Arrow, Box, Drawing, firstFitting, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { TimestampClock, ClocksPicture as Picture } from '../subjects/clocks.ts';
+import { Arrow, Box, SvgFigure, firstFittingLabel, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortValue } from '../base/short.ts';
 import { isTagVisible, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
-import { timestampScaleOf, spacedOut } from './clocks-scale.ts';
-import { statusOf } from './status.ts';
+import { timestampScaleOf, dropCrowdedItems } from './clocks-scale.ts';
+import { roleOrHealthText } from './status.ts';
 import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
 
 /** A dial's hand goes round once in this time. */
@@ -25,7 +25,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Dra
   const { key, pastTs } = picture;
   const hidesTags = useIsSpoilerHidden('max-ts');
   // Before the first write, a missing max ts is no fault.
-  const clocks = picture.clocks.map(({ tag, ...clock }): Clock =>
+  const clocks = picture.clocks.map(({ tag, ...clock }): TimestampClock =>
     tag === undefined || hidesTags || (tag.ts === TS_ZERO && pastTs === TS_ZERO) ? clock : { ...clock, tag },
   );
   const { w, h, em, hasLabels } = sheet;
@@ -49,7 +49,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Dra
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
 
   return (
-    <Drawing sheet={sheet} name={words.name}>
+    <SvgFigure sheet={sheet} name={words.name}>
       {hasLabels &&
         clocks.map(({ process }, index) => (
           <Box
@@ -76,7 +76,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Dra
       ))}
       <Arrow from={[left, axisY]} to={[w - 2, axisY]} tone="ink" />
       <Versions {...{ picture, sheet, x, axisY }} />
-    </Drawing>
+    </SvgFigure>
   );
 }
 
@@ -98,7 +98,7 @@ function Versions({
   const [former, last] = [greatest(versions.slice(0, -1), ({ ts }) => ts), versions.at(-1)];
   const isInverted = former !== undefined && last !== undefined && last.ts <= former.ts;
   const isLost = read !== null && last !== undefined && read.value !== last.value;
-  const labelled = spacedOut(
+  const labelled = dropCrowdedItems(
     versions.toReversed(),
     x,
     boldTextWidth(shortTs(pastTs), Math.max(11, 0.85 * em)) + em,
@@ -172,7 +172,7 @@ function Versions({
 }
 
 interface RowProps {
-  readonly clock: Clock;
+  readonly clock: TimestampClock;
   readonly sheet: DrawingArea;
   readonly x: (ts: Ts) => number;
   readonly y: number;
@@ -180,9 +180,9 @@ interface RowProps {
   readonly pastTs: Ts;
 }
 
-function ClockName({ clock, em, y, rowH }: { clock: Clock; em: number; y: number; rowH: number }) {
+function ClockName({ clock, em, y, rowH }: { clock: TimestampClock; em: number; y: number; rowH: number }) {
   const { process, health, leads } = clock;
-  const role = statusOf(health, leads ? say.pictures.clocks.leader : '');
+  const role = roleOrHealthText(health, leads ? say.pictures.clocks.leader : '');
   const hasTwoLines = role !== '' && rowH > 2.1 * em;
   return (
     <g data-parts="clocks:stores">
@@ -245,9 +245,9 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
   );
 }
 
-function readingOf({ ts, tag, leads, isBehind }: Clock, pastTs: Ts, hasRoom: boolean): string {
+function readingOf({ ts, tag, leads, isBehind }: TimestampClock, pastTs: Ts, hasRoom: boolean): string {
   if (isBehind && pastTs - ts > LOGICAL_PER_TICK)
-    return shortTs(ts) + say.pictures.clocks.behind(age(physicalMs(pastTs) - physicalMs(ts)));
+    return shortTs(ts) + say.pictures.clocks.behind(formatAge(physicalMs(pastTs) - physicalMs(ts)));
   return tag?.ts === ts - 1 && leads && hasRoom ? `${shortTs(ts)} = ${say.maxTs.plusOne}` : shortTs(ts);
 }
 
@@ -259,17 +259,19 @@ function Jump({
   y,
   radius,
   em,
-}: { clock: Clock } & Record<'from' | 'to' | 'y' | 'radius' | 'em', number>) {
+}: { clock: TimestampClock } & Record<'from' | 'to' | 'y' | 'radius' | 'em', number>) {
   const { jumpedFrom, jumpMs, process } = clock;
   if (to - from < 2 * radius) return null;
   const choices =
-    jumpMs === undefined ? [say.pictures.clocks.jumped] : [say.maxTs.jumped(age(jumpMs)), `+${age(jumpMs)}`];
+    jumpMs === undefined
+      ? [say.pictures.clocks.jumped]
+      : [say.maxTs.jumped(formatAge(jumpMs)), `+${formatAge(jumpMs)}`];
   return (
     <g data-jump={storeIdOf(process)}>
       <Dial x={from} y={y} r={0.75 * radius} ts={jumpedFrom ?? TS_ZERO} tone="quiet" />
       <Arrow from={[from + radius, y]} to={[to - 3, y]} tone="water" />
       <Text x={from + radius + 4} y={y - 0.8 * em} tone="water" size={Math.max(0.9, 11 / em)} isBold>
-        {firstFitting(choices, Math.max(11, 0.9 * em), to - from - radius - 8)}
+        {firstFittingLabel(choices, Math.max(11, 0.9 * em), to - from - radius - 8)}
       </Text>
     </g>
   );

@@ -42,7 +42,7 @@ export function timestampScaleOf(
 }
 
 /** Leaves out each item that lies within `px` of an earlier one. */
-export function spacedOut<T extends { readonly ts: Ts }>(
+export function dropCrowdedItems<T extends { readonly ts: Ts }>(
   items: readonly T[],
   x: (ts: Ts) => number,
   px: number,

@@ -3,7 +3,7 @@ import type { PointerEvent } from 'react';
 import type { Point, Rect } from '../base/geometry.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
 
-export interface Destination {
+export interface DragDestination {
   readonly box: Rect;
   readonly name: string;
   readonly take: () => void;
@@ -20,7 +20,7 @@ export function DragHandle({
 }: {
   box: Rect;
   name: string;
-  destinations: readonly Destination[];
+  destinations: readonly DragDestination[];
 }) {
   const [drag, setDrag] = useState<{ readonly from: Point; readonly by: Point } | null>(null);
   const [isOpen, setOpen] = useState(false);

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Point, Rect } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { fit, textWidth } from '../base/text-width.ts';
+import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -11,7 +11,7 @@ import { say } from '../strings/index.ts';
  * A colour role in a picture: `ink` for a leader, `water` for data, `accent` for the thing to look at, `pale` for its cause, and `dead` for
  * what is down.
  */
-export type Tone =
+export type ColourRole =
   | 'ink'
   | 'plain'
   | 'quiet'
@@ -25,7 +25,7 @@ export type Tone =
   | 'deep'
   | 'card';
 
-export function Drawing({
+export function SvgFigure({
   sheet,
   name,
   children,
@@ -50,7 +50,7 @@ export function Drawing({
   );
 }
 
-export function Box({ x, y, w, h, tone, round = 5 }: Rect & { tone: Tone; round?: number }) {
+export function Box({ x, y, w, h, tone, round = 5 }: Rect & { tone: ColourRole; round?: number }) {
   const [width, height] = [Math.max(0, w), Math.max(0, h)];
   const rx = Math.min(round, width / 4, height / 4);
   return (
@@ -114,7 +114,7 @@ export function Text({
 /** An SQL statement in a fixed-width font, with its numbers in bold. If it does not fit, spaces are dropped first, and then its end. */
 export function SqlText({ x, y, w, px, text }: Point & { w: number; px: number; text: string }) {
   const font = { px, mono: true };
-  const shown = textWidth(text, font) <= w ? text : fit(text.replaceAll(' = ', '='), font, w);
+  const shown = textWidth(text, font) <= w ? text : fitTextToWidth(text.replaceAll(' = ', '='), font, w);
   return (
     <text {...{ x, y }} className="num" fontSize={px} data-tone="ink">
       {shown.split(/(?<== ?)(-?\d+)/).map((part, index) =>
@@ -131,7 +131,7 @@ export function SqlText({ x, y, w, px, text }: Point & { w: number; px: number; 
 }
 
 /** Returns the first of `choices` that fits into `room` pixels; '' if none fits. */
-export function firstFitting(choices: readonly string[], px: number, room: number): string {
+export function firstFittingLabel(choices: readonly string[], px: number, room: number): string {
   return choices.find((each) => boldTextWidth(each, px) <= room) ?? '';
 }
 

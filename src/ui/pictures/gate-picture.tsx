@@ -1,10 +1,10 @@
 import { firstTrue } from '../base/first-true.ts';
-import { count, secondsWithTenths } from '../strings/format.ts';
+import { formatCount, secondsWithTenths } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import type { DdlGate, TableLane, DdlGateData as Picture } from '../subjects/gate.ts';
-import { Arrow, Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { DdlBarrier, TableLane, DdlBarrierPicture as Picture } from '../subjects/gate.ts';
+import { Arrow, Box, SvgFigure, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { PartitionMessages, TableCard } from './gate-target.tsx';
 
@@ -68,7 +68,7 @@ export function DdlGatePicture({ picture, sheet }: { picture: Picture; sheet: Dr
   const absent = ({ name }: TableLane) => (target?.kind === 'sql-server' ? words.noTable : name);
   const checkpointY = checkpointMs === null ? null : yOf(checkpointMs);
   return (
-    <Drawing sheet={sheet} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
+    <SvgFigure sheet={sheet} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
       {lanes.map((each, index) => {
         const box = lane(index);
         const { upstream, downstream } = each;
@@ -132,7 +132,7 @@ export function DdlGatePicture({ picture, sheet }: { picture: Picture; sheet: Dr
           </Text>
         </>
       )}
-    </Drawing>
+    </SvgFigure>
   );
 }
 
@@ -202,14 +202,14 @@ function pileWords(
   { gates, jobs, isPaused, hasFailed }: Picture,
 ): string | null {
   const words = say.pictures.gate;
-  if (lost > 0) return words.lost(count(lost));
-  if (early > 0) return words.early(count(early));
+  if (lost > 0) return words.lost(formatCount(lost));
+  if (early > 0) return words.early(formatCount(early));
   if (isLeftOut === true) return null;
   if (isPaused) return words.paused;
   if (hasFailed === true) return words.failed;
   if (waiting < PILE_MIN) return null;
   if (jobs.isLocked || gates.some(({ is, barsAll, lane }) => is !== 'open' && (barsAll || lane === index)))
-    return words.waiting(count(waiting));
+    return words.waiting(formatCount(waiting));
   return resolvedMs === null ? say.pictures.spans.idle : null;
 }
 
@@ -372,7 +372,7 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
   );
 }
 
-const URGENCY: readonly DdlGate['is'][] = [
+const URGENCY: readonly DdlBarrier['is'][] = [
   'refused',
   'replayed',
   'twice',
@@ -383,7 +383,7 @@ const URGENCY: readonly DdlGate['is'][] = [
 ];
 
 /** Returns the longest label of a schema change that fits. A state that indicates damage is always named. */
-function labelOf({ verb, column, is, runningUs }: DdlGate, room: number, em: number): string {
+function labelOf({ verb, column, is, runningUs }: DdlBarrier, room: number, em: number): string {
   const words = say.pictures.gate;
   const state = runningUs === null ? words.gates[is] : words.running(secondsWithTenths(runningUs));
   const choices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);

@@ -1,7 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import type { DdlGateData as Picture } from '../subjects/gate.ts';
+import type { DdlBarrierPicture as Picture } from '../subjects/gate.ts';
 import { StageButton } from '../stage/stage-button.tsx';
 import { CaptureHandles } from './capture-handles.tsx';
 import { DdlGatePicture, layoutDdlGates } from './gate-picture.tsx';

@@ -1,14 +1,14 @@
 import type { SqlTableRow } from '../../model/frame.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { count } from '../strings/format.ts';
+import { formatCount } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { isWrongMessage } from '../subjects/gate-partitions.ts';
-import type { MessageColumnState, Partitions } from '../subjects/gate-partitions.ts';
+import { hasWrongColumnState } from '../subjects/gate-partitions.ts';
+import type { MessageColumnState, PartitionsAroundDdl } from '../subjects/gate-partitions.ts';
 import { Box, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import type { Tone } from './drawing.tsx';
+import type { ColourRole } from './drawing.tsx';
 
 /** The parts drawn above and below the lanes of `gate-picture.tsx`: a table's card, and the partitions of a topic. */
 
@@ -42,7 +42,7 @@ export function TableCard({
   const [own, others] = [partsOf(table), other === null ? null : partsOf(other)];
   const gaps = showsGaps ? (others ?? []).filter((part) => !own.includes(part)) : [];
   const chips = [...own, ...gaps].map((part) => {
-    const tone: Tone = firstTrue(
+    const tone: ColourRole = firstTrue(
       { pale: gaps.includes(part), accent: others?.includes(part) === false },
       'shallow',
     );
@@ -58,10 +58,10 @@ export function TableCard({
   const squeeze = Math.min(1, room / total(chips));
   const figure =
     isShort && other !== null
-      ? words.rowsOf(count(table.rows), count(other.rows))
-      : say.pictures.sink.rows(count(table.rows));
+      ? words.rowsOf(formatCount(table.rows), formatCount(other.rows))
+      : say.pictures.sink.rows(formatCount(table.rows));
   const rows =
-    boldTextWidth(`${tableName(table.name, 0, em)}  ${figure}`, em) < room ? figure : count(table.rows);
+    boldTextWidth(`${tableName(table.name, 0, em)}  ${figure}`, em) < room ? figure : formatCount(table.rows);
   const chipY = box.y + box.h - 1.55 * em;
   return (
     <>
@@ -110,7 +110,7 @@ export function TableCard({
   );
 }
 
-const TONES: Readonly<Record<MessageColumnState, Tone>> = {
+const TONES: Readonly<Record<MessageColumnState, ColourRole>> = {
   without: 'shallow',
   with: 'ink',
   early: 'accent',
@@ -123,7 +123,7 @@ export function PartitionMessages({
   box,
   sheet: { em, hasLabels },
 }: {
-  partitions: Partitions;
+  partitions: PartitionsAroundDdl;
   box: Rect;
   sheet: DrawingArea;
 }) {
@@ -139,7 +139,7 @@ export function PartitionMessages({
     const y = box.y + partition * rowH;
     const h = rowH - Math.min(3, rowH * 0.2);
     // Shift the visible messages so that a wrong one is shown even if it is far from the schema change.
-    const from = Math.max(0, Math.min(after.findIndex(isWrongMessage), after.length - fit));
+    const from = Math.max(0, Math.min(after.findIndex(hasWrongColumnState), after.length - fit));
     const tiles = [
       ...before
         .slice(-fit)

@@ -4,16 +4,16 @@ import { clamp } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { crossesSyncpoint, type Histories } from '../subjects/histories.ts';
-import { Box, Drawing, firstFitting, Text, boldTextWidth } from './drawing.tsx';
-import { layoutHistories, type HistoriesLayout } from './layout-histories.ts';
+import { crossesSyncpoint, type CommitHistoriesPicture } from '../subjects/histories.ts';
+import { Box, SvgFigure, firstFittingLabel, Text, boldTextWidth } from './drawing.tsx';
+import { layoutCommitHistories, type CommitHistoriesLayout } from './layout-histories.ts';
 import { RecoveryCards } from './recovery-cards.tsx';
 import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
 import { useAnimatedLayout } from './use-animated-layout.ts';
 
 interface Props {
-  readonly picture: Histories;
-  readonly layout: HistoriesLayout;
+  readonly picture: CommitHistoriesPicture;
+  readonly layout: CommitHistoriesLayout;
   /** False leaves out the TSO map and the commits' timestamps. */
   readonly hasTimestamps: boolean;
 }
@@ -27,20 +27,20 @@ export function HistoriesPicture({
   sheet,
   left = 0,
 }: {
-  picture: Histories;
+  picture: CommitHistoriesPicture;
   sheet: DrawingArea;
   left?: number;
 }) {
   const pair = picture.pairs.at(-1);
   const showsTool = !useIsSpoilerHidden('recovery-tool');
-  const settled = layoutHistories({ ...picture, isLost: picture.isLost && showsTool }, sheet, left);
+  const settled = layoutCommitHistories({ ...picture, isLost: picture.isLost && showsTool }, sheet, left);
   const layout = useAnimatedLayout(settled, pair?.primaryTs ?? TS_ZERO);
   const hasTimestamps = !useIsSpoilerHidden('timestamps');
   const { band, lineX, em, tool } = layout;
   const { torn, missing } = picture.counts;
   const props = { picture, layout, hasTimestamps };
   return (
-    <Drawing
+    <SvgFigure
       sheet={{ ...sheet, em }}
       name={say.histories.described(torn, missing)}
       data-picture="histories"
@@ -75,7 +75,7 @@ export function HistoriesPicture({
       )}
       {layout.headingH > 0 && <Headings {...props} />}
       {layout.left > 0 && <Labels {...props} />}
-    </Drawing>
+    </SvgFigure>
   );
 }
 
@@ -88,7 +88,7 @@ function Txn({
   txn: { ts, state, arrivals, x, w },
   picture,
   layout,
-}: Props & { txn: HistoriesLayout['txns'][number] }) {
+}: Props & { txn: CommitHistoriesLayout['txns'][number] }) {
   const { txnY, boxH, commitY, commits, band } = layout;
   return arrivals.map((at, row) => {
     const isCrossing = crossesSyncpoint(ts, at, picture.pairs.at(-1));
@@ -128,7 +128,7 @@ function Commit({
   picture,
   layout: { commitY: y, commitH: h, em },
   hasTimestamps,
-}: Props & { commit: HistoriesLayout['commits'][number] }) {
+}: Props & { commit: CommitHistoriesLayout['commits'][number] }) {
   const { ts, x, w, sum, rows, isUndone, isLater } = commit;
   const words = say.histories;
   const isNow = isLater && picture.commits.after.findLast((each) => !each.isUndone)?.ts === ts;
@@ -156,12 +156,12 @@ function Commit({
           isBold
           tone={firstTrue({ quiet: isUndone, on: isFilled, accent: isWrong }, 'ink')}
         >
-          {firstFitting(sum === null ? [words.rows(rows), String(rows)] : [String(sum)], size * em, w)}
+          {firstFittingLabel(sum === null ? [words.rows(rows), String(rows)] : [String(sum)], size * em, w)}
         </Text>
       </g>
       {hasNote && (
         <Text x={x} y={y + h / 2 + 0.7 * em} align="middle" tone={isFilled ? 'on' : 'quiet'}>
-          {firstFitting([notes[firstTrue({ undone: isUndone, now: isNow }, 'ts')]], em, w + 4)}
+          {firstFittingLabel([notes[firstTrue({ undone: isUndone, now: isNow }, 'ts')]], em, w + 4)}
         </Text>
       )}
     </g>
@@ -193,7 +193,7 @@ function NextSyncpoint({
       />
       {endX > lineX + roomPx && (
         <Text x={endX} y={bottom + em} align="end" tone="water">
-          {firstFitting([say.histories.dueSyncpoint], em, endX - lineX - roomPx + 3 * em) ||
+          {firstFittingLabel([say.histories.dueSyncpoint], em, endX - lineX - roomPx + 3 * em) ||
             say.histories.due}
         </Text>
       )}

@@ -1,9 +1,9 @@
 import { clamp, rect } from '../base/geometry.ts';
-import { EM_MAX, type DrawingArea } from '../base/drawing-area.ts';
-import type { Histories } from '../subjects/histories.ts';
+import { LABEL_FONT_MAX_PX, type DrawingArea } from '../base/drawing-area.ts';
+import type { CommitHistoriesPicture } from '../subjects/histories.ts';
 import { boldTextWidth } from './drawing.tsx';
 
-export type HistoriesLayout = ReturnType<typeof layoutHistories>;
+export type CommitHistoriesLayout = ReturnType<typeof layoutCommitHistories>;
 
 /** Below this width the picture of upstream and downstream commits has no column of labels, and no TSO map. */
 const WIDE_PX = 640;
@@ -12,14 +12,16 @@ const WIDE_PX = 640;
  * Lays out the upstream and downstream rows in a band that the syncpoint divides, and after a disaster the recovery tool's cards below.
  * `axisX` is the x at which the key axis of the cluster's drawing begins.
  */
-export function layoutHistories(
-  { txns, commits, pairs, isLost, rightSum }: Histories,
+export function layoutCommitHistories(
+  { txns, commits, pairs, isLost, rightSum }: CommitHistoriesPicture,
   { w, h, hasLabels }: DrawingArea,
   axisX: number,
 ) {
   const left = w >= WIDE_PX ? axisX : 0;
   const columnEm = left === 0 ? Infinity : left / 13.5;
-  const em = hasLabels ? clamp(Math.min(w / 72, h / (isLost ? 28 : 13), columnEm), 11, EM_MAX) : w / 30;
+  const em = hasLabels
+    ? clamp(Math.min(w / 72, h / (isLost ? 28 : 13), columnEm), 11, LABEL_FONT_MAX_PX)
+    : w / 30;
   const isNarrow = w - left < 44 * em;
   const hasTool = hasLabels && isLost && h >= 18 * em;
   const margin = hasLabels ? 1.9 * em : 0;
@@ -73,7 +75,11 @@ export function layoutHistories(
  * Interpolates between two layouts, with `share` from 0 to 1. A new syncpoint starts after the last commit of `from`, and moves to its
  * place with the boxes around it.
  */
-export function layoutBetween(from: HistoriesLayout, to: HistoriesLayout, share: number): HistoriesLayout {
+export function interpolateLayouts(
+  from: CommitHistoriesLayout,
+  to: CommitHistoriesLayout,
+  share: number,
+): CommitHistoriesLayout {
   const mix = (start: number, end: number) => start + (end - start) * share;
   const right = to.band.x + to.band.w - to.em;
   const moved = <T extends Record<'ts' | 'x' | 'w', number>>(before: readonly T[], after: readonly T[]) =>

@@ -5,11 +5,11 @@ import type { SorterRow, SorterView } from '../../model/sorter-view.ts';
 import { clamp, rect, type Rect, type Size } from '../base/geometry.ts';
 import { shortKey } from '../base/short.ts';
 import type { KeyAxis } from '../stage/key-axis.ts';
-import { gutterOf } from '../stage/layout.ts';
+import { columnGapFor } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
-import { firstFitting, boldTextWidth } from './drawing.tsx';
-import { EM_MAX } from '../base/drawing-area.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { firstFittingLabel, boldTextWidth } from './drawing.tsx';
+import { LABEL_FONT_MAX_PX } from '../base/drawing-area.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 
@@ -27,7 +27,7 @@ export function layoutSorter(
   hasStamps: boolean,
 ) {
   // The watermark's name and timestamp must fit into the column of labels.
-  const em = clamp(Math.min(w / 72, h / 16, left / 13.5), 11, EM_MAX);
+  const em = clamp(Math.min(w / 72, h / 16, left / 13.5), 11, LABEL_FONT_MAX_PX);
   const isNarrow = axisW < 40 * em;
   const hasShortLabels = isNarrow || left < 13 * em;
   // A narrow picture stacks one commit's statements vertically.
@@ -53,7 +53,7 @@ export function layoutSorter(
     const { resolved, isScanning } = stream;
     const covered = Math.min(slots, view.lines.filter(({ ts }) => ts <= resolved).length);
     const level = resolved <= view.watermark || isScanning ? markY : markY - 3 - covered * pitch;
-    const gutter = gutterOf(column.w) / 2;
+    const gutter = columnGapFor(column.w) / 2;
     const [x, right] = [column.x + gutter, column.x + column.w - gutter];
     return {
       region: column.regions[0] ?? 0,
@@ -112,9 +112,9 @@ function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
         : groups(own, ({ state }) => state).map(([, alike]) =>
             alike.reduce((a, b) => ({ ...a, count: a.count + b.count, amount: null })),
           );
-    const room = (column.w - gutterOf(column.w)) / shown.length;
+    const room = (column.w - columnGapFor(column.w)) / shown.length;
     return shown.map((row, i) => {
-      const label = firstFitting(labelsOf(row), em, room - em);
+      const label = firstFittingLabel(labelsOf(row), em, room - em);
       return {
         ...row,
         label,
@@ -128,7 +128,7 @@ function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
 
 /** Returns a row's label. An account is named by its id, as in the SQL shown below the picture. */
 export function rowName(key: string): string {
-  return tableOfKey(key) === ACCOUNTS.id ? `id ${accountNumber(key)}` : shortKey(key);
+  return tableOfKey(key) === ACCOUNTS_TABLE.id ? `id ${accountNumber(key)}` : shortKey(key);
 }
 
 /** Returns alternative labels for a row, from the longest to the shortest. */

@@ -5,7 +5,7 @@ import { refTo } from '../base/refs.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { processTitle } from './drawing.tsx';
-import { statusOf } from './status.ts';
+import { roleOrHealthText } from './status.ts';
 import './lists.css';
 
 /** Lists the Regions in key order, with their leaders. If a key is `followed`, the list also shows each Region's range and marks that key. */
@@ -41,7 +41,7 @@ export function CaptureList({ frame: { captures, changefeeds } }: { frame: Frame
       {captures.map(({ process, health, owner }) => (
         <li key={process} data-parts={refTo.process(process)} data-down={health !== 'up' || undefined}>
           <b>{processTitle(process)}</b>
-          {(owner || health !== 'up') && <mark>{statusOf(health, say.story.stage.owner)}</mark>}
+          {(owner || health !== 'up') && <mark>{roleOrHealthText(health, say.story.stage.owner)}</mark>}
         </li>
       ))}
       {changefeeds.map(({ id, checkpointTs }) => (

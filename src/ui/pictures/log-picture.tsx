@@ -1,4 +1,4 @@
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { indexesThatFit, LogEntries, LogLegend, formatWrite } from '../causes/log-entries.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -55,7 +55,7 @@ export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Drawin
       {hasKey && <LogLegend hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
       {told && (
         <figcaption className="log-told">
-          {say.causes.log.toldAt(formatWrite(told), formatMoment(told.at))}
+          {say.causes.log.toldAt(formatWrite(told), formatTimeToMs(told.at))}
         </figcaption>
       )}
     </figure>

@@ -5,7 +5,7 @@ import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { Text, boldTextWidth } from './drawing.tsx';
-import type { Clock } from '../subjects/clocks.ts';
+import type { TimestampClock } from '../subjects/clocks.ts';
 
 type Tag = NonNullable<ReturnType<typeof layoutTag>>;
 
@@ -14,7 +14,7 @@ const NAMES_EM = 5.6;
 
 /** Lays out a max-ts tag, which points at its timestamp from the left. A tag without a timestamp is placed at the left edge. */
 export function layoutTag(
-  { tag, ts: clockTs }: Clock,
+  { tag, ts: clockTs }: TimestampClock,
   x: (ts: Ts) => number,
   y: number,
   rowH: number,

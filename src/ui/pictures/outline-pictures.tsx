@@ -1,14 +1,14 @@
 import { firstTrue } from '../base/first-true.ts';
-import { age, secondsWithTenths } from '../strings/format.ts';
+import { formatAge, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { ReplicaCellState, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
-import { Box, Drawing, processTitle, Text } from './drawing.tsx';
+import { Box, SvgFigure, processTitle, Text } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import type { Tone } from './drawing.tsx';
+import type { ColourRole } from './drawing.tsx';
 
-const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, Tone>> = {
+const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, ColourRole>> = {
   leader: 'ink',
   follower: 'hollow',
   learner: 'plain',
@@ -21,9 +21,9 @@ const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, Tone>> = {
 export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sheet: DrawingArea }) {
   const height = Math.min(sheet.h, picture.stores.length * 6 * sheet.em);
   return (
-    <Drawing sheet={sheet} name={say.pictures.cluster}>
+    <SvgFigure sheet={sheet} name={say.pictures.cluster}>
       <Stores picture={picture} box={columnsBox(sheet, (sheet.h - height) / 2, height)} />
-    </Drawing>
+    </SvgFigure>
   );
 }
 
@@ -93,7 +93,7 @@ export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: D
   const y = (ageMs: number) => tide.y + (ageMs / rangeMs) * tide.h;
   const step = tide.w / columns.length;
   return (
-    <Drawing sheet={sheet} name={words.resolvedTs}>
+    <SvgFigure sheet={sheet} name={words.resolvedTs}>
       <Stores picture={picture} box={columnsBox(sheet, 0, h * 0.4)} />
       <Text x={0} y={tide.y + em} tone="water">
         {words.resolvedTs}
@@ -130,7 +130,7 @@ export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: D
                 isKept={isStuck}
                 size={sheet.hasLabels ? 1 : 1.5}
               >
-                {age(ageMs)}
+                {formatAge(ageMs)}
               </Text>
             )}
           </g>
@@ -149,12 +149,12 @@ export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: D
           </Text>
         </>
       )}
-    </Drawing>
+    </SvgFigure>
   );
 }
 
 /** A bar for the age of each materialized view, and a group of bars for each streaming cluster. */
-export function ViewsOutline({
+export function ViewAgeBarsOutline({
   picture: { clusters },
   sheet,
 }: {
@@ -169,7 +169,7 @@ export function ViewsOutline({
   const columnW = (w + em) / clusters.length;
   const nameW = hasLabels && clusters.length === 1 ? 7 * em : 0;
   return (
-    <Drawing sheet={sheet} name={say.pictures.views}>
+    <SvgFigure sheet={sheet} name={say.pictures.views}>
       {clusters.flatMap(({ id, views }, column) =>
         views.map(({ name, ageUs, isLate }, row) => {
           const rowH = h / views.length;
@@ -194,6 +194,6 @@ export function ViewsOutline({
           );
         }),
       )}
-    </Drawing>
+    </SvgFigure>
   );
 }

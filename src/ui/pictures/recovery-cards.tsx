@@ -4,13 +4,13 @@ import { firstTrue } from '../base/first-true.ts';
 import { clamp, type Point, type Rect } from '../base/geometry.ts';
 import { say, tell } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
-import type { Histories } from '../subjects/histories.ts';
+import type { CommitHistoriesPicture } from '../subjects/histories.ts';
 import { Arrow, Box, SqlText, Text, boldTextWidth } from './drawing.tsx';
-import type { HistoriesLayout } from './layout-histories.ts';
+import type { CommitHistoriesLayout } from './layout-histories.ts';
 
 interface Props {
-  readonly picture: Histories;
-  readonly layout: HistoriesLayout;
+  readonly picture: CommitHistoriesPicture;
+  readonly layout: CommitHistoriesLayout;
   readonly box: Rect;
 }
 

@@ -1,9 +1,9 @@
-import type { Frame, RelayingRow } from '../../model/frame.ts';
+import type { Frame, FollowerRelayRow } from '../../model/frame.ts';
 import { clamp, rect, type Point, type Rect } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import type { RelayPicture as Picture } from '../subjects/relay.ts';
+import type { ReplicationRoutePicture as Picture } from '../subjects/relay.ts';
 import { Box, Text, boldTextWidth } from './drawing.tsx';
 import { layoutRelay, RelayPicture } from './relay-picture.tsx';
 
@@ -87,7 +87,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
 }
 
 /** Adds agents and log copies that have only just started, which the picture lacks because it is measured over the last second. */
-function withPresentWork(picture: Picture, { messages, reads }: RelayingRow): Picture {
+function withPresentWork(picture: Picture, { messages, reads }: FollowerRelayRow): Picture {
   const agents = new Set([
     ...reads.map(({ store }) => store),
     ...messages.flatMap(({ isBroadcast, to }) => (isBroadcast ? to : [])),
@@ -113,7 +113,7 @@ function withPresentWork(picture: Picture, { messages, reads }: RelayingRow): Pi
 
 type BoxOf = (store: number | undefined) => Rect;
 
-function zonesNote({ zones }: RelayingRow, picture: Picture, boxOf: BoxOf): Note {
+function zonesNote({ zones }: FollowerRelayRow, picture: Picture, boxOf: BoxOf): Note {
   const words = say.pictures.relay;
   const all = picture.zones.flatMap(({ stores }) => stores);
   const { x, y, w, h } = boxOf(all.find(({ role }) => role === 'leader')?.id);
@@ -126,7 +126,11 @@ function zonesNote({ zones }: RelayingRow, picture: Picture, boxOf: BoxOf): Note
 }
 
 /** Returns the card about the agent's current work: a read from disk if there is one, else the message with the most entries to pass on. */
-function agentNote({ messages, reads }: RelayingRow, { zones }: Picture, boxOf: BoxOf): Note | undefined {
+function agentNote(
+  { messages, reads }: FollowerRelayRow,
+  { zones }: Picture,
+  boxOf: BoxOf,
+): Note | undefined {
   const words = say.pictures.relay;
   const isInZone = (store: number) => zones[1]?.stores.some(({ id }) => id === store) === true;
   const read = reads.find(({ store }) => isInZone(store));
@@ -138,7 +142,7 @@ function agentNote({ messages, reads }: RelayingRow, { zones }: Picture, boxOf: 
       isMessage: false,
     };
   }
-  const countOf = ({ first, last, ranges }: RelayingRow['messages'][number]) =>
+  const countOf = ({ first, last, ranges }: FollowerRelayRow['messages'][number]) =>
     last + 1 - (ranges[0]?.first ?? first);
   const [message] = messages
     .filter((each) => isInZone(each.to) && countOf(each) > 0)

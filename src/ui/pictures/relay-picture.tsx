@@ -5,10 +5,10 @@ import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
-import { Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { ReplicationRoutePicture as Picture, ReplicationRouteStore } from '../subjects/relay.ts';
+import { Box, SvgFigure, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { statusOf } from './status.ts';
+import { roleOrHealthText } from './status.ts';
 
 /**
  * The replication rate, in bytes per second, that is drawn as a ribbon 0.8 em wide. The scale is fixed, so that two pictures can be
@@ -45,7 +45,7 @@ export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Drawing
   return { areas, stores };
 }
 
-const RANKS: readonly RelayStore['role'][] = ['leader', 'relay', 'follower', 'learner', 'empty'];
+const RANKS: readonly ReplicationRouteStore['role'][] = ['leader', 'relay', 'follower', 'learner', 'empty'];
 
 interface Props {
   readonly picture: Picture;
@@ -87,7 +87,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
     ];
   });
   return (
-    <Drawing
+    <SvgFigure
       sheet={sheet}
       name={usdPerMonth === null ? (title ?? '') : words.name(paid.length, usd(usdPerMonth))}
     >
@@ -149,7 +149,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
         {picture.state === 'led' ? showsCount && words.paid(paid.length) : words[picture.state]}
       </Text>
       {children}
-    </Drawing>
+    </SvgFigure>
   );
 }
 
@@ -169,7 +169,15 @@ function within(from: Rect, to: Rect): string {
   return `M${from.x + from.w / 2} ${y}H${(from.x + from.w + x) / 2}Q${x} ${y} ${x} ${to.y + to.h / 2}`;
 }
 
-function Store({ store: { id, health, role }, box, em }: { store: RelayStore; box: Rect; em: number }) {
+function Store({
+  store: { id, health, role },
+  box,
+  em,
+}: {
+  store: ReplicationRouteStore;
+  box: Rect;
+  em: number;
+}) {
   const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
   const hasTwoLines = box.h > 2.1 * em;
   return (
@@ -200,7 +208,7 @@ function Store({ store: { id, health, role }, box, em }: { store: RelayStore; bo
           tone={role === 'leader' && health === 'up' ? 'on' : 'ink'}
           size={0.8}
         >
-          {statusOf(health, say.pictures.relay.roles[role])}
+          {roleOrHealthText(health, say.pictures.relay.roles[role])}
         </Text>
       )}
     </g>

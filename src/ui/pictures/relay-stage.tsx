@@ -3,8 +3,8 @@ import { usd } from '../strings/format.ts';
 import { applyClick } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { relayAt } from '../subjects/relay.ts';
-import type { RelayPicture as Picture } from '../subjects/relay.ts';
+import { replicationRoutePictureAt } from '../subjects/relay.ts';
+import type { ReplicationRoutePicture as Picture } from '../subjects/relay.ts';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutRelay, RelayPicture } from './relay-picture.tsx';
@@ -30,7 +30,7 @@ export function RelayStage({
     const baseline = compared?.baseline ?? null;
     return compared === null || baseline === null
       ? [alone, null]
-      : [relayAt(compared.own.frame), relayAt(baseline.frame)];
+      : [replicationRoutePictureAt(compared.own.frame), replicationRoutePictureAt(baseline.frame)];
   }, [compared, alone]);
   const words = say.pictures.relay;
   const [title, otherTitle] = isRelayed ? [words.relayed, words.direct] : [words.direct, words.relayed];
@@ -101,7 +101,7 @@ export function LessonRelayPicture({
   );
   return (
     <div className="subject-pair max-[700px]:flex-col">
-      {ribbons !== 'own' && half(baseline && relayAt(baseline), words.direct)}
+      {ribbons !== 'own' && half(baseline && replicationRoutePictureAt(baseline), words.direct)}
       {ribbons !== 'direct' && half(picture, ribbons === 'own' ? '' : words.relayed)}
     </div>
   );

@@ -1,13 +1,13 @@
 import { firstTrue } from '../base/first-true.ts';
-import { count, secondsWithTenths } from '../strings/format.ts';
+import { formatCount, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { SinkPicture as Picture, SinkTarget, ArrivalSequence, ArrivedItem } from '../subjects/sink.ts';
-import { Arrow, Box, Drawing, firstFitting, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import { Arrow, Box, SvgFigure, firstFittingLabel, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import type { Tone } from './drawing.tsx';
-import { statusOf } from './status.ts';
+import type { ColourRole } from './drawing.tsx';
+import { roleOrHealthText } from './status.ts';
 
 /** The number of waiting rows at which a capture's backlog bar is full. */
 const BACKLOG_FULL = 300;
@@ -51,7 +51,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
       ? (tapes[0]?.tape.before.findLast(({ key }) => key !== '')?.key ?? null)
       : null;
   return (
-    <Drawing sheet={sheet} name={words.name(repeated)}>
+    <SvgFigure sheet={sheet} name={words.name(repeated)}>
       {senders.map((sender, index) => (
         <Sender key={sender.process} {...{ sender, sheet }} box={senderBox(index)} />
       ))}
@@ -67,7 +67,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
             </Text>
             {isWide && (
               <Text parts="sink:names" x={0} y={middle + 0.65 * em} size={0.85}>
-                {statusOf(target.health, words.rows(count(tape.rows)))}
+                {roleOrHealthText(target.health, words.rows(formatCount(tape.rows)))}
               </Text>
             )}
             <TapeRow {...{ target, tape, box, sheet, followed }} rise={Math.min(0.8 * em, rowH * 0.12)} />
@@ -102,7 +102,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
           {words.legend[only?.kind ?? 'several']}
         </Text>
       </g>
-    </Drawing>
+    </SvgFigure>
   );
 }
 
@@ -117,7 +117,7 @@ function Sender({
 }) {
   const { process, health, sends, waiting } = sender;
   const words = say.pictures.sink;
-  const state = statusOf(health, waiting > 0 ? words.waiting(count(waiting)) : '');
+  const state = roleOrHealthText(health, waiting > 0 ? words.waiting(formatCount(waiting)) : '');
   return (
     <>
       <Box {...box} tone={firstTrue({ dead: health !== 'up', ink: sends }, 'hollow')} />
@@ -180,7 +180,7 @@ function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps
   );
 }
 
-const TONES: Readonly<Record<ArrivedItem['is'], Tone>> = {
+const TONES: Readonly<Record<ArrivedItem['is'], ColourRole>> = {
   new: 'shallow',
   original: 'pale',
   repeat: 'accent',
@@ -205,7 +205,7 @@ function TileMark({
   const tone = isFollowed ? 'accent' : TONES[tile.is];
   if (isFiles) {
     const hasCount = box.h > 4 * em;
-    const rows = say.pictures.sink.rows(count(tile.rows));
+    const rows = say.pictures.sink.rows(formatCount(tile.rows));
     const stripes = Math.max(2, Math.min(STRIPES_MAX, Math.floor(box.h / 9)));
     const gap = (box.h - (hasCount ? 1.8 * em : 0)) / (stripes + 1);
     const again = Math.ceil((stripes * tile.repeated) / tile.rows);
@@ -221,7 +221,7 @@ function TileMark({
         ))}
         {hasCount && (
           <Text x={box.x + box.w / 2} y={box.y + box.h - 1.1 * em} align="middle" size={0.85} tone="ink">
-            {boldTextWidth(rows, 0.85 * em) < box.w ? rows : count(tile.rows)}
+            {boldTextWidth(rows, 0.85 * em) < box.w ? rows : formatCount(tile.rows)}
           </Text>
         )}
       </>
@@ -258,7 +258,10 @@ function Balances({
   const most = Math.max(1, ...each);
   const x = (box.x + box.w + sheet.w) / 2 + 0.3 * sheet.em;
   const y = box.y + box.h / 2;
-  const size = Math.min(1.8, (2 * (sheet.w - x) - 0.4 * sheet.em) / boldTextWidth(count(sum), sheet.em));
+  const size = Math.min(
+    1.8,
+    (2 * (sheet.w - x) - 0.4 * sheet.em) / boldTextWidth(formatCount(sum), sheet.em),
+  );
   const tone = sum === expected ? 'ink' : 'accent';
   return (
     <>
@@ -286,10 +289,12 @@ function Balances({
         isBold
         isKept
       >
-        {count(sum)}
+        {formatCount(sum)}
       </Text>
       <Text parts="sink:sum" x={x} y={y + 1.1 * sheet.em} align="middle" tone={tone}>
-        {sum === expected ? say.pictures.sink.sum : say.pictures.sink.offBy(count(Math.abs(sum - expected)))}
+        {sum === expected
+          ? say.pictures.sink.sum
+          : say.pictures.sink.offBy(formatCount(Math.abs(sum - expected)))}
       </Text>
     </>
   );
@@ -319,7 +324,7 @@ function Figure({
         isBold
         isKept={figure > 0}
       >
-        {count(figure)}
+        {formatCount(figure)}
       </Text>
       <Text {...{ x, tone }} y={y + 1.5 * em} align="middle" size={0.9} isBold>
         {words}
@@ -343,7 +348,7 @@ function Lag({
 }) {
   return (
     <Text {...{ x, y }} tone={health === 'up' ? 'ink' : 'accent'} isBold size={0.9}>
-      {lagUs !== null && firstFitting(say.pictures.sink.lag(secondsWithTenths(lagUs)), 0.9 * em, room)}
+      {lagUs !== null && firstFittingLabel(say.pictures.sink.lag(secondsWithTenths(lagUs)), 0.9 * em, room)}
     </Text>
   );
 }

@@ -3,12 +3,12 @@ import type { SentCommit, SorterView } from '../../model/sorter-view.ts';
 import type { Ts } from '../../model/ts.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 import { rect, type Rect } from '../base/geometry.ts';
-import { fit } from '../base/text-width.ts';
-import type { RowProps } from '../stage/stage-button.tsx';
-import { count, shortTs, withoutPadding } from '../strings/format.ts';
+import { fitTextToWidth } from '../base/text-width.ts';
+import type { StageRowProps } from '../stage/stage-button.tsx';
+import { formatCount, shortTs, valueWithoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { CaptureHandles } from './capture-handles.tsx';
-import { Arrow, Box, Drawing, firstFitting, SqlText, Text } from './drawing.tsx';
+import { Arrow, Box, SvgFigure, firstFittingLabel, SqlText, Text } from './drawing.tsx';
 import { layoutSorter, rowName, type SorterLayout } from './layout-sorter.ts';
 import { SizedContainer } from './subject-picture.tsx';
 
@@ -18,7 +18,14 @@ interface Props {
 }
 
 /** Shows one capture's sorter: each Region's resolved ts, and the commits that wait, pass the watermark and are sent. */
-export function SorterStage({ axis, layout: stage, frame, changefeed, staging, state }: RowProps) {
+export function SorterStagePicture({
+  axis,
+  layout: stage,
+  frame,
+  changefeed,
+  staging,
+  state,
+}: StageRowProps) {
   const view = state.sorter;
   if (view === null) return null;
   const { conceals = [] } = staging;
@@ -35,7 +42,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
         const props = { view, layout };
         return (
           <>
-            <Drawing
+            <SvgFigure
               sheet={{ ...sheet, em }}
               name={say.sorter.described(view.depth, shortTs(view.watermark))}
               data-picture="sorter"
@@ -65,7 +72,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
                   )}
                 </>
               )}
-            </Drawing>
+            </SvgFigure>
             {frame.captures.length === 1 && (
               <CaptureHandles
                 frame={frame}
@@ -155,7 +162,7 @@ function Figure({
   return (
     <g data-parts={isWrong ? 'sorter:sum' : undefined}>
       <Text x={x} y={4.9 * em} tone={isWrong ? 'accent' : 'ink'} size={2.2} isBold>
-        {isWrong ? balances.sum : count(depth)}
+        {isWrong ? balances.sum : formatCount(depth)}
       </Text>
       <Text x={x} y={6.8 * em}>
         {isWrong ? say.histories.shouldBe(balances.expected) : words.wait(depth)}
@@ -178,7 +185,7 @@ function Stream({
     words.resolved(ts),
     hasStamps ? ts : '',
   ];
-  const atSurface = firstFitting(choices, em, (room?.w ?? 0) - em);
+  const atSurface = firstFittingLabel(choices, em, (room?.w ?? 0) - em);
   return (
     <g data-stream={region} data-resolved={resolved}>
       <Box x={x} y={2} w={w} h={markY - 2} tone="band" />
@@ -191,7 +198,7 @@ function Stream({
       )}
       {room === null || atSurface === '' ? (
         <Text x={x + w / 2} y={(markY + floorY) / 2 + 1} align="middle" tone="ink" isBold={isLowest}>
-          {firstFitting(isScanning ? [words.scanning] : choices, em, w - 4)}
+          {firstFittingLabel(isScanning ? [words.scanning] : choices, em, w - 4)}
         </Text>
       ) : (
         <Text
@@ -287,7 +294,11 @@ function Lines({ view: { sent, held }, layout }: Props) {
         <>
           <Box {...first} tone="pale" />
           <Text x={first.x + 0.7 * em} y={first.y + first.h / 2} tone="accent">
-            {fit(say.sorter.held(held.rows, tell(held.by)), { px: em, tabular: true }, first.w - 1.4 * em)}
+            {fitTextToWidth(
+              say.sorter.held(held.rows, tell(held.by)),
+              { px: em, tabular: true },
+              first.w - 1.4 * em,
+            )}
           </Text>
         </>
       )}
@@ -326,7 +337,7 @@ function Sent({
             {say.sorter.missing(rowName(key))}
           </Text>
         ) : (
-          <SqlText key={key} {...at} {...{ w, px }} text={withoutPadding(text)} />
+          <SqlText key={key} {...at} {...{ w, px }} text={valueWithoutPadding(text)} />
         );
       })}
     </g>

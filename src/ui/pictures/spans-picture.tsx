@@ -1,16 +1,16 @@
 import { firstTrue } from '../base/first-true.ts';
-import { count, secondsWithTenths } from '../strings/format.ts';
+import { formatCount, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { canWrite } from '../subjects/spans.ts';
+import { mayWriteSpan } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
-import { Arrow, Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import { Arrow, Box, SvgFigure, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { tableName } from './gate-target.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
-import { statusOf } from './status.ts';
+import { roleOrHealthText } from './status.ts';
 
 const SQUARES_MAX = 5;
 
@@ -22,19 +22,19 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Draw
   const layout = layoutSpans(captures.length, columns.length, sheet);
   const { lane, target } = layout;
   return (
-    <Drawing sheet={sheet} name={words.name}>
+    <SvgFigure sheet={sheet} name={words.name}>
       {captures.map(({ process, health, isOwner, isDrained, rowsPerS }, row) => {
         const box = lane(row);
         const whyIdle = isDrained === true ? words.drained : words.idle;
         const idle = columns.some(({ holdings }) => holdings[row] !== null) ? '' : whyIdle;
         const office = isOwner ? say.story.stage.owner : idle;
-        const role = statusOf(
+        const role = roleOrHealthText(
           health,
           rowsPerS === undefined || idle !== '' ? office : withLoad(office, rowsPerS, box.x, em),
         );
         return (
           <g key={process}>
-            {rowsPerS !== undefined && <title>{say.range.rowRate(count(rowsPerS))}</title>}
+            {rowsPerS !== undefined && <title>{say.range.rowRate(formatCount(rowsPerS))}</title>}
             <Box {...box} tone={health === 'up' ? 'band' : 'dead'} round={8} />
             <Text x={0} y={box.y + box.h / 2 - (role === '' ? 0 : 0.55 * em)} tone="ink" isBold>
               {processTitle(process)}
@@ -56,14 +56,14 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Draw
       {columns.map((span, column) => (
         <SpanColumn key={span.span} {...{ span, column, captures, layout, em }} />
       ))}
-    </Drawing>
+    </SvgFigure>
   );
 }
 
 /** Returns a capture's role with its load in rows per second, or only the role if both do not fit. */
 function withLoad(office: string, rowsPerS: number, room: number, em: number): string {
   const choices = say.pictures.spans
-    .load(count(rowsPerS))
+    .load(formatCount(rowsPerS))
     .map((load) => (office === '' ? load : `${office} ${load}`));
   return choices.find((each) => boldTextWidth(each, 0.85 * em) <= room) ?? office;
 }
@@ -81,7 +81,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
   const { startWords, endWords, table, holdings, isLate = false } = span;
   const words = say.pictures.spans;
   const floor = lane(captures.length).y;
-  const writers = holdings.flatMap((holding, row) => (canWrite(holding) ? [row] : []));
+  const writers = holdings.flatMap((holding, row) => (mayWriteSpan(holding) ? [row] : []));
   const isShared = writers.filter((row) => captures[row]?.health === 'up').length > 1;
   const head = cell(0, column);
   const range =
@@ -195,7 +195,7 @@ interface HeldProps {
 
 /** A span's box in a capture's lane, solid while that capture can write the span. */
 function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
-  const isSolid = canWrite(holding);
+  const isSolid = mayWriteSpan(holding);
   const solid = firstTrue({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
   const outlined = holding === 'orphan' ? 'pale' : 'hollow';
   return (

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import type { Spoiler } from '../../scenario/library/staging.ts';
-import { pictureOf } from '../subjects/picture.ts';
+import type { ConcealableDetail } from '../../scenario/library/staging.ts';
+import { pictureDataAt } from '../subjects/picture.ts';
 import { withoutThroughput } from '../subjects/spans.ts';
 import { CaptureHandles } from './capture-handles.tsx';
 import { DdlGateStage } from './gate-stage.tsx';
@@ -11,9 +11,9 @@ import { LessonRelayPicture, RelayStage } from './relay-stage.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { SpansStage } from './spans-stage.tsx';
 import { SizedContainer, SubjectPicture } from './subject-picture.tsx';
-import { ReceiptMark } from '../causes/receipt-mark.tsx';
+import { ReceiptView } from '../causes/receipt-mark.tsx';
 import { bankReceiptAt } from '../causes/receipt.ts';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { currentComparison } from '../state/baseline.ts';
 
 /** The picture that a story has chosen for its topic, such as clocks, accounts or spans, with its click and drag targets. */
@@ -24,10 +24,10 @@ export function StageSubject({
   layout,
   state,
   staging: { ribbons, lists, conceals = [] },
-}: RowProps) {
+}: StageRowProps) {
   const records = state.subjectRecords;
   const picture = useMemo(
-    () => pictureOf(subject, frame, records, changefeed),
+    () => pictureDataAt(subject, frame, records, changefeed),
     [subject, frame, records, changefeed],
   );
   const receipt = useMemo(
@@ -48,7 +48,7 @@ export function StageSubject({
     );
   return (
     <>
-      {receipt !== null && <ReceiptMark receipt={receipt} />}
+      {receipt !== null && <ReceiptView receipt={receipt} />}
       {lists === 'regions' && picture.is !== 'log' && (
         <RegionList frame={frame} followed={picture.is === 'clocks' ? picture.key : null} />
       )}
@@ -69,9 +69,9 @@ function WithHandles({
   frame,
   conceals,
 }: {
-  picture: ReturnType<typeof pictureOf>;
+  picture: ReturnType<typeof pictureDataAt>;
   frame: Frame;
-  conceals: readonly Spoiler[];
+  conceals: readonly ConcealableDetail[];
 }) {
   switch (picture.is) {
     case 'spans':

@@ -1,17 +1,17 @@
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
-import type { Picture } from '../subjects/picture.ts';
+import type { PictureData } from '../subjects/picture.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { AccountsPicture } from './accounts-picture.tsx';
 import { AlertsPicture } from './alerts-picture.tsx';
 import { ClocksPicture } from './clocks-picture.tsx';
-import { CopiesPicture } from './copies-picture.tsx';
+import { ReplicatedKeysPicture } from './copies-picture.tsx';
 import { drawingAreaOf } from '../base/drawing-area.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { DdlGatePicture } from './gate-picture.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
-import { ClusterOutline, TideOutline, ViewsOutline } from './outline-pictures.tsx';
+import { ClusterOutline, TideOutline, ViewAgeBarsOutline } from './outline-pictures.tsx';
 import { RelayPicture } from './relay-picture.tsx';
 import { SinkPicture } from './sink-picture.tsx';
 import { SpansPicture } from './spans-picture.tsx';
@@ -22,7 +22,7 @@ import './subject.css';
  * Draws the picture that a story has chosen for its topic, filling its parent. Used in the main view, in each half of the "Now break it"
  * screen, and as a thumbnail.
  */
-export function SubjectPicture({ picture, hasLabels = true }: { picture: Picture; hasLabels?: boolean }) {
+export function SubjectPicture({ picture, hasLabels = true }: { picture: PictureData; hasLabels?: boolean }) {
   return <SizedContainer hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</SizedContainer>;
 }
 
@@ -42,7 +42,7 @@ export function SizedContainer({
   );
 }
 
-function drawn(picture: Picture, sheet: DrawingArea): ReactNode {
+function drawn(picture: PictureData, sheet: DrawingArea): ReactNode {
   switch (picture.is) {
     case 'accounts':
       return <AccountsPicture picture={picture} />;
@@ -61,7 +61,7 @@ function drawn(picture: Picture, sheet: DrawingArea): ReactNode {
     case 'alerts':
       return <AlertsPicture gauges={picture.gauges} sheet={sheet} />;
     case 'copies':
-      return <CopiesPicture picture={picture} sheet={sheet} />;
+      return <ReplicatedKeysPicture picture={picture} sheet={sheet} />;
     case 'histories':
       return <HistoriesPicture picture={picture} sheet={sheet} />;
     case 'cluster':
@@ -69,6 +69,6 @@ function drawn(picture: Picture, sheet: DrawingArea): ReactNode {
     case 'tide':
       return <TideOutline picture={picture} sheet={sheet} />;
     case 'views':
-      return <ViewsOutline picture={picture} sheet={sheet} />;
+      return <ViewAgeBarsOutline picture={picture} sheet={sheet} />;
   }
 }

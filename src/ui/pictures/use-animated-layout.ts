@@ -3,7 +3,7 @@ import type { Ts } from '../../model/ts.ts';
 import { useUi } from '../state/context.ts';
 import { openLessonOf } from '../state/lesson.ts';
 import { PAGE_HOST } from '../state/page-host.ts';
-import { layoutBetween, type HistoriesLayout } from './layout-histories.ts';
+import { interpolateLayouts, type CommitHistoriesLayout } from './layout-histories.ts';
 
 const GLIDE_MS = 800;
 
@@ -11,10 +11,10 @@ const GLIDE_MS = 800;
  * Animates the picture of upstream and downstream commits when a new syncpoint rearranges it. Only lessons animate, so that the user can
  * follow the syncpoint's line.
  */
-export function useAnimatedLayout(layout: HistoriesLayout, syncpoint: Ts): HistoriesLayout {
+export function useAnimatedLayout(layout: CommitHistoriesLayout, syncpoint: Ts): CommitHistoriesLayout {
   const isWanted = useUi((state) => !state.reducedMotion && openLessonOf(state) !== null);
   const last = useRef({ layout, syncpoint });
-  const [glide, setGlide] = useState<{ from: HistoriesLayout; share: number } | null>(null);
+  const [glide, setGlide] = useState<{ from: CommitHistoriesLayout; share: number } | null>(null);
   useLayoutEffect(() => {
     if (!isWanted || syncpoint <= last.current.syncpoint) return undefined;
     const from = last.current.layout;
@@ -34,5 +34,5 @@ export function useAnimatedLayout(layout: HistoriesLayout, syncpoint: Ts): Histo
   useLayoutEffect(() => {
     last.current = { layout, syncpoint };
   });
-  return glide === null ? layout : layoutBetween(glide.from, layout, glide.share);
+  return glide === null ? layout : interpolateLayouts(glide.from, layout, glide.share);
 }

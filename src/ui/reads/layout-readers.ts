@@ -1,10 +1,10 @@
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { Scene } from '../stage/scene.ts';
-import type { Reader } from './readers.ts';
+import type { StageRenderState } from '../stage/scene.ts';
+import type { ShownReadClient } from './readers.ts';
 
-export interface PlacedReader {
-  readonly reader: Reader;
+export interface PlacedReadClient {
+  readonly reader: ShownReadClient;
   /** The part of the key axis reserved for this read client alone. */
   readonly slot: Pick<Rect, 'x' | 'w'>;
   readonly pill: Rect;
@@ -15,13 +15,13 @@ export interface PlacedReader {
 }
 
 /** Places the read clients, which share the key axis evenly in the order of their keys. Each is as near to its keys as its share allows. */
-export function layoutReaders(
-  readers: readonly Reader[],
-  { layout, axis }: Pick<Scene, 'layout' | 'axis'>,
-): PlacedReader[] {
+export function layoutReadClients(
+  readers: readonly ShownReadClient[],
+  { layout, axis }: Pick<StageRenderState, 'layout' | 'axis'>,
+): PlacedReadClient[] {
   const { header, unit } = layout;
   const columnOf = (key: string) => axis.columns.findLast(({ startKey }) => startKey <= key) ?? header;
-  const middleOf = ({ firstKey, lastKey }: Reader) => {
+  const middleOf = ({ firstKey, lastKey }: ShownReadClient) => {
     const last = columnOf(lastKey);
     return (columnOf(firstKey).x + last.x + last.w) / 2;
   };

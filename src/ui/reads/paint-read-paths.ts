@@ -6,18 +6,18 @@ import { zoneCutFault } from '../base/cut-zones.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
-import { drawDot, shortened, stroke, tracePath, widthOf, drawText } from '../base/pen.ts';
+import { drawDot, truncateToWidth, stroke, tracePath, penTextWidth, drawText } from '../base/pen.ts';
 import type { Stroke } from '../base/pen.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
-import type { StoreLine } from '../stage/layout.ts';
+import type { StoreRowLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { ageOf } from '../tide/paint-tide.ts';
-import { layoutReaders } from './layout-readers.ts';
-import type { PlacedReader } from './layout-readers.ts';
-import { readersAt } from './readers.ts';
-import { readToDraw, describeReadTrouble } from './read-path.ts';
+import { timestampAgeUs } from '../tide/paint-tide.ts';
+import { layoutReadClients } from './layout-readers.ts';
+import type { PlacedReadClient } from './layout-readers.ts';
+import { readClientsAt } from './readers.ts';
+import { readToDraw, describeReadWaitOrFailure } from './read-path.ts';
 
 const DASHES = [4, 3];
 /** A response of at least this many bytes is drawn as a wider arrow, and labelled with its size if it crosses zones and there is room. */
@@ -29,7 +29,7 @@ const LARGE_BYTES = 4_000;
  */
 export function paintReadPaths(context: PaintContext): void {
   const { frame, state, axis, now } = context;
-  for (const placed of layoutReaders(readersAt(frame, state.journal, now), context)) {
+  for (const placed of layoutReadClients(readClientsAt(frame, state.journal, now), context)) {
     const { pill, reader } = placed;
     const nearby = axis.columns.findLast(({ x }) => x <= pill.x + pill.w * 0.75)?.regions ?? [];
     const read = readToDraw(reader, nearby, now, state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
@@ -51,7 +51,7 @@ class WayPainter {
 
   constructor(
     private readonly context: PaintContext,
-    private readonly placed: PlacedReader,
+    private readonly placed: PlacedReadClient,
     private readonly read: ReadRow,
   ) {
     const { pill, reader } = placed;
@@ -75,7 +75,7 @@ class WayPainter {
     if (read.until === null || read.trouble !== null) {
       if (!wasRefused || read.refusedBy !== read.store) this.unanswered();
       this.label(
-        describeReadTrouble(read, this.placed.reader.id, context.frame),
+        describeReadWaitOrFailure(read, this.placed.reader.id, context.frame),
         wasRefused ? 2 : 1,
         context.colours.bad,
       );
@@ -91,11 +91,11 @@ class WayPainter {
         ?.ts ?? TS_ZERO;
     if (wasRefused) this.label(words.notReady, 2, context.colours.bad);
     else if (read.way === 'stale' && safeTs !== TS_ZERO)
-      this.label(words.safeUpTo(ageOf(safeTs, context)), 1, this.colour);
+      this.label(words.safeUpTo(timestampAgeUs(safeTs, context)), 1, this.colour);
     else this.label(words.get, 1, this.colour);
   }
 
-  private lineOf(store: StoreId): StoreLine | undefined {
+  private lineOf(store: StoreId): StoreRowLayout | undefined {
     return this.context.layout.bands
       .flatMap(({ lines }) => lines)
       .find(({ stores }) => stores.some(({ id }) => id === store));
@@ -185,7 +185,7 @@ class WayPainter {
     if (
       isPaid &&
       read.bytes >= LARGE_BYTES &&
-      x + widthOf(context, size, lettering) < placed.slot.x + placed.slot.w + 14
+      x + penTextWidth(context, size, lettering) < placed.slot.x + placed.slot.w + 14
     )
       drawText(context, size, x, placed.wordsY - 4, lettering);
   }
@@ -201,9 +201,15 @@ class WayPainter {
     const lettering = { colour, weight: 600, size: 12.5, align: 'right' } as const;
     const x = at.x - track * this.pitch - 8;
     const room = x - placed.slot.x;
-    const isWhole = widthOf(context, words, lettering) <= room;
+    const isWhole = penTextWidth(context, words, lettering) <= room;
     if (isWhole || room > 100)
-      drawText(context, isWhole ? words : shortened(context, words, room, lettering), x, at.y, lettering);
+      drawText(
+        context,
+        isWhole ? words : truncateToWidth(context, words, room, lettering),
+        x,
+        at.y,
+        lettering,
+      );
   }
 }
 

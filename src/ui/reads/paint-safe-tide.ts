@@ -7,22 +7,22 @@ import {
   horizontalLine,
   stroke,
   verticalLine,
-  widthOf,
+  penTextWidth,
   drawText,
 } from '../base/pen.ts';
 import type { TextStyle } from '../base/pen.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import type { Ease } from '../chart/easing.ts';
-import { gutterOf } from '../stage/layout.ts';
+import { columnGapFor } from '../stage/layout.ts';
 import { paintArrowhead } from '../stage/paint-writes.ts';
 import { xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { paintCauseLine } from '../tide/paint-cause-line.ts';
-import { ageOf, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-tide.ts';
-import { requestedStalenessUs, hasJustEnded, readersAt, shownReader } from './readers.ts';
-import type { Reader } from './readers.ts';
+import { timestampAgeUs, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-tide.ts';
+import { requestedStalenessUs, hasReadJustEnded, readClientsAt, readClientShownInTide } from './readers.ts';
+import type { ShownReadClient } from './readers.ts';
 import { causeLineOfSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-ts-columns.ts';
 import type { SafeTsColumn } from './safe-ts-columns.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -38,22 +38,25 @@ interface Levels extends SafeTsColumn {
  * Paints the resolved-ts view (tide) for reads: the light fill reaches the leaders' resolved ts, and the dark fill the safe ts in one read
  * client's zone. A stale read within the dark fill can be answered in that zone.
  */
-export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease): void {
+export function paintSafeTsTide(context: PaintContext, depthUs: number, ease: Ease): void {
   const { layout, frame, state, axis, colours, now } = context;
   const box = layout.tide;
-  const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
+  const reader = readClientShownInTide(readClientsAt(frame, state.journal, now), state.reader);
   if (box === null || reader === undefined) return;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const waters = safeTsColumns(frame, axis.columns, reader.az).map((water): Levels => {
     const surface = (name: string, ts: Ts) =>
-      ts === TS_ZERO ? null : yOf(ease(`${name} ${water.column.regions[0]}`, ageOf(ts, context), 70));
+      ts === TS_ZERO
+        ? null
+        : yOf(ease(`${name} ${water.column.regions[0]}`, timestampAgeUs(ts, context), 70));
     const safeY = surface('safe', water.replica?.ts ?? TS_ZERO);
     return { ...water, resolvedY: surface('resolved', water.resolvedTs), safeY };
   });
   horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters) paintColumn(context, box, water);
   paintUnvouched(context, waters, yOf);
-  if (reader.gcSafePoint !== TS_ZERO) paintCollected(context, box, yOf(ageOf(reader.gcSafePoint, context)));
+  if (reader.gcSafePoint !== TS_ZERO)
+    paintCollected(context, box, yOf(timestampAgeUs(reader.gcSafePoint, context)));
   const stuck = waters
     .flatMap((water) => {
       const hold = water.replica && !water.column.isBin ? causeLineOfSafeTs(frame, water.replica) : null;
@@ -78,7 +81,7 @@ function paintColumn(
   { column, resolvedTs, replica, resolvedY, safeY }: Levels,
 ): void {
   const { ctx, colours } = context;
-  const gutter = column.isBin ? 0 : gutterOf(column.w);
+  const gutter = column.isBin ? 0 : columnGapFor(column.w);
   const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
   paintResolvedTsColumn(context, box, { column, ts: resolvedTs, ageUs: 0 }, resolvedY ?? bottom, null, false);
   if (safeY === null) {
@@ -118,7 +121,7 @@ function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (
     const water = waters.findLast(({ column }) => column.x <= x);
     if (each.outcome !== 'acked' || !water?.replica?.cause || each.ts <= water.replica.ts) continue;
     const { column, safeY } = water;
-    const y = yOf(ageOf(each.ts, context));
+    const y = yOf(timestampAgeUs(each.ts, context));
     if (safeY === null || y > safeY - 3) continue;
     const inset = Math.min(column.w / 2, 6);
     const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
@@ -133,7 +136,7 @@ function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (
 function paintStaleReads(
   context: PaintContext,
   box: Rect,
-  reader: Reader,
+  reader: ShownReadClient,
   waters: readonly Levels[],
   y: number,
   askedUs: number,
@@ -142,7 +145,7 @@ function paintStaleReads(
   const colour = colours[reader.colour];
   const words = say.reads.tide;
   horizontalLine(context, box.x, box.x + box.w, y, { colour, width: 2, dashes: [7, 5] });
-  const reads = reader.recent.filter((read) => read.isOfPast && hasJustEnded(read, context.now));
+  const reads = reader.recent.filter((read) => read.isOfPast && hasReadJustEnded(read, context.now));
   for (const read of reads) {
     const at = { x: clamp(xOfWrite(read, axis) + 8, box.x + 6, box.x + box.w - 6), y };
     if (read.trouble !== null) drawDot(context, at, 4, colours.bad, colours.panel);
@@ -155,7 +158,7 @@ function paintStaleReads(
     return;
   const { column, safeY } = water;
   const lettering = { weight: 600, size: 13 };
-  const leftUs = askedUs - ageOf(replica.ts, context);
+  const leftUs = askedUs - timestampAgeUs(replica.ts, context);
   const wordsY = y - Math.max(12, 16 * unit);
   if (leftUs <= 0) writeIn(context, column, words.above, wordsY, { ...lettering, colour: colours.accent });
   else if (replica.cause !== null && !reader.bounded)
@@ -183,10 +186,10 @@ function paintTimeLeft(
   const y = h >= 20 ? top + h / 2 : top - 12;
   const large = { colour, size: 17, weight: 700 };
   const figure = secondsWithTenths(leftUs);
-  const figureW = widthOf(context, figure, large);
+  const figureW = penTextWidth(context, figure, large);
   const { left } = say.reads.tide;
   drawText(context, figure, x + 9, y, large);
-  if (figureW + 6 + widthOf(context, left, { colour }) < room)
+  if (figureW + 6 + penTextWidth(context, left, { colour }) < room)
     drawText(context, left, x + 15 + figureW, y + 1, { colour });
 }
 
@@ -197,7 +200,7 @@ function writeIn(
   y: number,
   lettering: TextStyle,
 ): void {
-  if (widthOf(context, words, lettering) < w - 8)
+  if (penTextWidth(context, words, lettering) < w - 8)
     drawText(context, words, x + w / 2, y, { ...lettering, align: 'center' });
 }
 
@@ -205,7 +208,7 @@ function writeIn(
 function paintNames(
   context: PaintContext,
   box: Rect,
-  reader: Reader,
+  reader: ShownReadClient,
   waters: readonly Levels[],
   askedY: number | null,
 ): void {
@@ -243,7 +246,7 @@ function paintNames(
     if (hasMeanings) drawText(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (at === null || isCompact) continue;
     const leader = [
-      { x: left + widthOf(context, name, lettering) + 10, y },
+      { x: left + penTextWidth(context, name, lettering) + 10, y },
       { x: box.x - 22, y },
       { x: box.x - 4, y: at },
     ];

@@ -1,35 +1,35 @@
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
-import { silentAfterUs } from '../../model/read-rows.ts';
+import { readOutageThresholdUs } from '../../model/read-rows.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { widthOf } from '../base/pen.ts';
+import { penTextWidth } from '../base/pen.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
-import { yOf } from '../chart/plot.ts';
+import { yOfValue } from '../chart/plot.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { playheadValueShapes, markLayers } from '../chart/stage-notes.ts';
-import { innerTicks, roundUp } from '../chart/ticks.ts';
-import { xOf } from '../chart/time-scale.ts';
+import { playheadValueShapes, eventMarkLayers } from '../chart/stage-notes.ts';
+import { innerTicks, roundUpToNiceNumber } from '../chart/ticks.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
-import { briefDuration, seconds, secondsWithTenths, tickMs } from '../strings/format.ts';
+import { briefDuration, seconds, secondsWithTenths, formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { ageOf } from '../tide/paint-tide.ts';
+import { timestampAgeUs } from '../tide/paint-tide.ts';
 import {
   requestedStalenessUs,
-  isUnanswered,
-  nameOf,
-  readersAt,
-  shownReader,
+  isReadClientUnanswered,
+  readPolicyName,
+  readClientsAt,
+  readClientShownInTide,
   readLatencyUs,
 } from './readers.ts';
-import type { Reader } from './readers.ts';
+import type { ShownReadClient } from './readers.ts';
 import { oldestSafeTsInZone } from './safe-ts-columns.ts';
 import { lineSegmentsOf } from '../chart/samples.ts';
 import { quantile } from 'd3-array';
@@ -41,16 +41,21 @@ const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
  * ts.
  */
 export function readAgeAxisDepth({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
-  const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
+  const reader = readClientShownInTide(readClientsAt(frame, state.journal, now), state.reader);
   const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
   const askedUs = reader === undefined ? 0 : (requestedStalenessUs(reader) ?? 0);
-  return roundUp(1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), askedUs, ...ages), STEPS);
+  return roundUpToNiceNumber(1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), askedUs, ...ages), STEPS);
 }
 
-export function readPlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
+export function readLatencyAndAgePlots(
+  context: PaintContext,
+  axis: TimeAxis,
+  depth: Scale,
+  ease: Ease,
+): Plot[] {
   const { frame, state, layout, now } = context;
-  const readers = readersAt(frame, state.journal, now);
-  const shown = shownReader(readers, state.reader);
+  const readers = readClientsAt(frame, state.journal, now);
+  const shown = readClientShownInTide(readers, state.reader);
   const age =
     layout.lag === null || shown === undefined ? [] : [agePlot(context, axis, layout.lag, depth, shown)];
   return [latencyPlot(context, axis, readers, ease), ...age];
@@ -60,7 +65,7 @@ export function readPlots(context: PaintContext, axis: TimeAxis, depth: Scale, e
  * Returns a read client's reads since `from`. The sampled history is a tenth of a second behind the frame, so the frame's newest reads are
  * added.
  */
-function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
+function readsOf({ history, ended }: ShownReadClient, from: number): ReadRow[] {
   const sampled = history?.reads ?? [];
   const newest = sampled.at(-1)?.until ?? -1;
   return [...sampled, ...ended.filter(({ until }) => (until ?? 0) > newest)].filter(
@@ -72,10 +77,15 @@ function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
  * The read latency plot, with a dot for each read. Reads beyond the scale are drawn at its top, and a long wait is a red band labelled with
  * its length.
  */
-function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Reader[], ease: Ease): Plot {
+function latencyPlot(
+  context: PaintContext,
+  axis: TimeAxis,
+  readers: readonly ShownReadClient[],
+  ease: Ease,
+): Plot {
   const { layout, colours, state, unit } = context;
   const box = layout.latency;
-  const silentUs = silentAfterUs(state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
+  const silentUs = readOutageThresholdUs(state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
   const reads = readers.map((reader) => readsOf(reader, axis.window.from));
   // Scale by the 90th percentile: a first read also looks up its route, and should not set the scale.
   const usual = reads.map(
@@ -87,9 +97,9 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
   );
   const present = readers.map(({ typical }) => (typical === null ? 0 : readLatencyUs(typical)));
   const hasBands = readers.some(
-    (reader) => isUnanswered(reader) || (reader.history?.silences.length ?? 0) > 0,
+    (reader) => isReadClientUnanswered(reader) || (reader.history?.silences.length ?? 0) > 0,
   );
-  const goalUs = roundUp((hasBands ? 1.6 : 1.25) * Math.max(1_000, ...usual, ...present), STEPS);
+  const goalUs = roundUpToNiceNumber((hasBands ? 1.6 : 1.25) * Math.max(1_000, ...usual, ...present), STEPS);
   const topUs = ease('read top', goalUs);
   const values: ValueAxis = {
     box,
@@ -98,7 +108,7 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
       ticks: (count) => innerTicks(goalUs, count).filter((us) => us < topUs),
     },
     padding: { top: 0, bottom: Math.min(box.h / 8, 26 * unit) },
-    grid: { tickPx: 46, label: (us) => (us === 0 ? '0' : tickMs(us / 1_000)) },
+    grid: { tickPx: 46, label: (us) => (us === 0 ? '0' : formatAxisTickMs(us / 1_000)) },
   };
   const dots = (all: readonly ReadRow[], colour: string): PlotLayer => {
     const taken = all.map((read) => ({ at: read.until ?? read.at, value: readLatencyUs(read) }));
@@ -112,7 +122,7 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(context, axis),
+      ...eventMarkLayers(context, axis),
       ...readers.flatMap((reader, i) =>
         silenceLayers(
           context,
@@ -140,13 +150,15 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
 function silenceLayers(
   context: PaintContext,
   axis: TimeAxis,
-  reader: Reader,
+  reader: ShownReadClient,
   valueAt: (row: number) => number,
 ): PlotLayer[] {
   const { colours, now, layout } = context;
   const { silent, failing } = say.reads.state;
   const open =
-    isUnanswered(reader) && reader.silentSince !== null ? [{ from: reader.silentSince, to: now }] : [];
+    isReadClientUnanswered(reader) && reader.silentSince !== null
+      ? [{ from: reader.silentSince, to: now }]
+      : [];
   return [...(reader.history?.silences ?? []), ...open].flatMap(({ from: since, to }): PlotLayer[] => {
     const from = Math.max(since, axis.window.from);
     if (to <= from) return [];
@@ -160,9 +172,9 @@ function silenceLayers(
     };
     const lettering = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
     const what = to === now && reader.state === 'failing' ? failing : silent;
-    const name = nameOf(reader, true);
+    const name = readPolicyName(reader, true);
     const words = [`${name}: ${what}, ${secondsWithTenths(to - since)}`, `${name}: ${what}`, what].find(
-      (each) => widthOf(context, each, lettering) < xOf(axis, to) - xOf(axis, from) - 4,
+      (each) => penTextWidth(context, each, lettering) < xOfTime(axis, to) - xOfTime(axis, from) - 4,
     );
     const whose: PlotLayer = { is: 'curve', samples: edge(1), colour: colours[reader.colour], width: 1.5 };
     if (words === undefined || layout.latency.h < 120) return [band, whose];
@@ -191,12 +203,12 @@ function figures(
   context: PaintContext,
   axis: TimeAxis,
   values: ValueAxis,
-  readers: readonly Reader[],
+  readers: readonly ShownReadClient[],
 ): Shape[] {
   const { colours, layout, unit, now } = context;
   const { box } = values;
   const words = say.reads;
-  const unanswered = readers.filter(isUnanswered);
+  const unanswered = readers.filter(isReadClientUnanswered);
   const waitUs = now - Math.min(...unanswered.map(({ silentSince }) => silentSince ?? now));
   const isFailing = unanswered.every(({ state }) => state === 'failing');
   const all = [
@@ -215,9 +227,9 @@ function figures(
       const us = readLatencyUs(reader.typical);
       return [
         {
-          y: yOf(values, us),
+          y: yOfValue(values, us),
           figure: briefDuration(us),
-          means: nameOf(reader, true),
+          means: readPolicyName(reader, true),
           colour: colours[reader.colour],
         },
       ];
@@ -240,20 +252,26 @@ function figures(
 }
 
 /** Plots the age of the safe ts in a read client's zone, with age increasing downwards as in the resolved-ts view (tide). */
-function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale, reader: Reader): Plot {
+function agePlot(
+  context: PaintContext,
+  axis: TimeAxis,
+  box: Rect,
+  scale: Scale,
+  reader: ShownReadClient,
+): Plot {
   const { colours, layout, frame, unit, now } = context;
   const words = say.reads;
   const label = (us: number) => (us === 0 ? '' : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
   const replica = oldestSafeTsInZone(frame, reader);
-  const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : ageOf(replica.ts, context);
+  const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : timestampAgeUs(replica.ts, context);
   const past = (reader.history?.safeAges ?? []).flatMap(({ at, us }) =>
     at <= now ? [{ at, value: us }] : [],
   );
   const samples = [...past, { at: now, value: ageUs }];
   const askedUs = reader.bounded ? null : requestedStalenessUs(reader);
   const titleY = box.y + box.h - Math.max(10, 14 * unit);
-  const askedY = askedUs === null ? Infinity : yOf(values, askedUs);
+  const askedY = askedUs === null ? Infinity : yOfValue(values, askedUs);
   const title = text(
     words.chart.age(zoneInSentence(frame, reader.az)),
     box.x + (layout.isCompact ? 6 : 10),
@@ -263,14 +281,14 @@ function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale,
       ...{ colour: colours.deep, size: layout.isStacked ? 12 : 14, weight: 600, halo: colours.panel },
     },
   );
-  const y = Number.isNaN(ageUs) ? box.y + box.h / 2 : yOf(values, ageUs);
+  const y = Number.isNaN(ageUs) ? box.y + box.h / 2 : yOfValue(values, ageUs);
   const figureY = clamp(y - 24 * unit, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
   const lacks = replica === undefined ? words.tide.noReplica : words.tide.none;
   return {
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(context, axis),
+      ...eventMarkLayers(context, axis),
       ...lineSegmentsOf(samples, Infinity).map((run): PlotLayer => ({
         is: 'area',
         samples: run,

@@ -3,15 +3,15 @@ import type { ReadRow } from '../../model/read-rows.ts';
 import type { SimTime } from '../../model/time.ts';
 import { storesById } from '../base/lookup.ts';
 import { say, tell } from '../strings/index.ts';
-import { hasJustEnded } from './readers.ts';
-import type { Reader } from './readers.ts';
+import { hasReadJustEnded } from './readers.ts';
+import type { ShownReadClient } from './readers.ts';
 
 /**
  * Returns the read whose path is drawn: one that is kept waiting, else a recent one that went wrong, else the newest. Reads of the Regions
  * in `nearby` are preferred, or the drawing would jump between columns with every read.
  */
 export function readToDraw(
-  reader: Reader,
+  reader: ShownReadClient,
   nearby: readonly number[],
   now: SimTime,
   waitsUs: number,
@@ -21,14 +21,14 @@ export function readToDraw(
   if (open !== null && (now - open.at > waitsUs || state === 'silent')) return open;
 
   const wrong = recent.filter(
-    (read) => hasJustEnded(read, now) && (read.trouble !== null || read.refusedBy !== 0),
+    (read) => hasReadJustEnded(read, now) && (read.trouble !== null || read.refusedBy !== 0),
   );
   const candidates = wrong.length > 0 ? wrong : recent;
   return candidates.findLast(({ region }) => nearby.includes(region)) ?? candidates.at(-1);
 }
 
 /** Returns text that says what an unanswered read is waiting for, or why it failed. */
-export function describeReadTrouble(
+export function describeReadWaitOrFailure(
   { stampedAt, store, region, trouble, refusedBy }: ReadRow,
   reader: string,
   frame: Frame,

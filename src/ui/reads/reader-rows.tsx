@@ -7,22 +7,22 @@ import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
 import { briefDuration, bytesPerS, usd } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { layoutReaders } from './layout-readers.ts';
-import type { PlacedReader } from './layout-readers.ts';
-import { isUnanswered, nameOf, readersAt, readLatencyUs } from './readers.ts';
-import type { Reader } from './readers.ts';
+import { layoutReadClients } from './layout-readers.ts';
+import type { PlacedReadClient } from './layout-readers.ts';
+import { isReadClientUnanswered, readPolicyName, readClientsAt, readLatencyUs } from './readers.ts';
+import type { ShownReadClient } from './readers.ts';
 import './reads.css';
 import { min } from 'd3-array';
 
 /** Shows the read clients as pills in their zones, and below the zones each client's latency and monthly cost. */
-export function ReaderRows(props: RowProps) {
+export function ReadClientRows(props: StageRowProps) {
   const { layout, frame, state } = props;
   const { header, readCosts } = layout;
-  const placed = layoutReaders(readersAt(frame, state.journal, frame.at), props);
+  const placed = layoutReadClients(readClientsAt(frame, state.journal, frame.at), props);
   const lanes = new Map(placed.map(({ reader, pill }) => [reader.az, { ...pill, x: 0, w: header.x }]));
   return (
     <>
@@ -39,11 +39,11 @@ export function ReaderRows(props: RowProps) {
   );
 }
 
-function tint({ colour }: Reader): CSSProperties {
+function tint({ colour }: ShownReadClient): CSSProperties {
   return { '--reader': `var(--${colour.replace(/\d/, '-$&')})` } as CSSProperties;
 }
 
-function stateWords({ state, startsAt, history }: Reader): string {
+function stateWords({ state, startsAt, history }: ShownReadClient): string {
   const words = say.reads.state;
   if (state === 'down' || state === 'paused') return say.story.stage.health[state];
   if (state === 'early') return words.starts(startsAt ?? 0);
@@ -52,15 +52,15 @@ function stateWords({ state, startsAt, history }: Reader): string {
   return perS > 0 ? words.perSecond(perS) : '';
 }
 
-function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
+function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadClient) {
   const { store } = usePage();
   const ref = refTo.process(reader.process);
-  const [name, state] = [nameOf(reader, false), stateWords(reader)];
+  const [name, state] = [readPolicyName(reader, false), stateWords(reader)];
   const room = pill.w - 52 * layout.unit;
   const widthOf = (words: string) => textWidth(words, labelFont(14, layout.unit, 600));
   // The state text has a minimum width, so that the name does not change whenever the number does.
   const stateW = Math.max(widthOf('00.0 ms'), widthOf(state));
-  const shownName = nameOf(reader, room < widthOf(name) + stateW);
+  const shownName = readPolicyName(reader, room < widthOf(name) + stateW);
   const left = room - widthOf(shownName);
   return (
     <StageButton
@@ -85,12 +85,12 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
   );
 }
 
-function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Rect; unit: number }) {
+function Costs({ placed, box, unit }: { placed: readonly PlacedReadClient[]; box: Rect; unit: number }) {
   const words = say.reads.costs;
   const time = rect(0, box.y + 0.1 * box.h, box.x, 0.48 * box.h);
   const bill = rect(0, box.y + 0.62 * box.h, box.x, 0.38 * box.h);
   // A read client that gets no more answers still sets the scale, or else the fastest read would fill the whole width.
-  const usual = ({ typical, ended }: Reader) =>
+  const usual = ({ typical, ended }: ShownReadClient) =>
     typical === null ? (min(ended, readLatencyUs) ?? 0) : readLatencyUs(typical);
   const slowestUs = Math.max(1, ...placed.map(({ reader }) => usual(reader)));
   return (
@@ -111,7 +111,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
             style={{ ...rectStyle({ ...time, ...across }), ...tint(reader) }}
           >
             {reader.typical === null ? (
-              <small data-bad={isUnanswered(reader) || undefined}>{stateWords(reader)}</small>
+              <small data-bad={isReadClientUnanswered(reader) || undefined}>{stateWords(reader)}</small>
             ) : (
               <Steps read={reader.typical} pxPerUs={pill.w / slowestUs} unit={unit} />
             )}
@@ -152,7 +152,7 @@ function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: 
 }
 
 /** Shows a read client's monthly cost. A client without answers shows none, since it would look like the cheapest. */
-function Bill({ reader: { typical, history }, isRoomy }: { reader: Reader; isRoomy: boolean }) {
+function Bill({ reader: { typical, history }, isRoomy }: { reader: ShownReadClient; isRoomy: boolean }) {
   const rates = history?.rates ?? null;
   if (typical === null || rates === null) return <small>–</small>;
   return (

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ReaderRow, ReadRow } from '../../model/read-rows.ts';
+import type { ReadClientRow, ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { overlaps } from '../base/geometry.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { testFrame } from '../base/testing.ts';
 import { keyAxisOf } from '../stage/key-axis.ts';
 import { layoutStage } from '../stage/layout.ts';
-import { layoutReaders } from './layout-readers.ts';
-import { readersAt } from './readers.ts';
+import { layoutReadClients } from './layout-readers.ts';
+import { readClientsAt } from './readers.ts';
 import { readToDraw } from './read-path.ts';
 
 const NOW = 30_000_000;
@@ -21,8 +21,8 @@ function read(agoUs: number, change: Partial<ReadRow> = {}): ReadRow {
   };
 }
 
-function readersOf(...changes: Partial<ReaderRow>[]) {
-  const readers = changes.map((change, i): ReaderRow => ({
+function readersOf(...changes: Partial<ReadClientRow>[]) {
+  const readers = changes.map((change, i): ReadClientRow => ({
     ...{
       id: `r${i}`,
       process: `reader-r${i}`,
@@ -42,13 +42,13 @@ function readersOf(...changes: Partial<ReaderRow>[]) {
     },
     ...change,
   }));
-  return readersAt({ ...testFrame(), reads: { readers, replicas: [], roundUs: 500_000 } }, null, NOW);
+  return readClientsAt({ ...testFrame(), reads: { readers, replicas: [], roundUs: 500_000 } }, null, NOW);
 }
 
 const OPEN = read(0, { at: NOW - 900_000, until: null, way: null });
 const GIVEN_UP = { trouble: ['failure.no-timestamp'], way: null } as const;
 
-test.each<[string, Partial<ReaderRow>]>([
+test.each<[string, Partial<ReadClientRow>]>([
   ['silent', { ended: [read(950_000)], open: OPEN, silentSince: OPEN.at }],
   ['silent', { ended: [read(1_000, { ...GIVEN_UP, at: 1 })], silentSince: 1 }],
   ['failing', { ended: [read(90_000), read(1_000, GIVEN_UP)], silentSince: NOW - 2_000 }],
@@ -65,7 +65,8 @@ test('the read that is drawn is one that waits, else one that went wrong, else t
     read(5_000, { refusedBy: 3, region: 3 }),
     read(0, { region: 2 }),
   ];
-  const drawn = (row: Partial<ReaderRow>) => readersOf(row).map((each) => readToDraw(each, [1], NOW, 50_000));
+  const drawn = (row: Partial<ReadClientRow>) =>
+    readersOf(row).map((each) => readToDraw(each, [1], NOW, 50_000));
   expect(drawn({ ended: [near, far] })).toEqual([near]);
   expect(drawn({ ended: [near, refused, far] })).toEqual([refused]);
   expect(drawn({ ended: [near, refused], open: OPEN })).toEqual([OPEN]);
@@ -90,7 +91,7 @@ test('pills lie in their zones, below the stores and apart, at any size', () => 
         layout.header,
         0,
       );
-      const placed = layoutReaders(readersOf(...readerZones.map((az) => ({ az }))), { layout, axis });
+      const placed = layoutReadClients(readersOf(...readerZones.map((az) => ({ az }))), { layout, axis });
       expect(placed).toHaveLength(readerZones.length);
       for (const [i, { pill, zone, reader }] of placed.entries()) {
         const line = layout.bands.find((band) => band.zone.id === reader.az)?.lines.at(-1);

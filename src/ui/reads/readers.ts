@@ -1,8 +1,8 @@
 import type { Frame } from '../../model/frame.ts';
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import type { JournalWindow } from '../../model/journal.ts';
-import { silentAfterUs } from '../../model/read-rows.ts';
-import type { ReaderHistory, ReaderRow, ReadRow } from '../../model/read-rows.ts';
+import { readOutageThresholdUs } from '../../model/read-rows.ts';
+import type { ReadClientHistory, ReadClientRow, ReadRow } from '../../model/read-rows.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
@@ -14,7 +14,7 @@ const TYPICAL_OF = 5;
 const COLOURS = ['ink', 's3', 's4', 's2', 's6', 's5', 's1'] as const;
 
 /** A read client, with the state and colour in which the cluster's drawing and the chart show it. */
-export interface Reader extends ReaderRow {
+export interface ShownReadClient extends ReadClientRow {
   /** The read client's colour, as a key of the palette. */
   readonly colour: (typeof COLOURS)[number];
   readonly state: 'down' | 'paused' | 'early' | 'silent' | 'failing' | 'idle' | 'answered';
@@ -22,11 +22,11 @@ export interface Reader extends ReaderRow {
   readonly recent: readonly ReadRow[];
   /** The read of median latency among the last few that were answered; null unless the state is `answered`. */
   readonly typical: ReadRow | null;
-  readonly history: ReaderHistory | undefined;
+  readonly history: ReadClientHistory | undefined;
 }
 
-export function readersAt(frame: Frame, journal: JournalWindow | null, now: SimTime): Reader[] {
-  const silentUs = silentAfterUs(journal?.waitsUs ?? WAIT_THRESHOLD_US);
+export function readClientsAt(frame: Frame, journal: JournalWindow | null, now: SimTime): ShownReadClient[] {
+  const silentUs = readOutageThresholdUs(journal?.waitsUs ?? WAIT_THRESHOLD_US);
   return (frame.reads?.readers ?? []).map((row, i) => {
     const recent = row.ended.filter(({ until }) => now - (until ?? now) < RECENT_US);
     const health = frame.processes.find(({ id }) => id === row.process)?.health ?? 'up';
@@ -47,10 +47,10 @@ export function readersAt(frame: Frame, journal: JournalWindow | null, now: SimT
 }
 
 function stateOf(
-  { startsAt, open }: ReaderRow,
+  { startsAt, open }: ReadClientRow,
   recent: readonly ReadRow[],
   isSilent: boolean,
-): Reader['state'] {
+): ShownReadClient['state'] {
   const newest = recent.at(-1);
   if (startsAt !== null && open === null) return 'early';
   // A read client that waited in vain and tries again is `silent`; one that is refused at once is `failing`.
@@ -64,11 +64,11 @@ export function readLatencyUs({ at, until }: ReadRow): number {
 }
 
 /** True if the read has only just ended, so that the cluster's drawing still looks as it did during the read. */
-export function hasJustEnded({ until }: ReadRow, now: SimTime): boolean {
+export function hasReadJustEnded({ until }: ReadRow, now: SimTime): boolean {
   return now - (until ?? now) < RECENT_US / 4;
 }
 
-export function isUnanswered({ state }: Reader): boolean {
+export function isReadClientUnanswered({ state }: ShownReadClient): boolean {
   return state === 'silent' || state === 'failing';
 }
 
@@ -76,7 +76,10 @@ export function isUnanswered({ state }: Reader): boolean {
  * Returns the read client whose zone the resolved-ts view (tide) shows: the chosen one, else the first that does stale reads, else the
  * first.
  */
-export function shownReader(readers: readonly Reader[], chosen: string | null): Reader | undefined {
+export function readClientShownInTide(
+  readers: readonly ShownReadClient[],
+  chosen: string | null,
+): ShownReadClient | undefined {
   return (
     readers.find(({ id }) => id === chosen) ??
     readers.find(({ stalenessUs }) => stalenessUs > 0) ??
@@ -88,12 +91,15 @@ export function shownReader(readers: readonly Reader[], chosen: string | null): 
  * Returns how far in the past a read client reads; null if it reads the present. For bounded staleness, this is the age of a typical recent
  * read, or null without one.
  */
-export function requestedStalenessUs({ stalenessUs, bounded, typical }: Reader): number | null {
+export function requestedStalenessUs({ stalenessUs, bounded, typical }: ShownReadClient): number | null {
   if (stalenessUs === 0) return null;
   return bounded ? (typical?.ageUs ?? null) : stalenessUs;
 }
 
-export function nameOf({ replicaRead, stalenessUs, bounded }: ReaderRow, isShort: boolean): string {
+export function readPolicyName(
+  { replicaRead, stalenessUs, bounded }: ReadClientRow,
+  isShort: boolean,
+): string {
   const words = say.reads;
   if (stalenessUs === 0) return (isShort ? words.short : words.names)[replicaRead];
   return (isShort ? words.staleShort : words.stale)(stalenessUs, bounded);

@@ -1,26 +1,26 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { readerOverlapsRange } from '../../model/read-rows.ts';
-import type { ReaderRow, SafeTsRow } from '../../model/read-rows.ts';
+import type { ReadClientRow, SafeTsRow } from '../../model/read-rows.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
-import type { Lock } from '../causes/cells.ts';
-import { causeLineOf } from '../causes/line.ts';
-import type { CauseLine } from '../causes/line.ts';
-import type { Column } from '../stage/key-axis.ts';
+import type { BlockingLock } from '../causes/cells.ts';
+import { lineToRootCause } from '../causes/line.ts';
+import type { RootCauseLine } from '../causes/line.ts';
+import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 
 /** The resolved ts and safe ts of one column. A column that bins several Regions has their lowest values, so that one stuck Region shows. */
 export interface SafeTsColumn {
-  readonly column: Column;
+  readonly column: KeyAxisColumn;
   /** The newest safe ts of any replica, which is the leader's resolved ts. */
   readonly resolvedTs: Ts;
   /** The zone's replica with the oldest safe ts; undefined if some Region has no replica in the zone. */
   readonly replica: SafeTsRow | undefined;
 }
 
-export function safeTsColumns(frame: Frame, columns: readonly Column[], zone: ZoneId): SafeTsColumn[] {
+export function safeTsColumns(frame: Frame, columns: readonly KeyAxisColumn[], zone: ZoneId): SafeTsColumn[] {
   const stores = storesById(frame.stores);
   const newest = new Map<number, Ts>();
   const inZone = new Map<number, SafeTsRow>();
@@ -40,7 +40,7 @@ export function safeTsColumns(frame: Frame, columns: readonly Column[], zone: Zo
 }
 
 /** Returns the replica with the oldest safe ts in a read client's zone, among the Regions that the client reads. */
-export function oldestSafeTsInZone(frame: Frame, reader: ReaderRow): SafeTsRow | undefined {
+export function oldestSafeTsInZone(frame: Frame, reader: ReadClientRow): SafeTsRow | undefined {
   const [stores, regions] = [storesById(frame.stores), regionsById(frame.regions)];
   const isOwn = ({ store, region }: SafeTsRow) => {
     const range = regions.get(region);
@@ -50,12 +50,12 @@ export function oldestSafeTsInZone(frame: Frame, reader: ReaderRow): SafeTsRow |
 }
 
 /** Returns the line from a stuck safe ts to its cause; null if the safe ts is not stuck. */
-export function causeLineOfSafeTs(frame: Frame, { cause }: SafeTsRow): CauseLine | null {
-  return cause && causeLineOf(frame, cause);
+export function causeLineOfSafeTs(frame: Frame, { cause }: SafeTsRow): RootCauseLine | null {
+  return cause && lineToRootCause(frame, cause);
 }
 
 /** Returns the locks that hold a safe ts back; undefined while the resolved-ts view (tide) shows a changefeed, which marks its own locks. */
-export function locksToMark(frame: Frame, { showsReads }: StageLayout): Lock[] | undefined {
+export function locksHoldingSafeTs(frame: Frame, { showsReads }: StageLayout): BlockingLock[] | undefined {
   if (!showsReads) return undefined;
   return (frame.reads?.replicas ?? []).flatMap((row) => causeLineOfSafeTs(frame, row)?.lock ?? []);
 }

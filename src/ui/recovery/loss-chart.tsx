@@ -1,16 +1,16 @@
 import { useRef } from 'react';
 import { must } from '../../base/assert.ts';
 import type { DisasterForecast } from '../../model/drill.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { linearScale } from '../chart/scales.ts';
-import { Seeker } from '../chart/seeker.tsx';
+import { ChartScrubber } from '../chart/seeker.tsx';
 import { panel } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { roundUp } from '../chart/ticks.ts';
-import { xOf } from '../chart/time-scale.ts';
+import { roundUpToNiceNumber } from '../chart/ticks.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
@@ -50,19 +50,19 @@ export function LossChart({
   );
   const plot: Plot = {
     box,
-    scale: linearScale(roundUp(worst, [1, 1.5, 2, 3, 4, 6, 8])),
+    scale: linearScale(roundUpToNiceNumber(worst, [1, 1.5, 2, 3, 4, 6, 8])),
     padding: { top: 12, bottom: 0 },
     grid: GRID,
     layers: layersOf(prospects, chosen, colours),
-    notes: gripAt(xOf(axis, chosen.at), colours),
+    notes: gripAt(xOfTime(axis, chosen.at), colours),
   };
   return (
     <div ref={area} className="num relative mt-1 text-2xs" style={{ height: PLOT_H + AXIS_H }}>
       <ChartSvg size={size} chart={{ plots: [plot], axis }} />
-      <Seeker
+      <ChartScrubber
         box={{ ...box, h: PLOT_H + AXIS_H }}
         label={say.recovery.moment}
-        valueText={formatMoment(chosen.at)}
+        valueText={formatTimeToMs(chosen.at)}
         at={from + place * stepUs}
         range={window}
         stepUs={stepUs}

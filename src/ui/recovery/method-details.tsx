@@ -1,7 +1,7 @@
-import type { DrillMethod, MissingTxn, DisasterForecast, Rehearsal } from '../../model/drill.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import type { DrillMethod, MissingTxn, DisasterForecast, DrillResult } from '../../model/drill.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
-import { age } from '../strings/format.ts';
+import { formatAge } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ok } from '../../base/result.ts';
@@ -18,7 +18,7 @@ export function RecoveryMethodDetails({
 }: {
   way: DrillMethod;
   prospect: DisasterForecast;
-  rehearsal: Rehearsal | null;
+  rehearsal: DrillResult | null;
 }) {
   const { controller } = usePage();
   const logged = useUi(
@@ -34,7 +34,7 @@ export function RecoveryMethodDetails({
     flashback: `FLASHBACK CLUSTER TO TSO ${prospect.secondaryTs}`,
     redo: `cdc redo apply --storage s3://redo/${logged ?? ''} --sink-uri tidb://`,
   }[way];
-  const play = async ({ commands }: Rehearsal): Promise<void> => {
+  const play = async ({ commands }: DrillResult): Promise<void> => {
     const rewritten = controller.rewrite('edit', () => ok(commands));
     void controller.seek(prospect.at - RUN_UP_US);
     await controller.playAfter(rewritten);
@@ -55,10 +55,10 @@ export function RecoveryMethodDetails({
           {report.claimedTs !== null && report.equal !== null && (
             <p className="text-ink-2">
               {report.equal
-                ? words.equal(formatMoment(physicalMs(report.claimedTs) * US_PER_MS))
+                ? words.equal(formatTimeToMs(physicalMs(report.claimedTs) * US_PER_MS))
                 : words.differs}
               <span className="block text-2xs text-ink-3">
-                {report.phases.map(({ name, ms }) => `${phases[name] ?? name} ${age(ms)}`).join(' → ')}
+                {report.phases.map(({ name, ms }) => `${phases[name] ?? name} ${formatAge(ms)}`).join(' → ')}
               </span>
             </p>
           )}
@@ -87,7 +87,7 @@ function MissingList({ txns, all }: { txns: readonly MissingTxn[]; all: number }
             key={`${ts} ${keys[0]}`}
             className={`flex flex-wrap gap-x-1.5 rounded-md border px-1.5 py-0.5 ${missing.length < keys.length ? 'border-bad' : 'border-line'}`}
           >
-            <span className="text-ink-3">{formatMoment(physicalMs(ts) * US_PER_MS)}</span>
+            <span className="text-ink-3">{formatTimeToMs(physicalMs(ts) * US_PER_MS)}</span>
             {keys.map((key) =>
               missing.includes(key) ? (
                 <del key={key} className="text-ink-2">

@@ -1,8 +1,8 @@
 import { DRILL_METHODS } from '../../model/drill.ts';
-import type { DataLoss, DrillMethod, DisasterForecast, Rehearsal } from '../../model/drill.ts';
+import type { DataLoss, DrillMethod, DisasterForecast, DrillResult } from '../../model/drill.ts';
 import { LegendLine } from '../chart/legend-line.tsx';
 import { useColours } from '../chart/use-colours.ts';
-import { age, count } from '../strings/format.ts';
+import { formatAge, formatCount } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { recoveryMethodStroke } from './method-stroke.ts';
 
@@ -14,7 +14,7 @@ export function RecoveryMethodsTable({
   onChoose,
 }: {
   prospect: DisasterForecast;
-  rehearsals: readonly Rehearsal[];
+  rehearsals: readonly DrillResult[];
   chosen: DrillMethod;
   onChoose: (way: DrillMethod) => void;
 }) {
@@ -65,7 +65,7 @@ export function RecoveryMethodsTable({
   );
 }
 
-function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal: Rehearsal | undefined }) {
+function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal: DrillResult | undefined }) {
   const refusal = rehearsal?.refusal ?? null;
   const loss = rehearsal?.report ?? expected;
   const rtoMs = rehearsal?.report?.rtoMs;
@@ -74,10 +74,12 @@ function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal
   if (loss === null) return <Remark words="…" />;
   return (
     <>
-      <td className="num">{age(loss.rpoMs)}</td>
+      <td className="num">{formatAge(loss.rpoMs)}</td>
       <td className="num">{downtimeWords(rtoMs)}</td>
-      <td className="num">{count(loss.lostTxns)}</td>
-      <td className={`num ${loss.tornTxns > 0 ? 'font-semibold text-bad' : ''}`}>{count(loss.tornTxns)}</td>
+      <td className="num">{formatCount(loss.lostTxns)}</td>
+      <td className={`num ${loss.tornTxns > 0 ? 'font-semibold text-bad' : ''}`}>
+        {formatCount(loss.tornTxns)}
+      </td>
     </>
   );
 }
@@ -93,5 +95,5 @@ function Remark({ words }: { words: string }) {
 /** Formats a recovery's downtime. `rtoMs` is undefined until the method has been simulated, and null if the service never comes back. */
 function downtimeWords(rtoMs: number | null | undefined): string {
   if (rtoMs === undefined) return '…';
-  return rtoMs === null ? '–' : age(rtoMs);
+  return rtoMs === null ? '–' : formatAge(rtoMs);
 }

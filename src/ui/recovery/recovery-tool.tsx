@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { must } from '../../base/assert.ts';
 import type { DrillMethod, DisasterForecast } from '../../model/drill.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { LossChart } from './loss-chart.tsx';
@@ -72,7 +72,9 @@ function Ways({ prospects }: { prospects: readonly DisasterForecast[] }) {
   const rehearsals = useSimulatedRecoveries(prospect.at);
   return (
     <>
-      <h3 className="chart-voice text-[19px] leading-6">{say.recovery.ifLost(formatMoment(prospect.at))}</h3>
+      <h3 className="chart-voice text-[19px] leading-6">
+        {say.recovery.ifLost(formatTimeToMs(prospect.at))}
+      </h3>
       <p className="text-ink-3">{say.recovery.drag}</p>
       <LossChart prospects={prospects} place={place} onPlace={setPlace} />
       <div className="mt-3 grid gap-x-8 gap-y-4 @2xl:grid-cols-[6fr_5fr]">

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { DRILL_METHODS } from '../../model/drill.ts';
-import type { DisasterForecast, Rehearsal } from '../../model/drill.ts';
+import type { DisasterForecast, DrillResult } from '../../model/drill.ts';
 import type { SimTime } from '../../model/time.ts';
 import { usePage } from '../state/context.ts';
 
@@ -18,13 +18,13 @@ export function useDisasterForecasts(): readonly DisasterForecast[] | null {
 }
 
 /** Simulates each recovery method after a disaster at `at`, and returns the results that have arrived so far. */
-export function useSimulatedRecoveries(at: SimTime): readonly Rehearsal[] {
+export function useSimulatedRecoveries(at: SimTime): readonly DrillResult[] {
   const { engine, controller } = usePage();
-  const [known, setKnown] = useState<{ at: SimTime; all: readonly Rehearsal[] }>({ at, all: [] });
+  const [known, setKnown] = useState<{ at: SimTime; all: readonly DrillResult[] }>({ at, all: [] });
   useEffect(() => {
     let wanted = true;
     const rehearse = async (): Promise<void> => {
-      const all: Rehearsal[] = [];
+      const all: DrillResult[] = [];
       for (const way of DRILL_METHODS) {
         const rehearsal = await engine.rehearse(at, way);
         if (!wanted || rehearsal === null) return;

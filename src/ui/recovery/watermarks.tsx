@@ -1,6 +1,6 @@
 import type { DrillMethod, DisasterForecast } from '../../model/drill.ts';
 import { WATERMARKS } from '../../model/drill.ts';
-import { formatMoment, US_PER_MS } from '../../model/time.ts';
+import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
@@ -38,7 +38,7 @@ export function Watermarks({ prospect: { at, marks } }: { prospect: DisasterFore
                 style={{ width: `${100 - (100 * (nowMs - ms)) / spanMs}%`, background: colour }}
               />
             </span>
-            <span className="num text-right">{formatMoment(ms * US_PER_MS)}</span>
+            <span className="num text-right">{formatTimeToMs(ms * US_PER_MS)}</span>
           </li>
         ))}
       </ul>

@@ -16,10 +16,10 @@ const LISTED = {
   streaming: STREAM_RULES,
 } as const;
 
-export type Area = 'raft' | keyof typeof LISTED;
-export const AREAS: readonly Area[] = ['raft', ...(Object.keys(LISTED) as (keyof typeof LISTED)[])];
+export type RuleArea = 'raft' | keyof typeof LISTED;
+export const RULE_AREAS: readonly RuleArea[] = ['raft', ...(Object.keys(LISTED) as (keyof typeof LISTED)[])];
 
 /** Returns the area under which a rule is listed. The rules of Raft and Regions have no list of their own, so they are the default. */
-export function areaOf(rule: RuleSpec): Area {
-  return AREAS.find((area) => area !== 'raft' && LISTED[area].includes(rule)) ?? 'raft';
+export function areaOfRule(rule: RuleSpec): RuleArea {
+  return RULE_AREAS.find((area) => area !== 'raft' && LISTED[area].includes(rule)) ?? 'raft';
 }

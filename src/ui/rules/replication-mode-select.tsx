@@ -1,5 +1,5 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { zoneSaving } from '../../scenario/document/zone-saving.ts';
+import { crossZoneSavingShare } from '../../scenario/document/zone-saving.ts';
 import { say } from '../strings/index.ts';
 
 export type ReplicationMode = ScenarioDoc['config']['replication']['mode'];
@@ -20,7 +20,7 @@ export function ReplicationModeSelect({
   onChange: (mode: ReplicationMode) => void;
 }) {
   const words = say.rules.replication;
-  const saved = mode === 'leader' ? null : Math.round(100 * zoneSaving(cluster));
+  const saved = mode === 'leader' ? null : Math.round(100 * crossZoneSavingShare(cluster));
   return (
     <div className="flex flex-wrap items-baseline gap-x-3 gap-y-1 pb-3 text-xs">
       <label className="flex items-baseline gap-2">

@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import { Switch as Toggle } from 'radix-ui';
 import { useState } from 'react';
 import { formatChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
-import { ruleHolds, RULES, withRule } from '../../scenario/rules/index.ts';
+import { ruleHolds, RULES, withRuleSwitched } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
 import { splitTerms } from '../glossary/split.ts';
 import { TermPieces } from '../glossary/term.tsx';
@@ -10,13 +10,13 @@ import { usePage, useUi } from '../state/context.ts';
 import { openHunt, showBrokenRule } from '../state/navigate.ts';
 import { rerun } from '../state/rerun.ts';
 import { ruleById } from '../state/rules.ts';
-import { withTool } from '../state/tools.ts';
+import { stateWithToolOpen } from '../state/tools.ts';
 import { say, translateRule } from '../strings/index.ts';
 import type { TermId } from '../strings/terms.ts';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { Switch } from '../widgets/switch.tsx';
-import { areaOf, AREAS } from './areas.ts';
-import type { Area } from './areas.ts';
+import { areaOfRule, RULE_AREAS } from './areas.ts';
+import type { RuleArea } from './areas.ts';
 import { ReplicationModeSelect } from './replication-mode-select.tsx';
 import { searchRules } from './search.ts';
 
@@ -27,16 +27,16 @@ import { searchRules } from './search.ts';
 export function RulesTool() {
   const { controller } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
-  const [area, setArea] = useState<Area | 'replication'>('raft');
+  const [area, setArea] = useState<RuleArea | 'replication'>('raft');
   const [text, setText] = useState('');
   if (scenario === null) return null;
   const { config, rules: switched } = scenario;
   const words = say.rules;
   const wanted = text.trim();
-  const rules = wanted === '' ? RULES.filter((rule) => areaOf(rule) === area) : searchRules(wanted);
-  const offIn = (id: Area) =>
-    RULES.filter((rule) => areaOf(rule) === id && switched.off.includes(rule.id)).length;
-  const chips = AREAS.map((id) => ({
+  const rules = wanted === '' ? RULES.filter((rule) => areaOfRule(rule) === area) : searchRules(wanted);
+  const offIn = (id: RuleArea) =>
+    RULES.filter((rule) => areaOfRule(rule) === id && switched.off.includes(rule.id)).length;
+  const chips = RULE_AREAS.map((id) => ({
     id,
     words: offIn(id) === 0 ? words.areas[id] : `${words.areas[id]} · ${say.header.rulesOff(offIn(id))}`,
   }));
@@ -86,7 +86,7 @@ export function RulesTool() {
               pieces={splitTerms(translateRule(rule), seen)}
               on={ruleHolds(switched, rule.id)}
               onSwitch={(on) =>
-                void rerun(controller, (open) => ({ rules: withRule(open.rules, rule.id, on) }))
+                void rerun(controller, (open) => ({ rules: withRuleSwitched(open.rules, rule.id, on) }))
               }
             />
           ))}
@@ -112,7 +112,7 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
   const compare = () =>
     store.setState({
       compared: formatChanges({ ...NO_CHANGES, [on ? 'off' : 'on']: [rule.id] }),
-      ...withTool('variant'),
+      ...stateWithToolOpen('variant'),
     });
   return (
     <li className="flex flex-wrap items-center gap-x-3 border-t border-hairline py-[3px]">

@@ -1,4 +1,4 @@
-import { hasSimilarWord, searchable, wordsOf } from '../../scenario/library/text-match.ts';
+import { hasSimilarWord, toSearchableText, wordsOf } from '../../scenario/library/text-match.ts';
 import { RULES } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
 import { translateRule } from '../strings/index.ts';
@@ -42,7 +42,7 @@ export function searchRules(query: string): readonly RuleSpec[] {
     const subjects = SUBJECTS.flatMap(([names, said]) =>
       said.test(`${rule.id} ${rule.words}`) ? names : [],
     );
-    const text = searchable([textOf(rule), ...subjects].join(' '));
+    const text = toSearchableText([textOf(rule), ...subjects].join(' '));
     return words.every((word) => hasSimilarWord(text, word));
   });
   return [...new Set([...literal, ...related])];

@@ -1,9 +1,9 @@
 import { Trash2 } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { fail, ok } from '../../base/result.ts';
-import { formatMoment, parseDuration } from '../../model/time.ts';
+import { formatTimeToMs, parseDuration } from '../../model/time.ts';
 import { captionTimeOf } from '../../scenario/document/captions.ts';
-import type { Beat } from '../../scenario/document/document.ts';
+import type { CaptionSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { asDisplayLine } from '../base/server-name.ts';
 import { withEditedCaption, withReboundCaption, type ScenarioTexts } from '../state/authoring.ts';
@@ -15,12 +15,12 @@ import { useRealIds } from '../widgets/use-ids.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
 import { TextField } from './text-field.tsx';
-import type { CaptionBindings, BindingOption } from './use-bindings.ts';
+import type { CaptionBindings, CaptionBindingOption } from './use-bindings.ts';
 
 interface Props {
-  readonly beat: Beat;
+  readonly beat: CaptionSpec;
   /** The following caption, to which this caption's button leads; undefined for the last caption. */
-  readonly next: Beat | undefined;
+  readonly next: CaptionSpec | undefined;
   readonly number: number;
   readonly bindings: CaptionBindings;
   readonly remove: () => void;
@@ -33,7 +33,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const untilUs = useUi((state) => state.untilUs);
   const editMoment = (telling: ScenarioTexts, text: string) => {
     const at = parseDuration(text.replace(/\s/g, ''));
-    if (at === null || at > untilUs) return fail(say.author.badMoment(text, formatMoment(untilUs)));
+    if (at === null || at > untilUs) return fail(say.author.badMoment(text, formatTimeToMs(untilUs)));
     return ok(withEditedCaption(telling, id, { on: { at } }));
   };
   const withIds = useRealIds();
@@ -56,7 +56,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
         {'at' in on ? (
           <TextField
             name={`${id}/moment`}
-            value={formatMoment(on.at).replace(/\s/g, '')}
+            value={formatTimeToMs(on.at).replace(/\s/g, '')}
             edit={editMoment}
             aria-label={say.author.at(number)}
             className="field num w-[110px] text-2xs"
@@ -71,7 +71,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
               )}
             </span>
             <span className={`num text-2xs ${isMissed ? 'text-warn' : 'text-ink-3'}`}>
-              {known === null ? unreached : formatMoment(known)}
+              {known === null ? unreached : formatTimeToMs(known)}
             </span>
           </>
         )}
@@ -126,7 +126,7 @@ function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' 
   const toggle = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const { moment, events, whyNot } = bindings;
-  const bind = async (offer: BindingOption) => {
+  const bind = async (offer: CaptionBindingOption) => {
     setOpen(false);
     toggle.current?.focus();
     const { marks } = page.store.getState();

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatAction } from '../../scenario/actions/index.ts';
@@ -60,10 +60,10 @@ export function EditCommand() {
  * command at the same time may resolve it.
  */
 async function newRefusal({ controller, engine, store }: Page, action: Action, former: Action, at: SimTime) {
-  if (samePlain(action, former)) return null;
+  if (isDeepEqual(action, former)) return null;
   const { cursor } = store.getState();
   await controller.seek(Math.max(0, at - 1));
   const [refusal = null, before] = await engine.impossible([action, former]);
   await controller.seek(cursor);
-  return samePlain(refusal, before) ? null : refusal;
+  return isDeepEqual(refusal, before) ? null : refusal;
 }

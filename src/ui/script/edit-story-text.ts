@@ -2,21 +2,21 @@ import { hash32 } from '../../base/hash.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
 import { captionTimeOf } from '../../scenario/document/captions.ts';
-import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
+import type { CaptionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import {
   moveCaptionsBeforeClicks,
-  captionsOf,
+  editableCaptionsOf,
   withScenarioTexts,
-  withCaption,
+  insertCaption,
   type ScenarioTexts,
 } from '../state/authoring.ts';
 import type { Page } from '../state/page.ts';
-import { draftAt, setDraft } from './use-draft.ts';
+import { getDraftText, setDraftText } from './use-draft.ts';
 
 type Author = Pick<Page, 'controller' | 'engine' | 'store'>;
 
 /** Captions that were removed together, with their moments if those were known. */
-type Removal = readonly { readonly beat: Beat; readonly at: SimTime | null }[];
+type Removal = readonly { readonly beat: CaptionSpec; readonly at: SimTime | null }[];
 
 /** A function that edits the run's title, summary and captions, and may also change the list of removals that can be undone. */
 type Edit = (
@@ -28,11 +28,12 @@ type Edit = (
  * Returns the storage key for a scenario's removed captions, which are kept with the drafts to survive a reload. Many lessons share a
  * story's id, so the key also hashes the title, the remaining captions, and the Raft tick on which the removed times depend.
  */
-export function removalsKey({ id, title, beats, config }: ScenarioDoc): string {
+export function removedCaptionsKey({ id, title, beats, config }: ScenarioDoc): string {
   return `${id}/removed/${hash32(JSON.stringify([title, config.raft.tickUs, beats.map(({ caption }) => caption)]))}`;
 }
 
-const removalsOf = (scenario: ScenarioDoc) => JSON.parse(draftAt(removalsKey(scenario)) ?? '[]') as Removal[];
+const removalsOf = (scenario: ScenarioDoc) =>
+  JSON.parse(getDraftText(removedCaptionsKey(scenario)) ?? '[]') as Removal[];
 
 /**
  * Applies an edit to the run's title, summary and captions. Captions are written for all of the run's commands, so no command counts as a
@@ -42,7 +43,10 @@ export function editStoryText({ controller, engine, store }: Author, edit: Edit)
   return controller.retell(async () => {
     const open = await engine.document();
     const state = store.getState();
-    const edited = edit({ title: open.title, shows: open.shows, beats: captionsOf(state) }, removalsOf(open));
+    const edited = edit(
+      { title: open.title, shows: open.shows, beats: editableCaptionsOf(state) },
+      removalsOf(open),
+    );
     if (!edited.ok) return edited;
     const { removals = removalsOf(open), ...telling } = edited.value;
     const next = withScenarioTexts(open, {
@@ -50,16 +54,19 @@ export function editStoryText({ controller, engine, store }: Author, edit: Edit)
       beats: moveCaptionsBeforeClicks(telling.beats, state),
     });
     if (!next.ok) return next;
-    setDraft(removalsKey(open), null);
+    setDraftText(removedCaptionsKey(open), null);
     // Keep the removals already stored under the new key: two lessons whose captions were all removed share a key, and neither may lose
     // them.
     const all = [...removalsOf(next.value), ...removals];
-    if (all.length > 0) setDraft(removalsKey(next.value), JSON.stringify(all));
+    if (all.length > 0) setDraftText(removedCaptionsKey(next.value), JSON.stringify(all));
     return next;
   });
 }
 
-export function removeCaptions(page: Author, isMeant: (beat: Beat) => boolean): Promise<Result<unknown>> {
+export function removeCaptions(
+  page: Author,
+  isMeant: (beat: CaptionSpec) => boolean,
+): Promise<Result<unknown>> {
   return editStoryText(page, ({ beats, ...rest }, earlier) => {
     const { marks } = page.store.getState();
     const removal = beats.filter(isMeant).map((beat) => ({ beat, at: captionTimeOf(beat, marks) }));
@@ -68,11 +75,11 @@ export function removeCaptions(page: Author, isMeant: (beat: Beat) => boolean): 
   });
 }
 
-export function undoRemoval(page: Author): Promise<Result<unknown>> {
+export function undoCaptionRemoval(page: Author): Promise<Result<unknown>> {
   return editStoryText(page, (telling, removals) => {
     const { marks } = page.store.getState();
     const beats = (removals.at(-1) ?? []).reduce(
-      (all, { beat, at }) => withCaption(all, beat, at ?? Infinity, marks),
+      (all, { beat, at }) => insertCaption(all, beat, at ?? Infinity, marks),
       telling.beats,
     );
     return ok({ ...telling, beats, removals: removals.slice(0, -1) });

@@ -1,14 +1,14 @@
 import { useRef, useState } from 'react';
 import { ok } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { captionTargetOf, withCaption } from '../state/authoring.ts';
+import { captionTargetOf, insertCaption } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
-import type { CaptionBindings, BindingOption } from './use-bindings.ts';
-import { draftAt, setDraft, useDraft } from './use-draft.ts';
+import type { CaptionBindings, CaptionBindingOption } from './use-bindings.ts';
+import { getDraftText, setDraftText, useDraftText } from './use-draft.ts';
 
 /** The form that adds a caption at the playhead's moment, pointing at the selection by default. */
 export function NewCaption({ story, bindings }: { story: string; bindings: CaptionBindings }) {
@@ -17,10 +17,10 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
   const field = useRef<HTMLTextAreaElement>(null);
   const isOpening = useUi(({ opening }) => opening !== null);
   const draftKey = `${story}/new`;
-  const caption = useDraft(draftKey) ?? '';
+  const caption = useDraftText(draftKey) ?? '';
   const { moment, events, whyNot } = bindings;
-  const [picked, pick] = useState<BindingOption['on'] | null>(null);
-  const bound = events.find(({ on }) => samePlain(on, picked)) ?? moment;
+  const [picked, pick] = useState<CaptionBindingOption['on'] | null>(null);
+  const bound = events.find(({ on }) => isDeepEqual(on, picked)) ?? moment;
   const { playing, selection } = useUi((state) => ({
     playing: state.playing,
     selection: state.selection,
@@ -37,15 +37,15 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
       ...(points !== undefined && { points }),
     };
     const { marks } = store.getState();
-    setDraft(draftKey, null);
+    setDraftText(draftKey, null);
     pick(null);
     // Focus the text field, since the Add button is now disabled and would lose the focus.
     field.current?.focus();
     const done = await editStoryText(page, (telling) =>
-      ok({ ...telling, beats: withCaption(telling.beats, added, bound.at, marks) }),
+      ok({ ...telling, beats: insertCaption(telling.beats, added, bound.at, marks) }),
     );
     if (done.ok) return;
-    setDraft(draftKey, caption + (draftAt(draftKey) ?? ''));
+    setDraftText(draftKey, caption + (getDraftText(draftKey) ?? ''));
     controller.toast('problem', done.error);
   };
   return (
@@ -61,7 +61,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
           onFocus={() => {
             if (playing) controller.pause();
           }}
-          onChange={(event) => setDraft(draftKey, event.target.value)}
+          onChange={(event) => setDraftText(draftKey, event.target.value)}
           className="field h-auto resize-y py-[6px] text-xs leading-[17px]"
         />
       </label>

@@ -1,8 +1,8 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import { withDisplayNames } from '../../model/log.ts';
-import { formatMoment } from '../../model/time.ts';
-import { isAddedTo } from '../../scenario/document/commands.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import { formatTimeToMs } from '../../model/time.ts';
+import { userAddedPredicate } from '../../scenario/document/commands.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { asDisplayLine } from '../base/server-name.ts';
 import { captionsValidUntil } from '../narration/script.ts';
@@ -13,11 +13,11 @@ import { flagsOf } from '../state/timeline-flags.ts';
 import { divergenceTimeOf } from '../state/edit-history.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { RunStrip } from '../transport/run-strip.tsx';
+import { RunTimelineStrip } from '../transport/run-strip.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { CaptionsForm } from './captions-form.tsx';
-import { TryNext } from './try-next.tsx';
+import { SuggestedActionButton } from './try-next.tsx';
 import { withZoneNames } from '../base/zone-name.ts';
 
 /** The dock's Script tool: the run's commands, its abandoned branches, and its captions. */
@@ -29,7 +29,7 @@ export function ScriptTool() {
     <div className="@container h-full scroll-pb-12 overflow-y-auto pb-3 text-xs" data-view="script">
       {isPhone && (
         <div className="px-[14px]">
-          <RunStrip />
+          <RunTimelineStrip />
         </div>
       )}
       <div className="grid grid-cols-1 @3xl:grid-cols-[minmax(0,1fr)_max(340px,32%)]">
@@ -64,7 +64,7 @@ function Head() {
   return (
     <div className="tool-head">
       <h3 className="mr-auto text-sm font-semibold">{say.script.commands}</h3>
-      {tryNext !== '' && <TryNext text={tryNext} />}
+      {tryNext !== '' && <SuggestedActionButton text={tryNext} />}
       <button
         type="button"
         className="btn"
@@ -105,7 +105,7 @@ function CommandList() {
     original: state.original,
   }));
   const withIds = useRealIds();
-  const isMine = isAddedTo(original);
+  const isMine = userAddedPredicate(original);
   const flags = flagsOf({
     marks,
     commands,
@@ -113,12 +113,12 @@ function CommandList() {
     wordsOf: (command) => commandLabel(command, commands),
     refusedWords: say.timeline.refused,
   });
-  if (commands.every(isContinuation)) return <p className="text-ink-3">{say.script.none}</p>;
+  if (commands.every(isContinueRun)) return <p className="text-ink-3">{say.script.none}</p>;
   return (
     <ol aria-label={say.script.commands}>
       {commands.map((command, index) => {
         // Hide the command that the page adds automatically when a run continues past its end.
-        if (isContinuation(command)) return null;
+        if (isContinueRun(command)) return null;
         const flag = flags.find((each) => each.command === index);
         const words = asDisplayLine(
           withIds(withZoneNames(flag?.words ?? commandLabel(command, commands), { azs })),
@@ -130,7 +130,7 @@ function CommandList() {
               className="flex min-h-[24px] min-w-0 flex-1 items-baseline gap-3 py-1 text-left hover:underline"
               onClick={() => void controller.seek(command.at)}
             >
-              <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(command.at)}</span>
+              <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(command.at)}</span>
               <span className={`min-w-0 break-words ${flag?.pending === true ? 'text-ink-3' : ''}`}>
                 {words}
               </span>
@@ -180,7 +180,7 @@ function Branches() {
       <ul>
         {branches.toReversed().map((branch) => {
           const words = withDisplayNames(withIds(describeBranch(branch, commands)));
-          const fork = formatMoment(divergenceTimeOf(branch, commands));
+          const fork = formatTimeToMs(divergenceTimeOf(branch, commands));
           return (
             <li key={branches.indexOf(branch)} className={ROW}>
               <span className="num shrink-0 text-2xs text-ink-3">{fork}</span>

@@ -3,7 +3,7 @@ import { fail, type Result } from '../../base/result.ts';
 import type { ScenarioTexts } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { editStoryText } from './edit-story-text.ts';
-import { draftAt, setDraft, useDraft } from './use-draft.ts';
+import { getDraftText, setDraftText, useDraftText } from './use-draft.ts';
 
 interface Props {
   /** The field's name in the key of its draft. Must be unique within the run. */
@@ -26,10 +26,10 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
   // Many runs share a story's id, so a draft's key also includes the text that the draft replaces.
   const keyOf = (replaced: string) => `${story}/${name}/${replaced}`;
   const key = keyOf(value);
-  const draft = useDraft(key);
+  const draft = useDraftText(key);
   const [problem, setProblem] = useState('');
   const apply = async () => {
-    const text = draftAt(key);
+    const text = getDraftText(key);
     const isOpen = () => {
       const { opening, scenario } = page.store.getState();
       return (opening?.scenario ?? scenario)?.id === story;
@@ -39,9 +39,9 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
     setProblem(done.ok ? '' : done.error);
     if (!done.ok || !isOpen()) return;
     // The user may have typed more while the edit was applied. Keep that text as a draft of the new value.
-    const newest = draftAt(key);
-    setDraft(key, null);
-    if (newest !== null && newest !== text) setDraft(keyOf(text.trim()), newest);
+    const newest = getDraftText(key);
+    setDraftText(key, null);
+    if (newest !== null && newest !== text) setDraftText(keyOf(text.trim()), newest);
   };
   // Apply the draft on mount and unmount too: a field can be removed without a blur event, and be mounted again with a draft.
   const applyNewest = useEffectEvent(apply);
@@ -54,7 +54,7 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
     value: draft ?? value,
     autoComplete: 'off',
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
-      setDraft(key, target.value === value ? null : target.value),
+      setDraftText(key, target.value === value ? null : target.value),
     onBlur: () => void apply(),
   };
   const applyOnEnter = (event: KeyboardEvent) => {

@@ -5,12 +5,12 @@ import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { actionStatement } from '../../model/actions/index.ts';
 import { useCheckedOffers } from '../actions/check-offers.ts';
 import { offer } from '../offers/offer.ts';
-import { actInScript } from '../state/apply-click.ts';
+import { actKeepingScript } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 
 /** A button for the action that the story suggests trying next. It is shown only while the action is possible. */
-export function TryNext({ text }: { text: string }) {
+export function SuggestedActionButton({ text }: { text: string }) {
   const { controller } = usePage();
   const offers = useMemo(() => {
     const action = parseAction(text);
@@ -25,7 +25,7 @@ export function TryNext({ text }: { text: string }) {
       type="button"
       className="btn max-w-full text-left whitespace-normal"
       title={text}
-      onClick={() => void actInScript(controller, suggested.action)}
+      onClick={() => void actKeepingScript(controller, suggested.action)}
     >
       <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
       <span className="text-ink-3">{say.timeline.tryNext}</span>

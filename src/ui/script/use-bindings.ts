@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { fail, type Result } from '../../base/result.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import {
-  anchorsAt,
+  captionAnchorsAtPlayhead,
   type CaptionAnchor,
   type CaptionBinding,
   type NoAnchorReason,
@@ -10,14 +10,14 @@ import {
 import { usePage, useUi } from '../state/context.ts';
 import { say, eventLogText } from '../strings/index.ts';
 
-export interface BindingOption extends CaptionBinding {
+export interface CaptionBindingOption extends CaptionBinding {
   readonly words: string;
 }
 
 export interface CaptionBindings {
   /** The option that binds a caption to the playhead's time. */
-  readonly moment: BindingOption;
-  readonly events: readonly BindingOption[];
+  readonly moment: CaptionBindingOption;
+  readonly events: readonly CaptionBindingOption[];
   /** Why there is no event to bind a caption to; null if there are some. */
   readonly whyNot: NoAnchorReason | null;
 }
@@ -37,7 +37,7 @@ export function useCaptionBindings(): CaptionBindings {
   useEffect(() => {
     if (isMoving) return undefined;
     let open = true;
-    void anchorsAt(engine, store.getState()).then((found) => {
+    void captionAnchorsAtPlayhead(engine, store.getState()).then((found) => {
       if (open) setAnchors(found);
     });
     return () => {
@@ -45,10 +45,10 @@ export function useCaptionBindings(): CaptionBindings {
     };
   }, [engine, store, at, isMoving, selection, commands]);
   return {
-    moment: { on: { at }, at, words: say.author.atMoment(formatMoment(at)) },
+    moment: { on: { at }, at, words: say.author.atMoment(formatTimeToMs(at)) },
     events: (anchors.ok ? anchors.value : []).map(({ event, ...binding }) => ({
       ...binding,
-      words: say.author.atEvent(eventLogText(event), formatMoment(binding.at)),
+      words: say.author.atEvent(eventLogText(event), formatTimeToMs(binding.at)),
     })),
     whyNot: anchors.ok ? null : anchors.error,
   };

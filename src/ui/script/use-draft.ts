@@ -10,12 +10,12 @@ const PREFIX = 'raftide.draft/';
 const drafts = new Map<string, string | null>();
 const listeners = new Set<() => void>();
 
-export function draftAt(key: string): string | null {
+export function getDraftText(key: string): string | null {
   if (!drafts.has(key)) drafts.set(key, tabStorage.get(PREFIX + key));
   return drafts.get(key) ?? null;
 }
 
-export function setDraft(key: string, text: string | null): void {
+export function setDraftText(key: string, text: string | null): void {
   drafts.set(key, text);
   tabStorage.set(PREFIX + key, text);
   for (const listener of listeners) listener();
@@ -26,6 +26,6 @@ function subscribe(listener: () => void): () => void {
   return () => void listeners.delete(listener);
 }
 
-export function useDraft(key: string): string | null {
-  return useSyncExternalStore(subscribe, () => draftAt(key));
+export function useDraftText(key: string): string | null {
+  return useSyncExternalStore(subscribe, () => getDraftText(key));
 }

@@ -2,7 +2,7 @@ import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
-import { age, count } from '../strings/format.ts';
+import { formatAge, formatCount } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { isRealTs, tsMs } from '../base/timestamps.ts';
 import { useUi } from '../state/context.ts';
@@ -13,7 +13,7 @@ const SPANS_MAX = 6;
 
 export function CaptureCard({ row, nowMs }: { row: CaptureRow; nowMs: number }) {
   const words = say.lane;
-  const queues = `${words.sorter} ${count(row.sorterDepth)} · ${words.sink} ${count(row.sinkInFlight)}`;
+  const queues = `${words.sorter} ${formatCount(row.sorterDepth)} · ${words.sink} ${formatCount(row.sinkInFlight)}`;
   return (
     <Card
       width={row.spans.length > 2 ? 'double' : 'wide'}
@@ -45,7 +45,7 @@ function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
     isRealTs(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / scaleMs)) : 0;
   const table = useUi((state) => nameOfSpan(state.shown?.tables?.catalogue, span.span));
   const scanning = span.regionsInitialized < span.regions;
-  const resolvedAge = isRealTs(span.resolvedTs) ? age(Math.max(0, nowMs - tsMs(span.resolvedTs))) : '–';
+  const resolvedAge = isRealTs(span.resolvedTs) ? formatAge(Math.max(0, nowMs - tsMs(span.resolvedTs))) : '–';
   return (
     <span
       className="flex flex-[1_1_240px] items-center gap-2 sm:max-w-[244px]"

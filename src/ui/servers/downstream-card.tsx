@@ -2,9 +2,9 @@ import type { ChangefeedRow, DownstreamRow, Frame } from '../../model/frame.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import { physicalMs } from '../../model/ts.ts';
-import { age, count } from '../strings/format.ts';
+import { formatAge, formatCount } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
-import { deliveryOf } from '../base/lookup.ts';
+import { changefeedDeliveryOf } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
 
@@ -32,14 +32,14 @@ export function DownstreamCard({
       {frame.recovery !== null && <AfterDisaster bill={frame.recovery} />}
       {downstream !== null && frame.recovery === null && (
         <>
-          <Standing downstream={downstream} delivery={deliveryOf(frame, changefeed?.id)} />
+          <Standing downstream={downstream} delivery={changefeedDeliveryOf(frame, changefeed?.id)} />
           <div className="mt-[7px] grid w-full grid-cols-3 gap-1 text-2xs">
             <Figure name={say.lane.missing} value={downstream.missing} />
             <Figure name={say.lane.stale} value={downstream.stale} />
             <Figure name={say.lane.extra} value={downstream.extra} />
           </div>
           <div className="mt-auto w-full text-2xs text-ink-2">
-            {say.lane.equal(count(downstream.equal), count(downstream.keys))}
+            {say.lane.equal(formatCount(downstream.equal), formatCount(downstream.keys))}
           </div>
         </>
       )}
@@ -54,11 +54,11 @@ function AfterDisaster({ bill }: { bill: RecoveryReport }) {
   return (
     <>
       <div className="num mt-[3px] text-[18px] leading-[22px] text-ink font-semibold tracking-tight">
-        {age(rpoMs)}
+        {formatAge(rpoMs)}
       </div>
       <div className="text-2xs text-ink-3">{moving ? say.lane.behind : say.lane.newestLost}</div>
       {!moving && lostTxns > 0 && (
-        <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(count(lostTxns))}</div>
+        <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(formatCount(lostTxns))}</div>
       )}
       <div className="mt-auto w-full text-2xs text-ink-2">{stateOf(bill)}</div>
     </>
@@ -67,12 +67,12 @@ function AfterDisaster({ bill }: { bill: RecoveryReport }) {
 
 function stateOf({ way, claimedTs, rtoMs, equal }: RecoveryReport): string {
   if (way === null) return say.lane.notRecovered;
-  if (way === 'switchover') return rtoMs === null ? say.lane.switching : say.lane.switched(age(rtoMs));
+  if (way === 'switchover') return rtoMs === null ? say.lane.switching : say.lane.switched(formatAge(rtoMs));
   if (rtoMs === null) return say.lane.recovering;
   if (equal === false) return say.recovery.differs;
   return claimedTs === null
-    ? say.lane.restored(age(rtoMs))
-    : say.lane.recovered(age(physicalMs(claimedTs)), age(rtoMs));
+    ? say.lane.restored(formatAge(rtoMs))
+    : say.lane.recovered(formatAge(physicalMs(claimedTs)), formatAge(rtoMs));
 }
 
 /**
@@ -81,10 +81,10 @@ function stateOf({ way, claimedTs, rtoMs, equal }: RecoveryReport): string {
  */
 function Standing({ downstream, delivery }: { downstream: DownstreamRow; delivery: Delivery | undefined }) {
   const differ = downstream.missing + downstream.stale + downstream.extra;
-  const atRest = differ === 0 ? [say.lane.same, say.lane.drained] : [count(differ), say.lane.lost];
+  const atRest = differ === 0 ? [say.lane.same, say.lane.drained] : [formatCount(differ), say.lane.lost];
   const lagMs = delivery?.lagMs ?? null;
   const underWay = [
-    lagMs === null ? '–' : age(lagMs),
+    lagMs === null ? '–' : formatAge(lagMs),
     lagMs === null || delivery?.starting === true ? say.lane.lagUnknown : say.lane.behind,
   ];
   const [figure, words] = downstream.drained ? atRest : underWay;
@@ -104,7 +104,7 @@ function Figure({ name, value }: { name: string; value: number }) {
   return (
     <span className="flex flex-col">
       <span className={`num text-sm font-medium ${value === 0 ? 'text-ink-3' : 'text-ink'}`}>
-        {count(value)}
+        {formatCount(value)}
       </span>
       <span className="text-ink-3">{name}</span>
     </span>

@@ -3,13 +3,13 @@ import type { Frame, ProcessRow } from '../../model/frame.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import { zoneCutFault } from '../base/cut-zones.ts';
-import { lagUsOf } from '../base/lookup.ts';
+import { changefeedLagUs } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { linkFaultText } from '../state/describe.ts';
-import { bytesPerS, count, usd } from '../strings/format.ts';
+import { bytesPerS, formatCount, usd } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CaptureCard } from './capture-card.tsx';
 import { Card } from './card.tsx';
@@ -28,7 +28,9 @@ export function ServersTool() {
   const copying = frame.changefeeds.filter(
     ({ id, copiesBack }) => copiesBack !== true && !frame.targets.some(({ changefeed }) => changefeed === id),
   );
-  const slowest = copying.toSorted((a, b) => (lagUsOf(frame, b.id) ?? -1) - (lagUsOf(frame, a.id) ?? -1))[0];
+  const slowest = copying.toSorted(
+    (a, b) => (changefeedLagUs(frame, b.id) ?? -1) - (changefeedLagUs(frame, a.id) ?? -1),
+  )[0];
   const hasSecond = frame.stores.some(({ cluster }) => cluster === 'recovery');
   const links = frame.links.filter(
     ({ from, to }) =>
@@ -98,8 +100,10 @@ function ServerCard({ frame, server, nowMs }: { frame: Frame; server: ProcessRow
         .filter(({ process }) => process === server.id)
         .map(({ id, acked, total, inFlight }) => (
           <span key={id}>
-            {total > 0 ? say.map.acked(count(acked), count(total)) : say.map.ackedEndless(count(acked))} ·{' '}
-            {say.map.pending(inFlight)}
+            {total > 0
+              ? say.map.acked(formatCount(acked), formatCount(total))
+              : say.map.ackedEndless(formatCount(acked))}{' '}
+            · {say.map.pending(inFlight)}
           </span>
         ))}
     </Card>
@@ -113,7 +117,7 @@ function LinkCard({ frame, zones: [a, b] }: { frame: Frame; zones: readonly [Zon
     rows.reduce((all, row) => all + row[field], 0);
   const trouble = [...new Set(rows.map(linkFaultText))].filter((words) => words !== '').join(', ');
   const [aName, bName] = [zoneNameIn(frame, a), zoneNameIn(frame, b)];
-  const carries = say.map.linkCarries(bytesPerS(sum('bytesPerS')), count(sum('messagesPerS')));
+  const carries = say.map.linkCarries(bytesPerS(sum('bytesPerS')), formatCount(sum('messagesPerS')));
   return (
     <Card
       refName={refTo.link(a, b)}

@@ -1,10 +1,10 @@
 import type { ProcessRow, StoreRow } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { refTo } from '../base/refs.ts';
 import { useUi } from '../state/context.ts';
-import { offset, sentenceCase, shortTs } from '../strings/format.ts';
+import { formatClockOffset, sentenceCase, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { realStoreName } from '../subjects/imported.ts';
 import { Card } from './card.tsx';
@@ -15,13 +15,15 @@ const CLOCK_SAID_US = 5_000;
 /** A card with a store's queue lengths, fsync latency and clock. */
 export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }) {
   const name = useUi(({ scenario }) =>
-    scenario !== null && isImported(scenario) && row.cluster === 'upstream'
+    scenario !== null && isImportedScenario(scenario) && row.cluster === 'upstream'
       ? realStoreName(scenario, row.id)
       : say.map.storeName(row.id),
   );
   const facts = [
     row.fsyncUs === null ? '' : say.map.fsync(formatDuration(row.fsyncUs)),
-    Math.abs(server.clockOffsetUs) < CLOCK_SAID_US ? '' : say.map.clock(offset(server.clockOffsetUs)),
+    Math.abs(server.clockOffsetUs) < CLOCK_SAID_US
+      ? ''
+      : say.map.clock(formatClockOffset(server.clockOffsetUs)),
   ];
   return (
     <Card

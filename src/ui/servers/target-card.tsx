@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
-import type { Frame, TargetPart, TargetRow } from '../../model/frame.ts';
+import type { Frame, SinkTargetPart, TargetRow } from '../../model/frame.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { age, count } from '../strings/format.ts';
+import { formatAge, formatCount } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { describeEntity } from '../state/describe.ts';
 import { say } from '../strings/index.ts';
@@ -43,14 +43,14 @@ function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
   if (reader !== null && reader.backwards > 0)
     lines.push(
       <div key="backwards" className="text-warn">
-        {say.lane.readerBackwards(count(reader.rows), count(reader.backwards))}
+        {say.lane.readerBackwards(formatCount(reader.rows), formatCount(reader.backwards))}
       </div>,
     );
   if (difference !== null) lines.push(<Difference key="difference" {...difference} />);
   if (newest > TS_ZERO)
     lines.push(
       <div key="up-to" className="text-ink-2">
-        {say.lane.readable(age(Math.max(0, nowMs - physicalMs(newest))), row.kind === 'broker')}
+        {say.lane.readable(formatAge(Math.max(0, nowMs - physicalMs(newest))), row.kind === 'broker')}
       </div>,
     );
   for (const part of parts)
@@ -63,7 +63,7 @@ function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
   if (reader !== null && reader.rows > 0 && reader.backwards === 0)
     lines.push(
       <div key="reader" className="text-ink-3">
-        {say.lane.readerRows(count(reader.rows))}
+        {say.lane.readerRows(formatCount(reader.rows))}
       </div>,
     );
   return lines;
@@ -81,8 +81,8 @@ function Difference({ keys, equal, missing, stale, extra }: NonNullable<TargetRo
   return (
     <div className="text-ink-2">
       {differing.length === 0
-        ? say.lane.equal(count(equal), count(keys))
-        : differing.map(([figure, word]) => `${count(figure)} ${word}`).join(' · ')}
+        ? say.lane.equal(formatCount(equal), formatCount(keys))
+        : differing.map(([figure, word]) => `${formatCount(figure)} ${word}`).join(' · ')}
     </div>
   );
 }
@@ -92,14 +92,14 @@ function Sum({ sum, expected }: NonNullable<TargetRow['balances']>) {
   return (
     <div className={`${sum === expected ? 'text-ink-3' : 'text-warn'}`}>
       {sum === expected
-        ? say.lane.sum(count(sum))
-        : say.lane.sumOff(count(sum), count(Math.abs(sum - expected)))}
+        ? say.lane.sum(formatCount(sum))
+        : say.lane.sumOff(formatCount(sum), formatCount(Math.abs(sum - expected)))}
     </div>
   );
 }
 
-function amount({ kind }: TargetRow, part: TargetPart): string {
-  return UNITS[kind]()(count(part.count));
+function amount({ kind }: TargetRow, part: SinkTargetPart): string {
+  return UNITS[kind]()(formatCount(part.count));
 }
 
 const UNITS = {

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { toSparse } from '../../scenario/document/sparse.ts';
+import { omitDefaults } from '../../scenario/document/sparse.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';
@@ -52,7 +52,7 @@ export function DocumentSection() {
   const save = async () => {
     await controller.retelling;
     const scenario = await engine.document();
-    saveFile(`${scenario.id}.raftide.json`, `${JSON.stringify(toSparse(scenario), null, 2)}\n`);
+    saveFile(`${scenario.id}.raftide.json`, `${JSON.stringify(omitDefaults(scenario), null, 2)}\n`);
   };
   return (
     <ShareSection title={say.sharing.document} words={say.sharing.documentWords}>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { splitCommands } from './demo-actions.ts';
+import { splitScriptAndDemoActions } from './demo-actions.ts';
 import type { RunWithClicks } from './demo-actions.ts';
 
 const SCRIPTED: ScenarioCommand = { at: 1_000, do: 'kill', process: 'store-3' };
@@ -13,7 +13,13 @@ const MERGE_WRITE = { at: 9_000, do: 'put', key: 'm-test999', value: 'test-of-me
 /** Splits `commands`, and returns the script and the name of the driver's method for each action. */
 function split(commands: readonly ScenarioCommand[], run: Partial<RunWithClicks> = {}) {
   const isClick = (command: ScenarioCommand) => command !== SCRIPTED;
-  const { script, actions } = splitCommands({ commands, isClick, continues: true, freezes: null, ...run });
+  const { script, actions } = splitScriptAndDemoActions({
+    commands,
+    isClick,
+    continues: true,
+    freezes: null,
+    ...run,
+  });
   return { script, methods: actions.map(({ verb }) => verb?.method ?? 'do') };
 }
 

@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import {
   isTestWrite,
@@ -40,9 +40,12 @@ export interface RunWithClicks {
  * Splits a run's commands into a `script` and `actions`, such that performing the actions in a run with that script gives exactly the
  * original list.
  */
-export function splitCommands(run: RunWithClicks): { script: ScenarioCommand[]; actions: DemoAction[] } {
+export function splitScriptAndDemoActions(run: RunWithClicks): {
+  script: ScenarioCommand[];
+  actions: DemoAction[];
+} {
   const { commands, isClick, continues } = run;
-  const continuation = commands.findIndex(isContinuation);
+  const continuation = commands.findIndex(isContinueRun);
   // A command before the `continueRun` command was not a click, and clicking it in the demo would continue the run too early.
   const isContinued = (index: number) => !continues || (continuation >= 0 && index > continuation);
   const actions = new Map<ScenarioCommand, DemoAction>();
@@ -52,7 +55,7 @@ export function splitCommands(run: RunWithClicks): { script: ScenarioCommand[]; 
     // A performed action is added after all other commands of its time, so only the last commands of a moment can become actions.
     const isLast = next?.at !== command.at || given.has(next);
     if (!isLast || isTestWrite(command, commands)) continue;
-    if (isContinuation(command)) {
+    if (isContinueRun(command)) {
       if (continues && next?.at === command.at) given.add(command);
     } else if (isClick(command) && isContinued(index)) {
       const verb = verbOf(command, run);

@@ -1,16 +1,16 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isAddedCaption, captionTimeOf } from '../../scenario/document/captions.ts';
-import { isAddedTo, isNotIn } from '../../scenario/document/commands.ts';
-import type { Beat, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { userAddedPredicate, commandAbsentFrom } from '../../scenario/document/commands.ts';
+import type { CaptionSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { needsTestWrite } from '../actions/take-verb.ts';
-import { expectedAnswerAt } from '../narration/episode.ts';
+import { expectedRecoveryTime } from '../narration/episode.ts';
 import { BASE_TRACE_FILTER } from '../state/pane-queries.ts';
 import type { UiState } from '../state/store.ts';
-import { splitCommands } from './demo-actions.ts';
+import { splitScriptAndDemoActions } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';
 
 /** The video of a run that has not been played yet lasts at most this long. */
@@ -27,14 +27,16 @@ export async function planDemo(
   const { commands, beats } = scenario;
   const isAuthored = beats.some(isAddedCaption);
   // Writing a caption turns the earlier clicks into the run's script, but a demo should still click them.
-  const isVisitors = isAuthored ? isNotIn(libraryDoc(scenario.id)?.commands ?? []) : isAddedTo(original);
+  const isVisitors = isAuthored
+    ? commandAbsentFrom(libraryDoc(scenario.id)?.commands ?? [])
+    : userAddedPredicate(original);
   const refused = new Set(
     marks.flatMap(({ kind, command }) => (kind === 'refused' ? [commands[command ?? -1]] : [])),
   );
-  const { script, actions } = splitCommands({
+  const { script, actions } = splitScriptAndDemoActions({
     commands,
     isClick: (command) => isVisitors(command) && !refused.has(command),
-    continues: !isImported(scenario),
+    continues: !isImportedScenario(scenario),
     freezes: needsTestWrite(state) ? await freezesIn(engine, state.newest) : null,
   });
   const captions = (isAuthored ? beats : []).flatMap((beat) => {
@@ -62,7 +64,7 @@ async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): P
 }
 
 /** Converts a caption to the Playwright driver's markup, which names the caption's target inside the text. */
-function captionOf({ caption, points }: Beat): string {
+function captionOf({ caption, points }: CaptionSpec): string {
   if (points === undefined) return caption;
   // This is a caption's source text, so avoid the `marked` template tag, which would translate the brackets.
   return caption.replaceAll(/\*\*(.+?)\*\*/g, (_, phrase: string) => String.raw`[[${points}|${phrase}]]`);
@@ -79,6 +81,6 @@ function endOf(
 ): SimTime {
   const [playhead, last] = [Math.floor(cursor), clicks.slice(-1)];
   if (playhead > (last[0]?.at ?? 0)) return playhead;
-  if (last.length > 0) return Math.max(newest, expectedAnswerAt(last, scenario));
+  if (last.length > 0) return Math.max(newest, expectedRecoveryTime(last, scenario));
   return Math.min(scenario.untilUs, Math.round(UNWATCHED_S * scenario.rate * US_PER_S));
 }

@@ -1,15 +1,15 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../../scenario/actions/index.ts';
-import { isNotIn } from '../../scenario/document/commands.ts';
+import { commandAbsentFrom } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { cloneAsJson, toSparse } from '../../scenario/document/sparse.ts';
+import { cloneAsJson, omitDefaults } from '../../scenario/document/sparse.ts';
 import type { JsonObject } from '../../scenario/document/sparse.ts';
-import { timersOf } from '../../scenario/document/timers.ts';
+import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { textOf } from '../state/command-text.ts';
+import { formatCommandAction } from '../state/command-text.ts';
 import type { DemoAction } from './demo-actions.ts';
 import { jsFields, jsLiteral, jsObject } from './js-literal.ts';
 
@@ -73,7 +73,7 @@ interface Story {
 function storyUnder(scenario: ScenarioDoc): Story | null {
   const story = libraryDoc(scenario.id);
   if (story === null) return null;
-  const { timers } = timersOf(scenario);
+  const { timers } = timersInUseOf(scenario);
   const [doc, id] = [withTimers(story, timers), jsLiteral(story.id)];
   if (doc === story) return { doc, from: 'libraryDoc', source: `libraryDoc(${id})` };
   const name = timers === 'real' ? 'production' : 'fast';
@@ -85,9 +85,9 @@ function scriptStop(
   whole: readonly ScenarioCommand[],
   { scenario, actions }: DemoPlan,
 ): DemoAction | undefined {
-  if (!whole.some(isNotIn(scenario.commands))) return undefined;
+  if (!whole.some(commandAbsentFrom(scenario.commands))) return undefined;
   return actions.find(({ command }) =>
-    samePlain(
+    isDeepEqual(
       whole.filter(({ at }) => at <= command.at),
       scenario.commands,
     ),
@@ -112,7 +112,7 @@ function changedFields(story: ScenarioDoc, scenario: ScenarioDoc): JsonObject {
   const [before, after, whole] = [written(story), written(scenario), cloneAsJson(scenario)];
   return Object.fromEntries(
     Object.entries(whole)
-      .filter(([name]) => !samePlain(before[name], after[name]))
+      .filter(([name]) => !isDeepEqual(before[name], after[name]))
       .map(([name, field]) => [name, after[name] ?? field]),
   );
 }
@@ -122,7 +122,7 @@ function written(scenario: ScenarioDoc): JsonObject {
   const commands = scenario.commands.map(({ at, do: kind, ...fields }) =>
     cloneAsJson({ at: formatSeconds(at), do: kind, ...fields }),
   );
-  return { ...toSparse(scenario), ...(commands.length > 0 && { commands }) };
+  return { ...omitDefaults(scenario), ...(commands.length > 0 && { commands }) };
 }
 
 function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefined): Step[] {
@@ -139,7 +139,7 @@ function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefin
       ...(i === opensDock && { keepScript: true }),
       ...(i === stopAt && wouldKeep && { keepScript: false }),
     };
-    const typed = [textOf(command), ...(Object.keys(keep).length > 0 ? [keep] : [])];
+    const typed = [formatCommandAction(command), ...(Object.keys(keep).length > 0 ? [keep] : [])];
     const args = verb === null ? typed : [{ ...verb.target, ...keep }];
     return {
       at: command.at,

@@ -5,7 +5,7 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { ShareSection } from './share-section.tsx';
 import { paneElement, exportImage, type PictureFormat } from '../image/picture.ts';
-import { attributionOf } from '../image/attribution.ts';
+import { imageAttributionFor } from '../image/attribution.ts';
 
 /** The panes that can be exported as an image: the screen's main view, and the open dock (`details`). */
 type PaneName = 'story' | 'breaking' | 'details';
@@ -26,7 +26,7 @@ export function ImageSection() {
     const link = await page.link();
     const pane = paneElement(name);
     if (pane === null) return;
-    const source = attributionOf(store.getState(), pane, link.ok ? link.value : '');
+    const source = imageAttributionFor(store.getState(), pane, link.ok ? link.value : '');
     try {
       saveFile(`raftide-${name}.${format}`, await exportImage(pane, format, source));
     } catch (error) {

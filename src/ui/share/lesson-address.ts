@@ -1,16 +1,22 @@
-import { runAddress, type Address } from '../../scenario/link/address.ts';
+import { runAddress, type PageAddress } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { moveCaptionsBeforeClicks, captionsOf } from '../state/authoring.ts';
+import { moveCaptionsBeforeClicks, editableCaptionsOf } from '../state/authoring.ts';
 import type { Page } from '../state/page.ts';
-import { choicesOf } from '../state/viewpoint.ts';
+import { viewChoicesForLink } from '../state/viewpoint.ts';
 
 /** Returns the address that opens the current run as a lesson of its captions, with the display options that its author chose. */
-export async function addressAsLesson({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<Address> {
+export async function addressAsLesson({
+  store,
+  engine,
+}: Pick<Page, 'store' | 'engine'>): Promise<PageAddress> {
   const state = store.getState();
-  const run = { ...(await engine.document()), beats: moveCaptionsBeforeClicks(captionsOf(state), state) };
+  const run = {
+    ...(await engine.document()),
+    beats: moveCaptionsBeforeClicks(editableCaptionsOf(state), state),
+  };
   return runAddress(
     run,
-    { ...NO_VIEWPOINT, look: 'lesson', ...choicesOf(state) },
+    { ...NO_VIEWPOINT, look: 'lesson', ...viewChoicesForLink(state) },
     await engine.print(state.newest),
   );
 }

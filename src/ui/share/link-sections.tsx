@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { isTool } from '../../scenario/link/viewpoint.ts';
 import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
-import { captionsOf } from '../state/authoring.ts';
+import { editableCaptionsOf } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { EmbedView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
@@ -21,7 +21,7 @@ export function ShareAsLessonToggle({
   const isOffered = useUi(
     ({ screen, lesson, tradeOff }) => screen.kind === 'run' && lesson?.isOpen !== true && tradeOff === null,
   );
-  const hasCaptions = useUi((state) => captionsOf(state).length > 0);
+  const hasCaptions = useUi((state) => editableCaptionsOf(state).length > 0);
   if (!isOffered) return null;
   return (
     <div className="mb-4 flex flex-wrap items-center gap-x-3 rounded-xl border border-line bg-sea px-3 py-1">

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { RELEASE } from '../../model/release.ts';
+import { RELEASE_NAME } from '../../model/release.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { hidesRun } from '../state/screen.ts';
+import { screenHidesRun } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { DocumentSection, TraceExportSection } from './data-sections.tsx';
@@ -14,14 +14,14 @@ import { useLink } from './use-link.ts';
 /** The dialog for sharing and exporting a run: as a link, an embed, a document, a trace, a Playwright script, an image or a video. */
 export function ShareDialog() {
   const { store } = usePage();
-  const hasPicture = useUi(({ screen }) => !hidesRun(screen));
+  const hasPicture = useUi(({ screen }) => !screenHidesRun(screen));
   const hasFilm = useUi(canRecordVideo);
   const [isLesson, setLesson] = useState(false);
   const link = useLink(isLesson);
   return (
     <ModalDialog
       title={say.sharing.title}
-      intro={say.sharing.intro(RELEASE)}
+      intro={say.sharing.intro(RELEASE_NAME)}
       wide
       onClose={() => store.setState({ dialog: null })}
     >

@@ -8,7 +8,7 @@ import { say } from '../strings/index.ts';
 import { VIDEO_FRAMES_MAX, renderVideo, videoFrameCount } from './video.ts';
 import { ShareSection } from './share-section.tsx';
 import { paneElement } from '../image/picture.ts';
-import { attributionOf } from '../image/attribution.ts';
+import { imageAttributionFor } from '../image/attribution.ts';
 
 /**
  * True if the current screen can be recorded as video. Recording seeks through the open run, which would close a lesson, and would animate
@@ -54,7 +54,7 @@ export function VideoSection() {
           await controller.seek(at);
           await controller.idle();
           await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
-          return attributionOf(store.getState(), pane);
+          return imageAttributionFor(store.getState(), pane);
         },
         (done, leftS) => {
           setShare(done);

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import { drawSvg, embeddedFonts } from '../image/picture.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from '../image/attribution.ts';
-import { svgOf } from '../image/svg.ts';
+import { paneToSvg } from '../image/svg.ts';
 
 export interface VideoPlan {
   readonly from: SimTime;
@@ -49,7 +49,7 @@ export async function renderVideo(
       return null;
     }
     const line = await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
-    await drawSvg(ctx, svgOf(pane, height, fonts, line));
+    await drawSvg(ctx, paneToSvg(pane, height, fonts, line));
     await source.add(i / FRAMES_PER_S, 1 / FRAMES_PER_S);
     const each = (performance.now() - began) / (i + 1);
     progress((i + 1) / frames, Math.ceil((each * (frames - i - 1)) / 1_000));

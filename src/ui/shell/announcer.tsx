@@ -7,7 +7,7 @@ import type { AnnouncerInput, Announcement } from '../state/announcements.ts';
 const BREATH_MS = 2_000;
 
 /** Announces elections, leaders, commands, violations and the run's end to screen readers. Renders nothing visible. */
-export function Announcer() {
+export function ScreenReaderAnnouncer() {
   const { store } = usePage();
   const [polite, setPolite] = useState('');
   const [urgent, setUrgent] = useState('');

@@ -1,11 +1,11 @@
 import { Fragment, lazy, Suspense, useEffect } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { Dock } from '../dock/dock.tsx';
-import { brokenRuleOf, hidesRun, RUN_SCREEN } from '../state/screen.ts';
+import { brokenRuleOf, screenHidesRun, RUN_SCREEN } from '../state/screen.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
-import { Announcer } from './announcer.tsx';
+import { ScreenReaderAnnouncer } from './announcer.tsx';
 import { ErrorBoundary } from '../widgets/error-boundary.tsx';
-import { installKeys } from './keys.ts';
+import { installKeyboardShortcuts } from './keys.ts';
 import { installPresenterKeys } from './presenter-keys.ts';
 import { PageContext, usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
@@ -17,10 +17,12 @@ import { StoryView } from '../story/story-view.tsx';
 import { openLessonOf } from '../state/lesson.ts';
 
 // The command palette is prefetched, so that it receives the keys typed right after Ctrl K.
-const Palette = lazyWithPrefetch(async () => (await import('../actions/palette.tsx')).Palette);
+const Palette = lazyWithPrefetch(async () => (await import('../actions/palette.tsx')).CommandPalette);
 // These screens are loaded lazily: a first visit opens a story, which needs none of them.
 
-const BreakScreen = lazyWithPrefetch(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
+const BreakScreen = lazyWithPrefetch(
+  async () => (await import('../breaking/break-screen.tsx')).BreakRuleScreen,
+);
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).CourseStepScreen }));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
@@ -31,8 +33,10 @@ const BuilderScreen = lazy(async () => ({
   default: (await import('../builder/builder-screen.tsx')).BuilderScreen,
 }));
 const EditCommand = lazyWithPrefetch(async () => (await import('../script/edit-command.tsx')).EditCommand);
-const NewAction = lazyWithPrefetch(async () => (await import('../actions/form/new-action.tsx')).NewAction);
-const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
+const NewAction = lazyWithPrefetch(
+  async () => (await import('../actions/form/new-action.tsx')).NewActionForm,
+);
+const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).EmbeddedPage }));
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
 
@@ -51,7 +55,7 @@ const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
 };
 
 export function AppShell({ page }: { page: Page }) {
-  useEffect(() => installKeys(page), [page]);
+  useEffect(() => installKeyboardShortcuts(page), [page]);
   useEffect(() => installPresenterKeys(page), [page]);
   return (
     <PageContext.Provider value={page}>
@@ -81,7 +85,7 @@ function Everything() {
 
       <Toasts />
       <CommandEditor />
-      <Announcer />
+      <ScreenReaderAnnouncer />
       <DropHint />
       <CrashAlert />
       <ErrorBoundary page={page}>
@@ -100,7 +104,7 @@ function CurrentScreen() {
   }));
   const isDown = useUi((state) => state.crash !== null);
   // After a crash, unmount the screens that have their own workers, so that the workers start again at the next mount.
-  if (isDown && hidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
+  if (isDown && screenHidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
   const guarded = (content: ReactNode, fallback: ReactNode) => (
     <ErrorBoundary page={page}>
       <Suspense

@@ -5,8 +5,8 @@ import { usePage, useUi } from '../state/context.ts';
 import type { EmbedView } from '../state/tools.ts';
 import { hasDock, toolOfView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import { RunStrip } from '../transport/run-strip.tsx';
-import { ClockSwitch } from '../widgets/clock-switch.tsx';
+import { RunTimelineStrip } from '../transport/run-strip.tsx';
+import { TimestampSourceSwitch } from '../widgets/clock-switch.tsx';
 import { ErrorBoundary } from '../widgets/error-boundary.tsx';
 import { Logo } from '../widgets/logo.tsx';
 import { HeaderNotes } from '../widgets/notes.tsx';
@@ -15,17 +15,17 @@ import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { openLessonOf } from '../state/lesson.ts';
 import { brokenRuleOf } from '../state/screen.ts';
-import { titleOf } from '../state/title.ts';
+import { pageTitleOf } from '../state/title.ts';
 import './embedded.css';
 
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
 const BreakScreen = lazy(async () => ({
-  default: (await import('../breaking/break-screen.tsx')).BreakScreen,
+  default: (await import('../breaking/break-screen.tsx')).BreakRuleScreen,
 }));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).CourseStepScreen }));
 
 /** The page as embedded in another site: the story, one part of the story, or one tool. */
-export function Embedded({ view }: { view: EmbedView }) {
+export function EmbeddedPage({ view }: { view: EmbedView }) {
   const page = usePage();
   const tool = toolOfView(view);
   const screen = useUi((state) => state.screen);
@@ -57,7 +57,7 @@ export function Embedded({ view }: { view: EmbedView }) {
             <Dock />
           ) : (
             <div className="embedded-strip" hidden={isFramed}>
-              <RunStrip />
+              <RunTimelineStrip />
             </div>
           )}
         </ErrorBoundary>
@@ -71,7 +71,7 @@ export function Embedded({ view }: { view: EmbedView }) {
 /** The header of an embed. An embed has no Menu, so the switch between timestamp sources is here. */
 function EmbedHeader({ isFramed }: { isFramed: boolean }) {
   const page = usePage();
-  const title = useUi(titleOf);
+  const title = useUi(pageTitleOf);
   return (
     <header className="flex h-[36px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
       <span className="embedded-extra shrink-0">
@@ -84,7 +84,7 @@ function EmbedHeader({ isFramed }: { isFramed: boolean }) {
         <span className="shrink-0 text-[11px] text-ink-2">{say.sharing.simulated}</span>
       </div>
       <div className="embedded-extra" hidden={isFramed}>
-        <ClockSwitch />
+        <TimestampSourceSwitch />
       </div>
       {!isFramed && <RunBadge inHeader />}
       <button

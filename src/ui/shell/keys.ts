@@ -2,7 +2,7 @@ import { tinykeys } from 'tinykeys';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { openLessonOf } from '../state/lesson.ts';
 import { showBrokenRule } from '../state/navigate.ts';
-import { brokenRuleOf, hidesRun } from '../state/screen.ts';
+import { brokenRuleOf, screenHidesRun } from '../state/screen.ts';
 import type { Page } from '../state/page.ts';
 import { redo, undo } from '../state/command-edits.ts';
 import { selectMessage } from '../state/messages.ts';
@@ -16,13 +16,13 @@ import { stripEndTimeOf } from '../transport/layout-strip.ts';
  * Installs the page's keyboard shortcuts, by physical key position, and returns a function that removes them. Input fields and dialogs keep
  * their own keys.
  */
-export function installKeys(page: Page): () => void {
+export function installKeyboardShortcuts(page: Page): () => void {
   const { store, controller } = page;
   const share = (part: number) => controller.seekBy(stripEndTimeOf(store.getState()) * part);
   const tool = (id: ToolId) => showTool(controller, id);
   const always = (action: () => void) => (event: KeyboardEvent) => {
     const { screen, hasLetterKeys } = store.getState();
-    if (busy(event) || hidesRun(screen) || (!hasLetterKeys && isLetter(event))) return;
+    if (busy(event) || screenHidesRun(screen) || (!hasLetterKeys && isLetter(event))) return;
     event.preventDefault();
     action();
   };
@@ -78,7 +78,7 @@ export function installKeys(page: Page): () => void {
       store.setState((state) => ({ paletteOpen: !state.paletteOpen }));
     },
     Escape: (event) => {
-      if (busy(event) || hidesRun(store.getState().screen)) return;
+      if (busy(event) || screenHidesRun(store.getState().screen)) return;
       const { screen, selection, range } = store.getState();
       if (brokenRuleOf(screen) !== null) showBrokenRule(store, null);
       else if (selection !== null) controller.select(null);

@@ -1,9 +1,9 @@
 import { Info, TriangleAlert, X } from 'lucide-react';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { copyText } from '../base/clipboard.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { PathLink } from '../widgets/path-link.tsx';
+import { LessonPathLink } from '../widgets/path-link.tsx';
 
 /** The toasts, shown over the header. Anywhere lower, they would hide the result of the click that they answer. */
 export function Toasts() {
@@ -26,7 +26,7 @@ export function Toasts() {
             <Info size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
           )}
           <span className="min-w-0 break-words">{toast.text}</span>
-          {toast.leadsTo !== undefined && <PathLink design={toast.leadsTo} className="btn shrink-0" />}
+          {toast.leadsTo !== undefined && <LessonPathLink design={toast.leadsTo} className="btn shrink-0" />}
           <button
             type="button"
             className="btn btn-ghost min-h-[22px] px-1"
@@ -49,7 +49,7 @@ export function CrashAlert() {
   const { title, text } = say.errors.troubles[crash.trouble];
   const restart =
     crash.keyframeAt > 0
-      ? say.errors.crashRestartAt(formatMoment(crash.keyframeAt))
+      ? say.errors.crashRestartAt(formatTimeToMs(crash.keyframeAt))
       : say.errors.crashRestart;
   const copy = async () => {
     if (await copyText(crash.link)) page.controller.toast('info', say.header.copied);

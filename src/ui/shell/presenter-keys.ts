@@ -2,9 +2,9 @@ import { isFullScreen } from '../base/full-screen.ts';
 import { showBrokenRule } from '../state/navigate.ts';
 import { goToCaption, playToCaption } from '../state/next-caption.ts';
 import type { Page } from '../state/page.ts';
-import { brokenRuleOf, hidesRun } from '../state/screen.ts';
+import { brokenRuleOf, screenHidesRun } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
-import type { TradeOff } from '../state/trade-off.ts';
+import type { TradeOffState } from '../state/trade-off.ts';
 
 const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), textarea, [contenteditable=true]';
 
@@ -62,11 +62,11 @@ export function installPresenterKeys({ store, controller }: Page): () => void {
 /** True if the current screen handles PageUp and PageDown itself, as a lesson does whenever it shows its two buttons. */
 function hasOwnKeys({ screen, lesson }: UiState): boolean {
   const hasButtons = lesson !== null && (lesson.isOpen || lesson.endsPath === true);
-  return hidesRun(screen) || (hasButtons && brokenRuleOf(screen) === null);
+  return screenHidesRun(screen) || (hasButtons && brokenRuleOf(screen) === null);
 }
 
 /** Selects the next or previous point on the same line of a trade-off plot. Starting playback instead would close the plot. */
-function turnCurve({ runner, plan, chosen }: TradeOff, by: 1 | -1): void {
+function turnCurve({ runner, plan, chosen }: TradeOffState, by: 1 | -1): void {
   if (plan === null || chosen === null) return;
   const next = plan.values[plan.values.indexOf(chosen.value) + by];
   const point = plan.points.find(({ line, value }) => line === chosen.line && value === next);

@@ -1,7 +1,7 @@
 import { Fragment, Suspense } from 'react';
 import { refTo } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { openArrow } from '../state/messages.ts';
+import { openMessageArrowPopover } from '../state/messages.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { rectStyle } from './stage-button.tsx';
@@ -9,7 +9,7 @@ import { rectStyle } from './stage-button.tsx';
 const ArrowCard = lazyWithPrefetch(async () => (await import('./arrow-card.tsx')).ArrowCard);
 
 /** Renders a button over each message arrow of the cluster diagram while playback is paused. */
-export function ArrowButtons() {
+export function MessageArrowButtons() {
   const { controller } = usePage();
   const { arrows, open, selection } = useUi((state) => ({
     arrows: state.arrows,
@@ -32,7 +32,7 @@ export function ArrowButtons() {
           tabIndex={-1}
           aria-label={name}
           aria-pressed={isOpen}
-          onClick={() => openArrow(controller, spot)}
+          onClick={() => openMessageArrowPopover(controller, spot)}
         >
           <svg aria-hidden="true">
             <polyline points={path.map(({ x, y }) => `${x - box.x},${y - box.y}`).join(' ')} />

@@ -15,7 +15,7 @@ import {
   type ArrowHitArea,
 } from '../state/messages.ts';
 import { showTool } from '../state/tools.ts';
-import { tickMs } from '../strings/format.ts';
+import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle } from './stage-button.tsx';
 
@@ -64,7 +64,9 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
                   void applyClick(controller, action);
                 }}
               >
-                {action.do === 'delayMessage' ? words.delay(tickMs(action.byUs / US_PER_MS)) : words.drop}
+                {action.do === 'delayMessage'
+                  ? words.delay(formatAxisTickMs(action.byUs / US_PER_MS))
+                  : words.drop}
               </button>
             ))}
           {asking && (

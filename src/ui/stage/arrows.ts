@@ -1,16 +1,16 @@
-import type { FlightRow, Frame } from '../../model/frame.ts';
+import type { InFlightMessageRow, Frame } from '../../model/frame.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { MessageExchanges, messageKindOf, arrowDurationUs } from '../state/exchanges.ts';
-import type { Arrow } from '../state/exchanges.ts';
+import type { MessageArrow } from '../state/exchanges.ts';
 import type { PaintContext } from './scene.ts';
 
 /**
  * Chooses the message arrows to draw in each frame. At normal playback speed a message is drawn slower than it really flies; in slow motion
  * it is at its true position.
  */
-export class Arrows {
+export class MessageArrowAnimator {
   private readonly exchanges = new MessageExchanges();
   private readonly flights = new TrueFlights();
   /** True once the current period of slow motion has shown a message. */
@@ -23,7 +23,7 @@ export class Arrows {
     frame,
     now,
     rate,
-  }: Pick<PaintContext, 'state' | 'frame' | 'now' | 'rate'>): readonly Arrow[] {
+  }: Pick<PaintContext, 'state' | 'frame' | 'now' | 'rate'>): readonly MessageArrow[] {
     const { delivered, reducedMotion } = state;
     const lifeUs = arrowDurationUs(rate, reducedMotion);
     if (now < this.votesSeenUntil) [this.hasFlown, this.votesSeenUntil] = [false, -1];
@@ -52,7 +52,7 @@ export class Arrows {
  * True for a vote in an election that is already won. Its slowed-down arrow would still be flying when the candidate leads, so the full
  * vote count is shown instead.
  */
-function isDecided({ label, region }: Arrow, { rounds }: Frame): boolean {
+function isDecided({ label, region }: MessageArrow, { rounds }: Frame): boolean {
   return (
     messageKindOf(label) === 'vote' &&
     rounds.some((round) => round.region === region && round.what === 'vote' && round.ended?.isWon === true)
@@ -67,12 +67,12 @@ class TrueFlights {
 
   /** Messages that fly for less than `shortestUs` are left to {@link MessageExchanges}. */
   update(
-    flights: readonly FlightRow[],
+    flights: readonly InFlightMessageRow[],
     delivered: readonly RaftMessageRow[],
     now: SimTime,
     fadeUs: number,
     shortestUs: number,
-  ): Arrow[] {
+  ): MessageArrow[] {
     if (now < this.lastAt) this.seen.clear();
     this.lastAt = now;
     // Messages still in flight are read from the frame again: the user may have dropped or delayed them.

@@ -6,23 +6,28 @@ import { isCheckpointRefuted } from '../../model/refuted.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
-import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
+import {
+  changefeedDeliveryOf,
+  awaitsFirstCheckpoint,
+  changefeedLagUs,
+  missingOrLostLabel,
+} from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import { gapLabels, LaneGaps } from './lane-gaps.tsx';
+import { subscriptionGapLabels, SubscriptionGapOverlay } from './lane-gaps.tsx';
 import { spanExtentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
-import type { RowProps } from './stage-button.tsx';
+import type { StageRowProps } from './stage-button.tsx';
 import { InlineRepairButton } from './zone-rows.tsx';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
-export function CaptureRows(props: RowProps) {
+export function CaptureRows(props: StageRowProps) {
   const { layout, frame } = props;
   return (
     <>
@@ -44,14 +49,14 @@ function zoneAndOffice(zone: string, office: string, room: number, unit: number)
   return textWidth(both, labelFont(13.5, unit)) <= room ? both : office;
 }
 
-function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: CaptureRow }) {
+function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture: CaptureRow }) {
   const { layout, frame, lit, previewed } = props;
   const { process, health, owner } = capture;
   const showFeed = useShowFeed(layout);
   const words = say.story.stage;
   const ref = refTo.process(process);
   const name = serverName(process);
-  const spans = spansOf(props, capture);
+  const spans = drawnSpansOfCapture(props, capture);
   const pad = Math.min(3.5 * layout.unit, lane.h / 8);
   const left = layout.isCompact ? 4 : 12 * layout.unit;
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
@@ -114,7 +119,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
             <StageButton
               target={ref}
               name={`${name}: ${words.span[how](range)}`}
-              description={gaps[0] && gapLabels(gaps[0])[0]}
+              description={gaps[0] && subscriptionGapLabels(gaps[0])[0]}
               className="stage-span"
               hasActions
               state={how}
@@ -125,7 +130,13 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
               {hasWords && gaps.length === 0 && text}
             </StageButton>
             {gaps.length > 0 && (
-              <LaneGaps gaps={gaps} box={box} hasWords={hasWords} axis={props.axis} layout={layout} />
+              <SubscriptionGapOverlay
+                gaps={gaps}
+                box={box}
+                hasWords={hasWords}
+                axis={props.axis}
+                layout={layout}
+              />
             )}
           </Fragment>
         );
@@ -147,13 +158,13 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
  * Returns the click handler of a capture or its target, which switches the timestamp plot from the safe ts to the changefeed's resolved ts;
  * undefined unless the safe ts is shown.
  */
-function useShowFeed({ showsReads }: RowProps['layout']): (() => void) | undefined {
+function useShowFeed({ showsReads }: StageRowProps['layout']): (() => void) | undefined {
   const { store } = usePage();
   return showsReads ? () => store.setState({ stageView: 'plain' }) : undefined;
 }
 
 /** The spans of the shown changefeed that a capture has or has just lost, each with what it is doing. */
-export function spansOf(props: RowProps, capture: CaptureRow) {
+export function drawnSpansOfCapture(props: StageRowProps, capture: CaptureRow) {
   const { frame, narrative, isMarked, changefeed } = props;
   const { process, health } = capture;
   const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
@@ -196,14 +207,17 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
 }
 
 /** Returns the followed transaction's rows in a span. The rows replace the span's label, unless the label reports trouble. */
-export function followedRowsInSpan(props: RowProps, { span, how }: ReturnType<typeof spansOf>[number]) {
+export function followedRowsInSpan(
+  props: StageRowProps,
+  { span, how }: ReturnType<typeof drawnSpansOfCapture>[number],
+) {
   if (props.txns === undefined || how !== 'copies') return [];
   const [from, to] = spanExtentOf(span, props);
   return props.txns.carried.filter(({ x }) => x >= from && x < to);
 }
 
 /** The bar of the changefeed's target, with its lag. Tabs choose among several changefeeds. */
-function Target({ box, ...props }: RowProps & { box: Rect }) {
+function Target({ box, ...props }: StageRowProps & { box: Rect }) {
   const { layout, frame, changefeed } = props;
   const showFeed = useShowFeed(layout);
   const { store } = usePage();
@@ -212,7 +226,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
   const server = frame.targets.find((row) => row.changefeed === changefeed);
   const name = server?.process ?? (found?.copiesBack === true ? words.firstCluster : words.secondCluster);
   const [figure, meaning] = lagWords(props);
-  const hasCause = (deliveryOf(frame, changefeed)?.cause ?? null) !== null;
+  const hasCause = (changefeedDeliveryOf(frame, changefeed)?.cause ?? null) !== null;
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
   const tabsW = Math.min(
@@ -283,15 +297,15 @@ function lagWords({
   scenario,
   changefeed,
   txns,
-}: RowProps): readonly [figure: string, meaning: string] {
+}: StageRowProps): readonly [figure: string, meaning: string] {
   const words = say.story.stage;
   const { recovery } = frame;
-  const delivery = deliveryOf(frame, changefeed);
-  const lagUs = lagUsOf(frame, changefeed);
+  const delivery = changefeedDeliveryOf(frame, changefeed);
+  const lagUs = changefeedLagUs(frame, changefeed);
   if (delivery === undefined || lagUs === null) {
     if (recovery !== null)
       return [
-        words[lossWord(recovery)](recovery.rpoMs * 1_000),
+        words[missingOrLostLabel(recovery)](recovery.rpoMs * 1_000),
         words.lostMeans(recovery.lostTxns, recovery.tornTxns),
       ];
     if (delivery !== undefined)
@@ -303,7 +317,7 @@ function lagWords({
   const overtaken = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
   if (delivery.cause !== null)
     return [words.behind(lagUs), overtaken + words.waitsFor(describeCause(delivery.cause.says, frame))];
-  if (isStarting(delivery)) return [words.starting, words.startingMeans];
+  if (awaitsFirstCheckpoint(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   if (isCheckpointRefuted(frame.outcome, delivery))
     return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : overtaken];

@@ -3,26 +3,26 @@ import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import type { Column } from './key-axis.ts';
-import { gutterOf } from './layout.ts';
-import type { StoreLine } from './layout.ts';
+import type { KeyAxisColumn } from './key-axis.ts';
+import { columnGapFor } from './layout.ts';
+import type { StoreRowLayout } from './layout.ts';
 import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
 import { StageButton } from './stage-button.tsx';
-import type { RowProps } from './stage-button.tsx';
-import { CellMarkView, describeMark } from '../causes/cell-mark.tsx';
-import { cellMarkOf } from '../causes/cells.ts';
-import type { Lock } from '../causes/cells.ts';
+import type { StageRowProps } from './stage-button.tsx';
+import { ReplicaCellMarkView, describeMark } from '../causes/cell-mark.tsx';
+import { markForReplicaCell } from '../causes/cells.ts';
+import type { BlockingLock } from '../causes/cells.ts';
 import type { Rect } from '../base/geometry.ts';
 
-export const loadOf = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
+export const regionRequestRate = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
 /** A cell narrower than this does not show its term, commit index and election timer. */
 const DETAIL_PX = 106;
 
-interface CellProps extends RowProps {
-  readonly line: StoreLine;
-  readonly column: Column;
+interface CellProps extends StageRowProps {
+  readonly line: StoreRowLayout;
+  readonly column: KeyAxisColumn;
   /** The cell's horizontal extent: its column, unless the store has other key bounds for the Region than the leader has. */
   readonly extent: Pick<Rect, 'x' | 'w'>;
   readonly region: RegionRow;
@@ -30,22 +30,22 @@ interface CellProps extends RowProps {
   readonly isFirst: boolean;
   /** The busiest Region's requests per second; 0 if the story is not about load. */
   readonly hottest: number;
-  readonly locks: readonly Lock[];
+  readonly locks: readonly BlockingLock[];
 }
 
 /** The cell for one replica in the cluster diagram. It shows the replica's role, or a mark for what the replica waits for. */
-export function Cell(props: CellProps) {
+export function ReplicaCell(props: CellProps) {
   const { line, region, peer, hottest, previewed, layout, frame, locks } = props;
   const { state, words, isLit } = roleOf(props);
   const { x, w } = props.extent;
-  const gutter = gutterOf(w);
+  const gutter = columnGapFor(w);
   const box = rect(x + gutter / 2, line.cellY, w - gutter, line.cellH);
   const ref = refTo.peer(peer.region, peer.store);
   const taken = props.txns?.taken.get(ref);
   const mark =
     state === 'down'
       ? null
-      : cellMarkOf(
+      : markForReplicaCell(
           taken === undefined ? frame : withoutLiveLocks(frame, region),
           peer,
           words,
@@ -60,7 +60,8 @@ export function Cell(props: CellProps) {
     state !== 'down' &&
     box.h >= 15 &&
     wordsOf(props, hasHeat ? withRole(props, words, free.w) : words, free.w);
-  const inner = mark === null ? plain : <CellMarkView mark={mark} w={free.w} h={box.h} unit={layout.unit} />;
+  const inner =
+    mark === null ? plain : <ReplicaCellMarkView mark={mark} w={free.w} h={box.h} unit={layout.unit} />;
   const content =
     taken === undefined ? (
       inner
@@ -82,7 +83,9 @@ export function Cell(props: CellProps) {
     >
       {hasHeat || hasCut ? (
         <>
-          {hasHeat && <i className="stage-heat" style={{ width: `${(loadOf(region) / hottest) * 100}%` }} />}
+          {hasHeat && (
+            <i className="stage-heat" style={{ width: `${(regionRequestRate(region) / hottest) * 100}%` }} />
+          )}
           {hasCut && <i className="stage-cut" />}
           {content}
         </>
@@ -214,7 +217,7 @@ function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps)
   if (region.leader !== peer.store || region.id !== peer.region)
     return otherRoleOf(region, peer, movedFrom === peer.store);
   if (movedFrom !== null) return role('leads', words.newLeader, true);
-  const doing = hottest > 0 ? say.story.rate(Math.round(loadOf(region))) : noteOf(peer);
+  const doing = hottest > 0 ? say.story.rate(Math.round(regionRequestRate(region))) : noteOf(peer);
   return role('leads', doing ?? words.leader, cut?.region === region.id);
 }
 

@@ -24,7 +24,7 @@ export function widthBesideChart(w: number): number {
 }
 
 /** The share of the height for a chart below the stage. */
-export function chartShareBelow({ hasBoard, hidesCluster }: StageParts): number {
+export function stackedChartHeightShare({ hasBoard, hidesCluster }: StageParts): number {
   if (hasBoard === true) return 0.3;
   return hidesCluster === true ? 0.5 : 0.25;
 }
@@ -52,7 +52,7 @@ export function leastTableHeight({ hasRange = false, hasTable = false }: StagePa
 }
 
 /** Adds the buttons and the table of a range below a stacked layout. A phone has no room to spare, so the stage grows and scrolls. */
-export function withRangeBelow<S>(layout: StageLayout<S>, width: number): StageLayout<S> {
+export function addRangeTableBelow<S>(layout: StageLayout<S>, width: number): StageLayout<S> {
   const rangeButtons = rect(0, layout.height + 2, width, RANGE_BUTTONS_PX);
   const belowChart = rect(0, rangeButtons.y + rangeButtons.h, width, RANGE_TABLE_PX - 6);
   return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };

@@ -4,7 +4,7 @@ import { rect, type Rect } from '../base/geometry.ts';
 import type { StageLayout } from './layout.ts';
 
 /** Returns a zone's round-trip time from the client, and the box of the tag that shows it; null for a near zone. */
-export function distanceTagOf(
+export function zoneRoundTripTagOf(
   scenario: ScenarioDoc,
   { header, isCompact }: StageLayout,
   { zone, box }: StageLayout['bands'][number],

@@ -1,5 +1,5 @@
 /** The label with a Region's number, ideally centred on `x`. */
-export interface HeadLabel {
+export interface RegionHeaderLabel {
   readonly x: number;
   readonly w: number;
   /** True if the current sentence names the label's Region. Such a label may shift by half its width rather than be left out. */
@@ -7,7 +7,7 @@ export interface HeadLabel {
 }
 
 /** How far each label moves sideways so that none overlap; null for one that is left out. Earlier labels have priority. */
-export function labelShiftsOf(labels: readonly HeadLabel[]): (number | null)[] {
+export function labelShiftsOf(labels: readonly RegionHeaderLabel[]): (number | null)[] {
   const placed: { x: number; w: number }[] = [];
   return labels.map(({ x, w, isNamed }) => {
     const isFree = (by: number) => placed.every((other) => Math.abs(x + by - other.x) >= (w + other.w) / 2);

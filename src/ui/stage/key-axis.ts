@@ -2,7 +2,7 @@ import type { RegionRow } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { parseRecordKey, recordKey } from '../../model/record-key.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import { clamp } from '../base/geometry.ts';
 import { lastIndexWhere } from '../../base/bisect.ts';
 
@@ -19,7 +19,7 @@ const OPEN_SHARE = 0.64;
 const OPEN_CELL = { share: 0.4, leastPx: 56, mostPx: 320 };
 
 /** A column of the cluster diagram: one Region, or a bin of neighbouring Regions. */
-export interface Column {
+export interface KeyAxisColumn {
   readonly regions: readonly RegionId[];
   readonly isBin: boolean;
   readonly startKey: string;
@@ -31,8 +31,8 @@ export interface Column {
 
 /** The cluster diagram's horizontal axis, which maps keys and Regions to x coordinates. */
 export interface KeyAxis {
-  readonly columns: readonly Column[];
-  columnOf(region: RegionId): Column | undefined;
+  readonly columns: readonly KeyAxisColumn[];
+  columnOf(region: RegionId): KeyAxisColumn | undefined;
   /** Returns the x coordinate of an encoded key; '' is the left end. */
   xOf(key: string): number;
   /** Returns the x coordinate of a user key. An account is placed in the middle of its share of the Region. */
@@ -107,14 +107,19 @@ export function keyAxisOf(
     xOfRow(userKey) {
       const x0 = xOf(encodeRawKey(userKey));
       const record = accountsEnd === 0 ? null : parseRecordKey(userKey);
-      if (record?.table !== ACCOUNTS.id) return x0;
+      if (record?.table !== ACCOUNTS_TABLE.id) return x0;
       return (x0 + xOf(encodeRawKey(recordKey(record.table, record.handle + 1)))) / 2;
     },
   };
 }
 
 /** Returns a column for each Region. If splits have left one too narrow, all widths are blended towards equal widths until it is visible. */
-function columnsOf(regions: readonly RegionRow[], shares: readonly number[], x: number, w: number): Column[] {
+function columnsOf(
+  regions: readonly RegionRow[],
+  shares: readonly number[],
+  x: number,
+  w: number,
+): KeyAxisColumn[] {
   const equal = 1 / regions.length;
   const narrowest = Math.min(...shares.map((share, i) => (shares[i + 1] ?? 1) - share));
   const wanted = Math.min(CUT_MIN / w, equal * 0.75);
@@ -130,7 +135,12 @@ function columnsOf(regions: readonly RegionRow[], shares: readonly number[], x: 
 }
 
 /** Widens one Region's column to show its Raft log, as far as the others stay wide enough to click. Null if that leaves the log no room. */
-function withOpened(columns: Column[], opened: RegionId, x: number, w: number): Column[] | null {
+function withOpened(
+  columns: KeyAxisColumn[],
+  opened: RegionId,
+  x: number,
+  w: number,
+): KeyAxisColumn[] | null {
   const own = columns.find(({ regions }) => regions[0] === opened);
   if (own === undefined) return null;
   const narrowest = Math.min(
@@ -150,17 +160,17 @@ function withOpened(columns: Column[], opened: RegionId, x: number, w: number): 
 }
 
 /** The part of a column that its cells take. */
-export function cellExtentOf({ x, w, cellW = w }: Column): { readonly x: number; readonly w: number } {
+export function cellExtentOf({ x, w, cellW = w }: KeyAxisColumn): { readonly x: number; readonly w: number } {
   return { x, w: cellW };
 }
 
-function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: RegionId): Column[] {
+function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: RegionId): KeyAxisColumn[] {
   const at = regions.findIndex(({ id }) => id === chosen);
   const [from, to] = at < 0 ? [0, 0] : [Math.max(0, at - 1), Math.min(regions.length, at + 2)];
   const lens = Math.min(LENS, w / 9);
   const each = (w - (to - from) * lens) / (regions.length - (to - from));
   const perBin = Math.ceil(BIN / each);
-  const columns: Column[] = [];
+  const columns: KeyAxisColumn[] = [];
   let left = x;
   for (let i = 0; i < regions.length;) {
     const isBin = i < from || i >= to;
@@ -193,7 +203,7 @@ function between(
   if (record === null) return betweenWords(k, a, b);
   const [first, last] = [parseRecordKey(a), parseRecordKey(b)];
   const from = first?.table === record.table ? first.handle : 0;
-  const end = record.table === ACCOUNTS.id ? accountsEnd : 0;
+  const end = record.table === ACCOUNTS_TABLE.id ? accountsEnd : 0;
   const to = last?.table === record.table ? last.handle : end;
   const distance = record.handle - from;
   const inTable = clamp(distance / (to <= from ? distance + 10 : to - from), 0, 1);

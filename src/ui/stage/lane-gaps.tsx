@@ -2,7 +2,7 @@ import type { SubscriptionGap } from '../../model/frame.ts';
 import type { Rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
-import type { Scene } from './scene.ts';
+import type { StageRenderState } from './scene.ts';
 import { rectStyle } from './stage-button.tsx';
 
 /**
@@ -22,7 +22,7 @@ interface Piece {
 export function spanSegmentsOf(
   gaps: readonly SubscriptionGap[],
   [left, right]: readonly [number, number],
-  axis: Scene['axis'],
+  axis: StageRenderState['axis'],
 ): Piece[] {
   const pieces: Piece[] = [];
   for (const gap of gaps) {
@@ -47,7 +47,7 @@ function isAlike({ state, error }: SubscriptionGap, other: SubscriptionGap | nul
 }
 
 /** Returns the alternative labels for a segment of a span, from the longest to the shortest. */
-export function gapLabels(gap: SubscriptionGap | null): readonly string[] {
+export function subscriptionGapLabels(gap: SubscriptionGap | null): readonly string[] {
   const words = say.causes.subscription;
   if (gap === null) return [words.live];
   if (gap.state === 'scanning') return words.scanning;
@@ -55,7 +55,7 @@ export function gapLabels(gap: SubscriptionGap | null): readonly string[] {
   return [`✕ ${why} · ${words.again}`, `✕ ${why}`, why, `✕ ${words.ended}`, '✕'];
 }
 
-interface GapsProps extends Pick<Scene, 'axis' | 'layout'> {
+interface GapsProps extends Pick<StageRenderState, 'axis' | 'layout'> {
   readonly gaps: readonly SubscriptionGap[];
   /** The rectangle of the whole span. */
   readonly box: Rect;
@@ -63,7 +63,7 @@ interface GapsProps extends Pick<Scene, 'axis' | 'layout'> {
 }
 
 /** An overlay on a span's bar that marks the keys without a subscription. Clicks pass through to the span. */
-export function LaneGaps({ gaps, box, hasWords, axis, layout }: GapsProps) {
+export function SubscriptionGapOverlay({ gaps, box, hasWords, axis, layout }: GapsProps) {
   const font = labelFont(12.5, layout.unit, 600);
   return spanSegmentsOf(gaps, [box.x, box.x + box.w], axis).map(({ from, to, gap }) => (
     <span
@@ -74,7 +74,7 @@ export function LaneGaps({ gaps, box, hasWords, axis, layout }: GapsProps) {
       data-parts={`subscription:${gap?.state ?? 'live'}`}
       style={rectStyle({ ...box, x: from, w: to - from })}
     >
-      {hasWords && gapLabels(gap).find((each) => textWidth(each, font) + 6 < to - from)}
+      {hasWords && subscriptionGapLabels(gap).find((each) => textWidth(each, font) + 6 < to - from)}
     </span>
   ));
 }

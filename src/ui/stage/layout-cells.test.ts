@@ -4,7 +4,7 @@ import type { Frame, PeerRow } from '../../model/frame.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { testFrame } from '../base/testing.ts';
 import { keyAxisOf } from './key-axis.ts';
-import { cellsOfLine } from './layout-cells.ts';
+import { replicaCellsOfRow } from './layout-cells.ts';
 
 const M = encodeRawKey('m');
 
@@ -14,7 +14,7 @@ function cellsIn(frame: Frame, peers: readonly Partial<PeerRow>[]): string[] {
   const changed = { ...frame, peers: peers.map((peer) => ({ ...template, store: 1, ...peer })) };
   const axis = keyAxisOf(frame.regions, { firstKeys: [M], splitKeys: [] }, { x: 0, w: 200 }, 1);
   const line = { stores: frame.stores.slice(0, 1), y: 0, h: 0, cellY: 0, cellH: 0 };
-  return cellsOfLine(line, changed, axis).map(
+  return replicaCellsOfRow(line, changed, axis).map(
     ({ peer, extent }) => `${peer.region}: ${extent.x}+${extent.w}`,
   );
 }

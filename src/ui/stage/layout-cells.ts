@@ -2,8 +2,8 @@ import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import type { Rect } from '../base/geometry.ts';
 import { peersByStore, regionsById } from '../base/lookup.ts';
 import { cellExtentOf } from './key-axis.ts';
-import type { Column, KeyAxis } from './key-axis.ts';
-import type { StoreLine } from './layout.ts';
+import type { KeyAxisColumn, KeyAxis } from './key-axis.ts';
+import type { StoreRowLayout } from './layout.ts';
 
 /** The least width of a cell in pixels, so that a range of a few keys is still visible. */
 const LEAST_PX = 6;
@@ -14,7 +14,7 @@ export interface PlacedCell {
    * The column in which the cell begins; `region` is that column's Region. A replica whose Region was merged away on other stores has no
    * column of its own.
    */
-  readonly column: Column;
+  readonly column: KeyAxisColumn;
   readonly region: RegionRow;
   readonly extent: Pick<Rect, 'x' | 'w'>;
 }
@@ -23,7 +23,7 @@ export interface PlacedCell {
  * Returns the cells of one row. Each replica covers the keys that its own store gives it: one that has not split yet spans both halves, and
  * two that have not merged yet share one column. A row of several stores has one cell for each Region, the leader's if it is among them.
  */
-export function cellsOfLine({ stores }: StoreLine, frame: Frame, axis: KeyAxis): PlacedCell[] {
+export function replicaCellsOfRow({ stores }: StoreRowLayout, frame: Frame, axis: KeyAxis): PlacedCell[] {
   const regions = regionsById(frame.regions);
   const columns = axis.columns.filter(({ isBin }) => !isBin);
 
@@ -41,7 +41,7 @@ export function cellsOfLine({ stores }: StoreLine, frame: Frame, axis: KeyAxis):
   return [...cells.values()].sort((a, b) => a.extent.x - b.extent.x);
 }
 
-function extentOf(own: PeerRow['own'], column: Column, axis: KeyAxis): PlacedCell['extent'] {
+function extentOf(own: PeerRow['own'], column: KeyAxisColumn, axis: KeyAxis): PlacedCell['extent'] {
   if (own === undefined) return cellExtentOf(column);
   const last = axis.columns.at(-1) ?? column;
   const x = axis.xOf(own.startKey);

@@ -2,7 +2,7 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import type { ZoneBand, StoreLine, StageLayout } from './layout.ts';
+import type { ZoneBand, StoreRowLayout, StageLayout } from './layout.ts';
 
 export interface StoreBoxes {
   readonly name: Rect;
@@ -12,7 +12,7 @@ export interface StoreBoxes {
 
 interface LabelBoxes {
   readonly zone: Rect;
-  readonly ofLine: (line: StoreLine<unknown>) => StoreBoxes;
+  readonly ofLine: (line: StoreRowLayout<unknown>) => StoreBoxes;
   /** The box of the hint that explains timestamps, below the first clock; null if it is not shown. */
   readonly hint: Rect | null;
 }
@@ -42,7 +42,7 @@ export function layoutLabels(
 function listed({ header, isCompact, unit }: StageLayout<unknown>, zone: Rect): LabelBoxes {
   const x = zone.x + zone.w;
   const nameW = isCompact ? header.x - x - 2 : Math.max(48, 56 * unit);
-  const ofLine = ({ y, h }: StoreLine<unknown>) => ({
+  const ofLine = ({ y, h }: StoreRowLayout<unknown>) => ({
     name: rect(x, y, nameW, h),
     clock: !isCompact && h >= 11 ? rect(x + nameW, y, header.x - x - nameW - 6, h) : null,
   });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { overlaps, rect } from '../base/geometry.ts';
 import { testFrame } from '../base/testing.ts';
-import { notesOf } from '../causes/notes.ts';
+import { statusNotesInFrame } from '../causes/notes.ts';
 import { keyAxisOf } from './key-axis.ts';
 import { layoutNotes } from './layout-notes.ts';
 import { layoutStage } from './layout.ts';
@@ -30,7 +30,7 @@ function laidOut(faults: readonly FaultStatement[], w = 1_376, h = 640, hasChang
     parts,
   );
   const axis = keyAxisOf(frame.regions, { firstKeys: [], splitKeys: [] }, layout.header, 1);
-  const notes = notesOf(frame);
+  const notes = statusNotesInFrame(frame);
   const cells = layout.bands.flatMap(({ lines }) =>
     lines.map(({ cellY, cellH }) => rect(layout.header.x, cellY, layout.header.w, cellH)),
   );

@@ -2,9 +2,9 @@ import type { ProcessId } from '../../model/ids.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import { noteTextWithEnds, type Note } from '../causes/notes.ts';
+import { noteTextWithLocation, type StatusNote } from '../causes/notes.ts';
 import type { KeyAxis } from './key-axis.ts';
-import type { StoreLine, StageLayout } from './layout.ts';
+import type { StoreRowLayout, StageLayout } from './layout.ts';
 
 /** The least height of the pill that shows a note about a fault or timer. With less room only the note's icon is shown. */
 const PILL_LEAST_PX = 14;
@@ -12,7 +12,7 @@ const ICON_PX = 13;
 const STEP_PX = 12;
 
 export interface PlacedNote {
-  readonly note: Note;
+  readonly note: StatusNote;
   readonly box: Rect;
   /** The note's text; '' if there is room only for the icon. */
   readonly words: string;
@@ -20,10 +20,10 @@ export interface PlacedNote {
    * The line of a network link between two rows of stores, from the top down. It passes behind the rows between them, so it has a piece in
    * each strip.
    */
-  readonly link: NoteLink | null;
+  readonly link: NetworkLinkLine | null;
 }
 
-export interface NoteLink {
+export interface NetworkLinkLine {
   readonly pieces: readonly Rect[];
   readonly way: 'up' | 'down' | 'both';
 }
@@ -32,7 +32,7 @@ export interface NoteLink {
  * A row in which the fault and timer notes of a process other than a store are placed, and the labels in it (`taken`) that notes must not
  * cover.
  */
-export interface NoteLane {
+export interface ProcessNoteRow {
   readonly process: ProcessId;
   readonly strip: Rect;
   readonly taken: readonly Rect[];
@@ -44,15 +44,15 @@ export interface NoteLane {
  * only for its icon.
  */
 export function layoutNotes(
-  notes: readonly Note[],
+  notes: readonly StatusNote[],
   layout: StageLayout,
   axis: KeyAxis,
   nameOf: (end: ProcessId) => string,
   taken: readonly Rect[] = [],
-  lanes: readonly NoteLane[] = [],
+  lanes: readonly ProcessNoteRow[] = [],
 ): PlacedNote[] {
   const room: Room = { layout, axis, taken: [...taken, ...lanes.flatMap((lane) => lane.taken)] };
-  const spanOf = ({ ends }: Note) => {
+  const spanOf = ({ ends }: StatusNote) => {
     const [a, b] = ends.map((end) => lineOf(layout, end)?.y);
     return a === undefined || b === undefined ? 0 : Math.abs(a - b);
   };
@@ -60,13 +60,13 @@ export function layoutNotes(
   return notes
     .toSorted((a, b) => spanOf(b) - spanOf(a))
     .flatMap((note) => {
-      const named = noteTextWithEnds(note, nameOf);
+      const named = noteTextWithLocation(note, nameOf);
       const [lane] = [note.holder, ...note.ends].flatMap((end) =>
         lanes.filter(({ process }) => process === end),
       );
       const here = inPlace(room, note, named) ?? inLane(room, note, named, lane);
       if (here !== null && here.words !== '') return [here];
-      const aside = put(room, note, named, spareStrip(layout), 0);
+      const aside = put(room, note, named, freeStripBelowZones(layout), 0);
       const icon = here ?? (aside === null ? iconOf(room, note, lane) : null);
       return [icon, aside].filter((each) => each !== null);
     });
@@ -81,7 +81,7 @@ interface Room {
 const pillHeight = ({ unit }: StageLayout): number => Math.max(17, 20 * unit);
 
 /** Places a note at its store or link. Null if none of the note's ends has a row, or not even its icon has room. */
-function inPlace(room: Room, note: Note, named: string): PlacedNote | null {
+function inPlace(room: Room, note: StatusNote, named: string): PlacedNote | null {
   const { layout, axis } = room;
   const { header } = layout;
   const lines = layout.bands.flatMap((band) => band.lines);
@@ -107,7 +107,12 @@ function inPlace(room: Room, note: Note, named: string): PlacedNote | null {
   return { ...placed, link };
 }
 
-function inLane(room: Room, note: Note, named: string, lane: NoteLane | undefined): PlacedNote | null {
+function inLane(
+  room: Room,
+  note: StatusNote,
+  named: string,
+  lane: ProcessNoteRow | undefined,
+): PlacedNote | null {
   if (lane === undefined) return null;
   const isOwn = note.ends.every((end) => end === lane.process);
   return put(room, note, isOwn ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
@@ -117,8 +122,8 @@ function inLane(room: Room, note: Note, named: string, lane: NoteLane | undefine
  * Places just the icon of a note whose text fits nowhere. An icon names no process, so it goes in its process's lane, over a span if
  * nothing is free.
  */
-function iconOf(room: Room, note: Note, lane: NoteLane | undefined): PlacedNote | null {
-  if (lane === undefined) return put(room, note, '', spareStrip(room.layout), 0);
+function iconOf(room: Room, note: StatusNote, lane: ProcessNoteRow | undefined): PlacedNote | null {
+  if (lane === undefined) return put(room, note, '', freeStripBelowZones(room.layout), 0);
   const { strip } = lane;
   const free = put(room, note, '', strip, strip.x);
   if (free !== null) return free;
@@ -129,7 +134,13 @@ function iconOf(room: Room, note: Note, lane: NoteLane | undefined): PlacedNote 
 }
 
 /** Places a note at the free position in a strip that is nearest to `x`, and reserves that space; null if there is no room. */
-function put({ layout, taken }: Room, note: Note, words: string, strip: Rect, x: number): PlacedNote | null {
+function put(
+  { layout, taken }: Room,
+  note: StatusNote,
+  words: string,
+  strip: Rect,
+  x: number,
+): PlacedNote | null {
   const h = words === '' ? ICON_PX : Math.min(pillHeight(layout), strip.h);
   const w = words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36;
   if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w || (layout.bands.length === 0 && strip.h < h))
@@ -145,7 +156,7 @@ function put({ layout, taken }: Room, note: Note, words: string, strip: Rect, x:
   return { note, box, words, link: null };
 }
 
-function lineOf({ bands }: StageLayout, end: ProcessId): StoreLine | undefined {
+function lineOf({ bands }: StageLayout, end: ProcessId): StoreRowLayout | undefined {
   return (
     bands.find(({ zone }) => end === `az:${zone.id}`)?.lines[0] ??
     bands.flatMap((band) => band.lines).find(({ stores }) => stores.some(({ process }) => process === end))
@@ -153,12 +164,12 @@ function lineOf({ bands }: StageLayout, end: ProcessId): StoreLine | undefined {
 }
 
 function linkOf(
-  lines: readonly StoreLine[],
-  from: StoreLine,
-  to: StoreLine,
+  lines: readonly StoreRowLayout[],
+  from: StoreRowLayout,
+  to: StoreRowLayout,
   x: number,
   isOneWay: boolean,
-): NoteLink {
+): NetworkLinkLine {
   const [a, b] = [lines.indexOf(from), lines.indexOf(to)];
   const passed = lines.slice(Math.min(a, b), Math.max(a, b) + 1);
   const pieces = passed.slice(1).map(({ cellY }, i) => {
@@ -171,8 +182,8 @@ function linkOf(
 
 function stripBelow(
   { header }: StageLayout,
-  line: StoreLine,
-  next: StoreLine | undefined,
+  line: StoreRowLayout,
+  next: StoreRowLayout | undefined,
   mostH: number,
 ): Rect {
   const top = line.cellY + line.cellH;
@@ -183,7 +194,7 @@ function stripBelow(
 const SWITCH_PX = 150;
 
 /** Returns the free strip below the zones or, if there is none, the bottom edge of the last zone. */
-export function spareStrip({
+export function freeStripBelowZones({
   bands,
   header,
   readCosts,

@@ -3,12 +3,12 @@ import type { Frame, ProcessRow, StoreRow, ZoneRow } from '../../model/frame.ts'
 import type { Rect, Size } from '../base/geometry.ts';
 import type { StagePart } from '../state/tools.ts';
 import {
-  chartShareBelow,
+  stackedChartHeightShare,
   hasTide,
   layoutChart,
   leastTableHeight,
   widthBesideChart,
-  withRangeBelow,
+  addRangeTableBelow,
 } from './chart-layout.ts';
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
@@ -78,7 +78,7 @@ interface Placed {
 }
 
 /** A row of the cluster diagram: one store, or all stores of a collapsed zone. */
-export interface StoreLine<S = StoreRow> {
+export interface StoreRowLayout<S = StoreRow> {
   readonly stores: readonly S[];
   readonly y: number;
   readonly h: number;
@@ -90,7 +90,7 @@ export interface StoreLine<S = StoreRow> {
 export interface ZoneBand<S = StoreRow> {
   readonly zone: ZoneRow;
   readonly box: Rect;
-  readonly lines: readonly StoreLine<S>[];
+  readonly lines: readonly StoreRowLayout<S>[];
   readonly isFolded: boolean;
   /** The height of the zone's row of read clients, below its stores; 0 if it has none. */
   readonly readersH: number;
@@ -170,7 +170,7 @@ export function layoutStage<S extends Placed>(
 ): StageLayout<S> {
   const layout = fitStage(cluster, size, isPhone, pageUnit, parts);
   return parts.hasRange === true && layout.hasChart && layout.isStacked
-    ? withRangeBelow(layout, size.w)
+    ? addRangeTableBelow(layout, size.w)
     : layout;
 }
 
@@ -294,7 +294,7 @@ function layoutParts<S extends Placed>(
     leastChartH === 0
       ? 0
       : clamp(
-          Math.round(h * chartShareBelow(parts)),
+          Math.round(h * stackedChartHeightShare(parts)),
           leastChartH - 10,
           h - leastHeight(unsized, groups, parts) - 10,
         );
@@ -548,7 +548,7 @@ export function pdMemberBoxes(
 }
 
 /** The space between two columns, which shrinks with them. */
-export function gutterOf(columnW: number): number {
+export function columnGapFor(columnW: number): number {
   if (columnW > 40) return 4;
   return columnW > 16 ? 3 : 1;
 }

@@ -3,14 +3,14 @@ import { useMemo } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { useCheckedOffers } from '../actions/check-offers.ts';
 import { takeOffer } from '../actions/take-offer.ts';
-import { allVerbsIn, clientVerbsIn, takeVerb } from '../actions/take-verb.ts';
-import { isZone, refTo, regionOf } from '../base/refs.ts';
+import { allButtonAndMenuVerbs, clientMenuVerbs, runVerbButtonAction } from '../actions/take-verb.ts';
+import { isZoneRef, refTo, regionOfRef } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
-import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
+import { isButtonDisabled, nameOfVerb } from '../narration/verbs.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { commonOffers } from '../offers/common-offers.ts';
-import { isReady } from '../offers/offer.ts';
+import { isOneClickAction } from '../offers/offer.ts';
 import { offersFor } from '../offers/offers.ts';
 import { applyClick } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -42,7 +42,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
   if (frame === null || judged === null) return null;
   const offers = commonOffers(frame, judged);
   const verbs = verbsAbout(target, store.getState());
-  const splitAt = judged.find((offer) => !isReady(offer) && offer.action.do === 'splitRegion');
+  const splitAt = judged.find((offer) => !isOneClickAction(offer) && offer.action.do === 'splitRegion');
   // Show a capture's zone here: a phone, and a story's picture, have no other room for it.
   const zone = frame.captures.find(({ process }) => refTo.process(process) === target)?.az;
   if (offers.length === 0 && splitAt === undefined && !hasDock) return null;
@@ -73,7 +73,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
               key={verb.id}
               type="button"
               title={verb.action === null ? undefined : verb.target}
-              onClick={closing(() => takeVerb(controller, verb.id))}
+              onClick={closing(() => runVerbButtonAction(controller, verb.id))}
             >
               {nameOfVerb(verb)}
             </button>
@@ -98,7 +98,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
               {say.sorter.name}
             </button>
           )}
-          {hasDock && !isZone(target) && (
+          {hasDock && !isZoneRef(target) && (
             <button type="button" data-quiet="" onClick={closing(() => showTool(controller, 'inspector'))}>
               {say.menu.inspect}
             </button>
@@ -115,9 +115,9 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
 
 /** Returns the action buttons (verbs) for a stage element: the client's own, or the main buttons that act on a Region. */
 function verbsAbout(target: EntityRef, state: UiState): readonly Verb[] {
-  if (target === CLIENT_REF) return clientVerbsIn(state).filter((verb) => !isDisabled(verb));
-  const region = regionOf(target);
-  return allVerbsIn(state).filter(
+  if (target === CLIENT_REF) return clientMenuVerbs(state).filter((verb) => !isButtonDisabled(verb));
+  const region = regionOfRef(target);
+  return allButtonAndMenuVerbs(state).filter(
     ({ action }) => action !== null && 'region' in action && action.region === region,
   );
 }

@@ -4,13 +4,13 @@ import { storeIdOf } from '../base/server-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { CaptureRows } from './capture-rows.tsx';
-import { rectStyle, StageButton, type RowProps } from './stage-button.tsx';
+import { rectStyle, StageButton, type StageRowProps } from './stage-button.tsx';
 
 /** The width kept free for the view switch at the end of the row. */
 const SWITCH_PX = 190;
 
 /** Draws the dead upstream servers in one row after a disaster, and below them the changefeed's target. */
-export function LostServers({ box, ...props }: RowProps & { box: Rect }) {
+export function LostUpstreamRow({ box, ...props }: StageRowProps & { box: Rect }) {
   const { frame, layout } = props;
   const servers = frame.processes.filter(
     ({ kind, cluster }) => cluster === 'upstream' && ['pd', 'store', 'capture'].includes(kind),

@@ -1,12 +1,12 @@
 import { rect } from '../base/geometry.ts';
 import { drawingAreaOf } from '../base/drawing-area.ts';
 import { layoutSpans } from '../subjects/layout-spans.ts';
-import { spansOf } from './capture-rows.tsx';
+import { drawnSpansOfCapture } from './capture-rows.tsx';
 import { spanSegmentsOf } from './lane-gaps.tsx';
-import type { NoteLane } from './layout-notes.ts';
+import type { ProcessNoteRow } from './layout-notes.ts';
 import { spanExtentOf } from './scene.ts';
-import type { RowProps } from './stage-button.tsx';
-import { spansAt } from '../subjects/spans.ts';
+import type { StageRowProps } from './stage-button.tsx';
+import { spansPictureAt } from '../subjects/spans.ts';
 
 /** The greatest width of a span's label, which is centred in the span. */
 const WORDS_PX = 170;
@@ -18,11 +18,11 @@ const MEND_PX = 90;
  * Returns the captures' rows in which notes about faults and timers may be placed: those below the resolved-ts view, or those of the
  * picture of spans.
  */
-export function noteLanesOf(props: RowProps): NoteLane[] {
+export function noteLanesOf(props: StageRowProps): ProcessNoteRow[] {
   const { layout, frame, shown, changefeed } = props;
   const { subject } = layout;
   if (subject === null || shown !== 'picture' || props.subject.is !== 'spans') return belowTide(props);
-  const { columns } = spansAt(frame, changefeed);
+  const { columns } = spansPictureAt(frame, changefeed);
   const { lane, cell } = layoutSpans(frame.captures.length, columns.length, drawingAreaOf(subject, true));
   return frame.captures.map((capture, row) => {
     const { process } = capture;
@@ -35,12 +35,12 @@ export function noteLanesOf(props: RowProps): NoteLane[] {
   });
 }
 
-function belowTide(props: RowProps): NoteLane[] {
+function belowTide(props: StageRowProps): ProcessNoteRow[] {
   const { layout, frame } = props;
   return frame.captures.flatMap((capture, i) => {
     const strip = layout.lanes[i];
     if (strip === undefined) return [];
-    const pieces = spansOf(props, capture).flatMap(({ span, gaps }) =>
+    const pieces = drawnSpansOfCapture(props, capture).flatMap(({ span, gaps }) =>
       spanSegmentsOf(gaps, spanExtentOf(span, props), props.axis),
     );
     const taken = pieces.map(({ from, to, gap }) => {

@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide-react';
 import { useMemo } from 'react';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import {
@@ -11,25 +11,28 @@ import {
   formatWrite,
 } from '../causes/log-entries.tsx';
 import { say } from '../strings/index.ts';
-import { logAt } from '../subjects/log.ts';
+import { raftLogPictureAt } from '../subjects/log.ts';
 import type { LogPicture, LogRow } from '../subjects/log.ts';
-import type { OpenLog as Opened } from '../subjects/open-log.ts';
+import type { ExpandedRaftLog as Opened } from '../subjects/open-log.ts';
 import type { PeerRow } from '../../model/frame.ts';
 import { cellExtentOf } from './key-axis.ts';
-import type { Column } from './key-axis.ts';
+import type { KeyAxisColumn } from './key-axis.ts';
 import { rectStyle } from './stage-button.tsx';
-import type { RowProps } from './stage-button.tsx';
+import type { StageRowProps } from './stage-button.tsx';
 
 /** A Region's Raft log, to the right of its cells. Above each entry is its index, and a mark if a client was told OK. */
-export function OpenLog({
+export function RegionRaftLog({
   openLog,
   column,
   layout,
   frame,
   state,
-}: RowProps & { openLog: Opened; column: Column }) {
+}: StageRowProps & { openLog: Opened; column: KeyAxisColumn }) {
   const { region, records } = openLog;
-  const log = useMemo(() => logAt(records, region, frame.at, null, frame.peers), [records, region, frame]);
+  const log = useMemo(
+    () => raftLogPictureAt(records, region, frame.at, null, frame.peers),
+    [records, region, frame],
+  );
   const cells = cellExtentOf(column);
   const [x, w] = [cells.x + cells.w + 2, column.w - cells.w - 4];
   const indexes = indexesThatFit(log, w, Math.min(110, Math.max(58, w / 4)));
@@ -39,7 +42,7 @@ export function OpenLog({
     <>
       {indexes.map((index, i) => {
         const told = log.told.findLast((each) => each.index === index);
-        const title = told && words.toldAt(formatWrite(told), formatMoment(told.at));
+        const title = told && words.toldAt(formatWrite(told), formatTimeToMs(told.at));
         return (
           <span
             key={index}
@@ -93,7 +96,11 @@ export function OpenLog({
 const BACKLOG_PX = 14;
 
 /** How many entries each of the `late` replicas has yet to apply, where there is room for that under its log. */
-export function backlogsOf(late: readonly PeerRow[], column: Column, { bands }: RowProps['layout']) {
+export function applyBacklogLabels(
+  late: readonly PeerRow[],
+  column: KeyAxisColumn,
+  { bands }: StageRowProps['layout'],
+) {
   const lines = bands.flatMap((band) => band.lines);
   return late.flatMap(({ store, commit, applied }) => {
     const line = lines.find(({ stores }) => stores.length === 1 && stores[0]?.id === store);

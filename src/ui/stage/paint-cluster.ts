@@ -3,9 +3,9 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import { hatch } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { hibernatingRegions, regionsById } from '../base/lookup.ts';
-import type { Highlights } from '../narration/highlights.ts';
+import type { ActionHighlights } from '../narration/highlights.ts';
 import { cellExtentOf } from './key-axis.ts';
-import type { StoreLine } from './layout.ts';
+import type { StoreRowLayout } from './layout.ts';
 import { paintArrowhead } from './paint-writes.ts';
 import { withOpacity, verticalLine } from '../base/pen.ts';
 import type { PaintContext } from './scene.ts';
@@ -14,7 +14,7 @@ import type { PaintContext } from './scene.ts';
  * Paints the bins into which Regions are grouped when they are too many for a cell each. A bin is darker the more of its Regions the row's
  * stores lead, and blue if most hibernate.
  */
-export function paintBins(context: PaintContext): void {
+export function paintRegionBins(context: PaintContext): void {
   const { ctx, colours, layout, axis, frame } = context;
   const bins = axis.columns.filter(({ isBin }) => isBin);
   if (bins.length === 0) return;
@@ -89,8 +89,8 @@ export function paintHighlights(context: PaintContext): void {
 
 function paintTransfer(
   context: PaintContext,
-  transfer: NonNullable<Highlights['transfer']>,
-  lines: readonly StoreLine[],
+  transfer: NonNullable<ActionHighlights['transfer']>,
+  lines: readonly StoreRowLayout[],
 ): void {
   const { axis, colours } = context;
   const column = axis.columnOf(transfer.region);

@@ -2,10 +2,10 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { Point } from '../base/geometry.ts';
 import { clamp } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { isReply, messageKindOf } from '../state/exchanges.ts';
-import type { Arrow } from '../state/exchanges.ts';
-import type { StoreLine } from './layout.ts';
-import { withOpacity, horizontalLine, stroke, tracePath, widthOf, drawText } from '../base/pen.ts';
+import { isReplyLabel, messageKindOf } from '../state/exchanges.ts';
+import type { MessageArrow } from '../state/exchanges.ts';
+import type { StoreRowLayout } from './layout.ts';
+import { withOpacity, horizontalLine, stroke, tracePath, penTextWidth, drawText } from '../base/pen.ts';
 import type { PaintContext } from './scene.ts';
 import { cellExtentOf } from './key-axis.ts';
 
@@ -16,7 +16,7 @@ const ARROWS_MAX = 60;
 const TAIL_POINTS = 10;
 
 export interface PaintedArrow {
-  readonly arrow: Arrow;
+  readonly arrow: MessageArrow;
   /** Returns the point at a fraction (0 to 1) of the arrow's route. `progress` is the fraction that its head has reached. */
   readonly at: (share: number) => Point;
   readonly progress: number;
@@ -25,9 +25,9 @@ export interface PaintedArrow {
 }
 
 /** Paints Raft messages between the cells of their Region, and returns them. */
-export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): PaintedArrow[] {
+export function paintMessages(context: PaintContext, arrows: readonly MessageArrow[]): PaintedArrow[] {
   const { layout, axis, chosen, frame } = context;
-  const lines = new Map<ProcessId, StoreLine>();
+  const lines = new Map<ProcessId, StoreRowLayout>();
   for (const line of layout.bands.flatMap((band) => band.lines))
     for (const { process } of line.stores) lines.set(process, line);
   const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
@@ -48,7 +48,7 @@ export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): 
     if (isRoutine(arrow) && (marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE)))
       continue;
     if (!isChosen && painted.length >= ARROWS_MAX) continue;
-    const route = routeOf(context, cellExtentOf(column), from, to, isReply(arrow.label));
+    const route = routeOf(context, cellExtentOf(column), from, to, isReplyLabel(arrow.label));
     const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
     // One arrow of each kind carries its name, and no column has two names.
@@ -63,15 +63,15 @@ export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): 
   return painted;
 }
 
-function isRoutine({ label, refused }: Arrow): boolean {
+function isRoutine({ label, refused }: MessageArrow): boolean {
   return messageKindOf(label) === 'heartbeat' && refused !== true;
 }
 
-function nameOf({ label, refused }: Arrow): string {
+function nameOf({ label, refused }: MessageArrow): string {
   return refused === true ? say.causes.refused : say.story.messageName(label);
 }
 
-function progressOf({ state }: PaintContext, { progress }: Arrow, least: number): number {
+function progressOf({ state }: PaintContext, { progress }: MessageArrow, least: number): number {
   return state.reducedMotion ? 0.92 : Math.min(1, least + (1 - least) * progress);
 }
 
@@ -82,8 +82,8 @@ function progressOf({ state }: PaintContext, { progress }: Arrow, least: number)
 function routeOf(
   { layout }: PaintContext,
   { x, w }: { x: number; w: number },
-  from: StoreLine,
-  to: StoreLine,
+  from: StoreRowLayout,
+  to: StoreRowLayout,
   reply: boolean,
 ) {
   const isDown = to.y > from.y;
@@ -106,7 +106,7 @@ function routeOf(
 
 function paintArrow(
   context: PaintContext,
-  arrow: Arrow,
+  arrow: MessageArrow,
   at: (share: number) => Point,
   progress: number,
   name: string,
@@ -148,7 +148,7 @@ function paintArrow(
   }
   if (name === '') return;
   const lettering = { colour, weight: 600, halo: colours.sea };
-  const fits = head.x + 2 * size + widthOf(context, name, lettering) < layout.header.x + layout.header.w;
+  const fits = head.x + 2 * size + penTextWidth(context, name, lettering) < layout.header.x + layout.header.w;
   drawText(context, name, head.x + (fits ? 2 : -2) * size, at(0.5).y, {
     ...lettering,
     align: fits ? 'left' : 'right',
@@ -168,7 +168,7 @@ function paintStop(context: PaintContext, { x, y }: Point, radius: number, isLos
 }
 
 /** Paints an arrowhead with its tip at the origin, pointing along the x axis. */
-function paintHead(context: PaintContext, { label }: Arrow, size: number, colour: string): void {
+function paintHead(context: PaintContext, { label }: MessageArrow, size: number, colour: string): void {
   const { ctx, colours } = context;
   const kind = messageKindOf(label);
   const wing = (y: number, x = -1.7): Point => ({ x: x * size, y: y * size });
@@ -183,7 +183,7 @@ function paintHead(context: PaintContext, { label }: Arrow, size: number, colour
       : [wing(0, 0), wing(-0.85), wing(0.85)],
   );
   ctx.closePath();
-  ctx.fillStyle = isReply(label) ? colours.panel : colour;
+  ctx.fillStyle = isReplyLabel(label) ? colours.panel : colour;
   ctx.fill();
   ctx.lineWidth = 1.5;
   ctx.strokeStyle = colour;

@@ -1,6 +1,6 @@
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
-import { frozenRegions, regionsById } from '../base/lookup.ts';
+import { regionsFrozenByMerge, regionsById } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { arrowDurationUs } from '../state/exchanges.ts';
 import { drawDot, withOpacity, tracePath, verticalLine, drawText } from '../base/pen.ts';
@@ -11,7 +11,7 @@ import type { PaintContext } from './scene.ts';
 const FALLING_MAX = 14;
 
 /** Paints writes leaving the client, and rows leaving the captures for their target. Both are drawn for longer than they really take. */
-export function paintTraffic(context: PaintContext): void {
+export function paintWriteTraffic(context: PaintContext): void {
   const { state, layout, axis, colours, frame, now, rate } = context;
   if (state.journal === null) return;
   const lifeUs = arrowDurationUs(Math.max(rate, 0.05), state.reducedMotion);
@@ -20,7 +20,7 @@ export function paintTraffic(context: PaintContext): void {
     key !== '' && at <= now && now - at < lifeUs;
   const { client, lanes, target } = layout;
   const thread = { colour: colours.water, width: 1.2 };
-  const frozen = frozenRegions(frame).flatMap((region) => axis.columnOf(region) ?? []);
+  const frozen = regionsFrozenByMerge(frame).flatMap((region) => axis.columnOf(region) ?? []);
   for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
     const x = xOfWrite(each, axis);
     // A write's dot is drawn for longer than the write takes, and would seem to enter a Region that has since frozen for a merge.

@@ -5,18 +5,18 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Pen } from '../base/pen.ts';
 import type { UiState } from '../state/store.ts';
-import { effectOn, isWorse } from '../narration/effect.ts';
+import { effectOnMetric, isWorse } from '../narration/effect.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';
-import type { Lock } from '../causes/cells.ts';
+import type { BlockingLock } from '../causes/cells.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { TxnDrawOptions, DrawnTxn } from '../subjects/transactions.ts';
-import type { Composition } from '../state/composition.ts';
+import type { StoryViewComposition } from '../state/composition.ts';
 import type { Rect } from '../base/geometry.ts';
 
 /** The cluster diagram's state as React computes it, a few times a second. The canvas adds the animated parts. */
-export interface Scene extends Composition {
+export interface StageRenderState extends StoryViewComposition {
   readonly layout: StageLayout;
   readonly axis: KeyAxis;
   readonly narrative: Narrative;
@@ -24,16 +24,16 @@ export interface Scene extends Composition {
   /** The lag of the shown changefeed. The chart prints this same value, so that it agrees with the target's bar during playback. */
   readonly lagUs?: number | null;
   /** Locks that hold a safe ts back, and are marked in their cells. */
-  readonly readLocks?: readonly Lock[] | undefined;
+  readonly readLocks?: readonly BlockingLock[] | undefined;
   /** The transactions to draw; absent in a run without transactions. */
-  readonly txns?: TxnScene | undefined;
+  readonly txns?: TxnRenderState | undefined;
   /** True if the latest commands are recent enough for their effects to be highlighted. */
   readonly isMarked: boolean;
   /** True if cells show their term, commit index and election timer, and the resolved-ts view (tide) shows locks and the newest writes. */
   readonly hasDetail: boolean;
 }
 
-export interface TxnScene extends Pick<TxnDrawOptions, 'lives' | 'followed' | 'names'> {
+export interface TxnRenderState extends Pick<TxnDrawOptions, 'lives' | 'followed' | 'names'> {
   readonly drawn: readonly DrawnTxn[];
   /** For each replica's cell, the x ranges that the transactions' locks cover. */
   readonly taken: ReadonlyMap<EntityRef, readonly (readonly [number, number])[]>;
@@ -44,7 +44,7 @@ export interface TxnScene extends Pick<TxnDrawOptions, 'lives' | 'followed' | 'n
 }
 
 /** Everything that a function needs to paint one frame of the cluster diagram or its chart. */
-export interface PaintContext extends Scene, Pen {
+export interface PaintContext extends StageRenderState, Pen {
   readonly state: UiState;
   readonly frame: Frame;
   readonly now: SimTime;
@@ -62,12 +62,18 @@ export function lagCurveOf(
 }
 
 /** Returns the worst lag of the shown changefeed in µs, while the commands that caused it are highlighted; else null. */
-export function worstLagOf({ state, narrative, isMarked, changefeed, now }: PaintContext): number | null {
+export function highlightedWorstLagUs({
+  state,
+  narrative,
+  isMarked,
+  changefeed,
+  now,
+}: PaintContext): number | null {
   const { experiment } = state;
   // After a seek back, the measured effects come from beyond the playhead, and must not be shown yet.
   const effect =
     isMarked && narrative.compares && experiment !== null && now >= (experiment.closedAt ?? Infinity)
-      ? effectOn(experiment, 'lag', changefeed)
+      ? effectOnMetric(experiment, 'lag', changefeed)
       : undefined;
   return isWorse(effect) ? effect.b * US_PER_MS : null;
 }
@@ -79,7 +85,7 @@ export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): numb
 /** Returns the x coordinates of both ends of a span, from its start and end keys in their display form. */
 export function spanExtentOf(
   { startWords, endWords }: { readonly startWords: string; readonly endWords: string },
-  { axis, layout }: Pick<Scene, 'axis' | 'layout'>,
+  { axis, layout }: Pick<StageRenderState, 'axis' | 'layout'>,
 ): readonly [number, number] {
   const { x, w } = layout.header;
   return [

@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { centre } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import type { Scene } from './scene.ts';
+import type { StageRenderState } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { Verb } from '../narration/verbs.ts';
@@ -14,7 +14,7 @@ import type { Verb } from '../narration/verbs.ts';
 const LikelyActions = lazyWithPrefetch(async () => (await import('./likely-actions.tsx')).LikelyActions);
 
 /** The props that every row of the stage receives. */
-export interface RowProps extends Scene {
+export interface StageRowProps extends StageRenderState {
   readonly state: UiState;
   readonly frame: Frame;
   readonly scenario: ScenarioDoc;

@@ -3,15 +3,15 @@ import { Fragment } from 'react';
 import type { ProcessId } from '../../model/ids.ts';
 import { TimerBar } from '../causes/cell-mark.tsx';
 import { LogLegend } from '../causes/log-entries.tsx';
-import { endpointName, notesOf } from '../causes/notes.ts';
+import { endpointName, statusNotesInFrame } from '../causes/notes.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { distanceTagOf } from './distance-tag.ts';
-import { layoutNotes, spareStrip } from './layout-notes.ts';
-import type { NoteLink, PlacedNote } from './layout-notes.ts';
+import { zoneRoundTripTagOf } from './distance-tag.ts';
+import { layoutNotes, freeStripBelowZones } from './layout-notes.ts';
+import type { NetworkLinkLine, PlacedNote } from './layout-notes.ts';
 import { noteLanesOf } from './note-lanes.ts';
-import { backlogsOf, OpenLog } from './open-log.tsx';
+import { applyBacklogLabels, RegionRaftLog } from './open-log.tsx';
 import { rectStyle } from './stage-button.tsx';
-import type { RowProps } from './stage-button.tsx';
+import type { StageRowProps } from './stage-button.tsx';
 import { zoneCutFault } from '../base/cut-zones.ts';
 import { usePage } from '../state/context.ts';
 import { editFault } from '../state/edit-fault.ts';
@@ -31,15 +31,15 @@ const KEY_WITH_STRIPES_PX = 330;
 const RECONNECT_PX = { w: 160, h: 22 };
 
 /** The cluster diagram's marks outside the replicas' cells: an open Raft log, faults, and the timers of processes that have no cell. */
-export function StageMarks(props: RowProps) {
+export function StageMarks(props: StageRowProps) {
   const { layout, axis, frame, state } = props;
   const withIds = useRealIds();
   const { openLog } = state;
   const column = axis.columnOf(openLog?.region ?? 0);
   const isOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
-  const spare = spareStrip(layout);
+  const spare = freeStripBelowZones(layout);
   const late = frame.peers.filter(({ region, isApplyLate }) => isApplyLate && region === openLog?.region);
-  const backlogs = isOpen ? backlogsOf(late, column, layout) : [];
+  const backlogs = isOpen ? applyBacklogLabels(late, column, layout) : [];
   const keyW = late.length > 0 ? KEY_WITH_STRIPES_PX : KEY_PX;
   const key =
     isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: keyW }] : [];
@@ -49,12 +49,12 @@ export function StageMarks(props: RowProps) {
       ? []
       : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
   );
-  const tags = layout.bands.flatMap((band) => distanceTagOf(props.scenario, layout, band)?.box ?? []);
+  const tags = layout.bands.flatMap((band) => zoneRoundTripTagOf(props.scenario, layout, band)?.box ?? []);
   const taken = [...key, ...buttons, ...tags, ...backlogs.map(({ box }) => box)];
-  const placed = layoutNotes(notesOf(frame), layout, axis, nameOf, taken, noteLanesOf(props));
+  const placed = layoutNotes(statusNotesInFrame(frame), layout, axis, nameOf, taken, noteLanesOf(props));
   return (
     <>
-      {isOpen && <OpenLog {...props} openLog={openLog} column={column} />}
+      {isOpen && <RegionRaftLog {...props} openLog={openLog} column={column} />}
       {key.map((box) => (
         <div key="key" className="flex" style={rectStyle(box)}>
           <LogLegend hasUnapplied={late.length > 0} />
@@ -102,7 +102,7 @@ function Pill({ note, box, words, sentence }: PlacedNote & { sentence: string })
   );
 }
 
-function LinkLine({ pieces, way }: NoteLink) {
+function LinkLine({ pieces, way }: NetworkLinkLine) {
   return pieces.map((piece, i) => (
     <span
       key={piece.y}

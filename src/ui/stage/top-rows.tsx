@@ -1,27 +1,27 @@
 import { decodeRawKey, describeBoundary, encodeRawKey } from '../../model/key.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { fit, labelFont, textWidth } from '../base/text-width.ts';
+import { fitTextToWidth, labelFont, textWidth } from '../base/text-width.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { shortTs } from '../strings/format.ts';
-import { refTo, regionOf } from '../base/refs.ts';
+import { refTo, regionOfRef } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
-import { frozenRegions, regionsById, upstreamRegions } from '../base/lookup.ts';
+import { regionsFrozenByMerge, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { waitingWritesIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { labelShiftsOf } from './head-labels.ts';
-import type { Column } from './key-axis.ts';
+import type { KeyAxisColumn } from './key-axis.ts';
 import { pdMemberBoxes } from './layout.ts';
 import type { StageLayout } from './layout.ts';
 import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
-import type { RowProps } from './stage-button.tsx';
+import type { StageRowProps } from './stage-button.tsx';
 import { cellExtentOf } from './key-axis.ts';
 import { usePage } from '../state/context.ts';
 import { shortKey } from '../base/short.ts';
 
 /** PD's members, the client with its writes, and the names of the Regions. */
-export function TopRows(props: RowProps) {
+export function TopRows(props: StageRowProps) {
   const { header } = props.layout;
   return (
     <>
@@ -37,7 +37,7 @@ export function TopRows(props: RowProps) {
   );
 }
 
-function AboveZones(props: RowProps) {
+function AboveZones(props: StageRowProps) {
   const { layout, frame } = props;
   const { client, isCompact } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
@@ -64,11 +64,11 @@ function AboveZones(props: RowProps) {
 }
 
 /** The label of the key axis; or, once a Region is selected, the button that opens and closes that Region's log. */
-function AxisName({ layout, frame, axis, state }: RowProps) {
+function AxisName({ layout, frame, axis, state }: StageRowProps) {
   const pinnedLog = frame.regions.some(({ id }) => id === state.pinnedLog) ? state.pinnedLog : null;
   const { store } = usePage();
   const words = say.story.stage;
-  const region = pinnedLog ?? regionOf(state.selection);
+  const region = pinnedLog ?? regionOfRef(state.selection);
   const column = axis.columnOf(region ?? 0);
   if (pinnedLog !== null || (column !== undefined && column.cellW === undefined))
     return (
@@ -85,11 +85,11 @@ function AxisName({ layout, frame, axis, state }: RowProps) {
 }
 
 /** Returns the headers of the Regions that have their own column. If their numbers would overlap, only the most important are shown. */
-function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario, state }: RowProps) {
+function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario, state }: StageRowProps) {
   const typed = state.commands.flatMap((command) =>
     command.do === 'splitRegion' ? (command.key ?? []) : [],
   );
-  const typedKeyOf = (column: Column | undefined) =>
+  const typedKeyOf = (column: KeyAxisColumn | undefined) =>
     typed.find((key) => encodeRawKey(key) === column?.startKey);
   const heads = axis.columns.flatMap((column, index) => {
     const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
@@ -118,7 +118,7 @@ function keyFont(unit: number) {
   return { ...labelFont(13.5, unit), mono: true };
 }
 
-function Head({ head, layout, axis, previewed, txns, hidden }: RowProps & { head: RegionHead }) {
+function Head({ head, layout, axis, previewed, txns, hidden }: StageRowProps & { head: RegionHead }) {
   const { column, index, region, id, isChosen, shift } = head;
   const { header, unit } = layout;
   const ref = refTo.region(region.id);
@@ -165,7 +165,7 @@ function Boundary({
   head,
   layout,
 }: {
-  before: Column | undefined;
+  before: KeyAxisColumn | undefined;
   head: RegionHead;
   layout: StageLayout;
 }) {
@@ -175,7 +175,7 @@ function Boundary({
   const columnW = Math.min(before.w, after.w);
   const start = decodeRawKey(after.startKey);
   if (typedKey === undefined && (isCompact || columnW <= 48 || start.length > 2)) return null;
-  const key = typedKey === undefined ? start : fit(typedKey, keyFont(unit), columnW - head.w);
+  const key = typedKey === undefined ? start : fitTextToWidth(typedKey, keyFont(unit), columnW - head.w);
   if (key === '') return null;
   const w = Math.max(20, textWidth(key, keyFont(unit)));
   return (
@@ -193,7 +193,7 @@ function Boundary({
  * The pills above the Regions, which count the waiting writes. If there is room, a pill also shows the followed write with its timestamp,
  * or that a Region is frozen.
  */
-function Pills({ state, frame, layout, axis, narrative }: RowProps) {
+function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;
   const widthOf = (label: string) => textWidth(label, labelFont(13, unit, 600)) + 24;
@@ -232,7 +232,7 @@ function Pills({ state, frame, layout, axis, narrative }: RowProps) {
           named.ts === TS_ZERO ? '' : shortTs(named.ts),
         );
   const box = named === undefined ? null : boxAt(xOfWrite(named, axis), widthOf(text));
-  const closed = frozenRegions(frame)
+  const closed = regionsFrozenByMerge(frame)
     .flatMap((region) => axis.columnOf(region) ?? [])
     .filter(({ w }) => groups.length === 0 && box === null && w >= widthOf(words.takesNoWrites));
   return (
@@ -257,7 +257,7 @@ function Pills({ state, frame, layout, axis, narrative }: RowProps) {
   );
 }
 
-function PdRow({ layout, frame, lit }: RowProps) {
+function PdRow({ layout, frame, lit }: StageRowProps) {
   const { pd, isCompact } = layout;
   if (pd === null) return null;
   const words = say.story.stage;

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../../model/frame.ts';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { testFrame } from '../base/testing.ts';
 import { joinAnnouncements, announcementsBetween } from './announcements.ts';
 import type { Announcement } from './announcements.ts';
 
-const words = (before: Frame, after: Frame, marks: readonly MarkRow[] = [], known: readonly MarkRow[] = []) =>
-  announcementsBetween({ frame: before, marks: known }, { frame: after, marks }).map((one) => one.words);
+const words = (
+  before: Frame,
+  after: Frame,
+  marks: readonly TimeAxisMark[] = [],
+  known: readonly TimeAxisMark[] = [],
+) => announcementsBetween({ frame: before, marks: known }, { frame: after, marks }).map((one) => one.words);
 
 const START = testFrame();
 const LATER: Frame = { ...START, at: START.at + 1_000_000 };
@@ -54,10 +58,10 @@ describe('news', () => {
   });
 
   it('tells what was done, also while time stands still, and what was refused at once', () => {
-    const done: MarkRow = { at: START.at, kind: 'command', says: 'kill store-1', command: 0 };
+    const done: TimeAxisMark = { at: START.at, kind: 'command', says: 'kill store-1', command: 0 };
     expect(words(START, START, [done])).toEqual(['kill store-1.']);
     expect(words(START, START, [done], [done])).toEqual([]);
-    const refused: MarkRow = { ...done, kind: 'refused', says: 'store-1 is already down' };
+    const refused: TimeAxisMark = { ...done, kind: 'refused', says: 'store-1 is already down' };
     expect(announcementsBetween({ frame: START, marks: [] }, { frame: START, marks: [refused] })).toEqual([
       { weight: 'urgent', words: 'store-1 is already down.' },
     ]);

@@ -1,5 +1,5 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import { resultLabel } from './outcome-labels.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
 
@@ -13,7 +13,7 @@ export interface Announcement {
 /** The state of the page from which announcements are derived. */
 export interface AnnouncerInput {
   readonly frame: Frame;
-  readonly marks: readonly MarkRow[];
+  readonly marks: readonly TimeAxisMark[];
 }
 
 /** The most sentences announced at once. The rest are only counted: nobody listens to a list of twenty. */
@@ -70,7 +70,7 @@ function actions(before: AnnouncerInput, after: AnnouncerInput): Announcement[] 
 }
 
 /** Returns a key that identifies a mark. The time alone is not enough: an action taken while paused adds a mark at the same moment. */
-function nameOf({ at, kind, says }: MarkRow): string {
+function nameOf({ at, kind, says }: TimeAxisMark): string {
   return `${at} ${kind} ${JSON.stringify(says)}`;
 }
 

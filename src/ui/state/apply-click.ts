@@ -1,10 +1,10 @@
 import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
-import { isAddedTo, isNotIn } from '../../scenario/document/commands.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { userAddedPredicate, commandAbsentFrom } from '../../scenario/document/commands.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
-import { continueModeOf } from './continuation.ts';
+import { runExtensionModeOf } from './continuation.ts';
 import type { Controller } from './controller.ts';
 import { seekToMessageFlight } from './messages.ts';
 import { isFirstScreen } from './first-screen.ts';
@@ -23,10 +23,10 @@ export async function applyClick(
 ): Promise<Result<true, RefusalReason>> {
   const before = controller.store.getState();
   if ('message' in action) seekToMessageFlight(controller, action.message);
-  if (isInDetailMode(before)) return actInScript(controller, action, sendsTestWrite);
+  if (isInDetailMode(before)) return actKeepingScript(controller, action, sendsTestWrite);
   const acted = controller.act(action, {
-    keeps: isImported(before.scenario) ? 'script' : 'nothing',
-    continues: continueModeOf(before),
+    keeps: isImportedScenario(before.scenario) ? 'script' : 'nothing',
+    continues: runExtensionModeOf(before),
     sendsTestWrite,
   });
   const done = await controller.playAfter(acted);
@@ -43,26 +43,26 @@ export async function applyClickActions(
 ): Promise<void> {
   await Promise.all([
     applyClick(controller, action, sendsTestWrite),
-    ...also.map((each) => actInScript(controller, each)),
+    ...also.map((each) => actKeepingScript(controller, each)),
   ]);
 }
 
 /** Adds a user's action to the run's commands, keeps the scripted ones, and does not start playback. */
-export function actInScript(
+export function actKeepingScript(
   controller: Controller,
   action: Action,
   sendsTestWrite = false,
 ): Promise<Result<true, RefusalReason>> {
   return controller.act(action, {
     keeps: 'script',
-    continues: continueModeOf(controller.store.getState()),
+    continues: runExtensionModeOf(controller.store.getState()),
     sendsTestWrite,
   });
 }
 
 function tellIfScriptStopped(controller: Controller, before: UiState): void {
   const { commands, original } = controller.store.getState();
-  const dropped = before.commands.filter(isNotIn(commands));
-  if (dropped.every(isAddedTo(original)) || isFirstScreen(before)) return;
+  const dropped = before.commands.filter(commandAbsentFrom(commands));
+  if (dropped.every(userAddedPredicate(original)) || isFirstScreen(before)) return;
   controller.toast('info', say.story.scriptStopped);
 }

@@ -6,10 +6,10 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import {
   moveCaptionsBeforeClicks,
-  anchorsAt,
-  captionsOf,
+  captionAnchorsAtPlayhead,
+  editableCaptionsOf,
   withScenarioTexts,
-  withCaption,
+  insertCaption,
   withReboundCaption,
 } from './authoring.ts';
 import { INITIAL_UI_STATE } from './store.ts';
@@ -48,7 +48,7 @@ const at = (selection: string | null, cursor: number) => ({
 
 describe('binding a caption to an event', () => {
   it('counts which one it was of those that concern the selection', async () => {
-    expect(await anchorsAt(engine(), at('region:2', 3_500))).toEqual(
+    expect(await captionAnchorsAtPlayhead(engine(), at('region:2', 3_500))).toEqual(
       ok([
         {
           on: { kind: 'region.split-proposed', nth: 2, region: 2 },
@@ -57,15 +57,15 @@ describe('binding a caption to an event', () => {
         },
       ]),
     );
-    expect(await anchorsAt(engine(), at('region:3', 9_000))).toMatchObject(
+    expect(await captionAnchorsAtPlayhead(engine(), at('region:3', 9_000))).toMatchObject(
       ok([{ on: { nth: 2, region: 3 } }]),
     );
   });
 
   it('is not offered without a selection, before anything happened, or when the beginning was forgotten', async () => {
-    expect(await anchorsAt(engine(), at(null, 9_000))).toEqual(fail('unselected'));
-    expect(await anchorsAt(engine(), at('region:2', 500))).toEqual(fail('eventless'));
-    expect(await anchorsAt(engine(7), at('region:2', 9_000))).toEqual(fail('forgotten'));
+    expect(await captionAnchorsAtPlayhead(engine(), at(null, 9_000))).toEqual(fail('unselected'));
+    expect(await captionAnchorsAtPlayhead(engine(), at('region:2', 500))).toEqual(fail('eventless'));
+    expect(await captionAnchorsAtPlayhead(engine(7), at('region:2', 9_000))).toEqual(fail('forgotten'));
   });
 });
 
@@ -76,9 +76,9 @@ describe('captions', () => {
 
   it('stand in the order of their moments, with ids of their own', () => {
     const marks = [{ at: 5_000, kind: 'caption', says: 'bound', beat: 'b', command: null } as const];
-    const told = withCaption([early, bound], { caption: 'between', on: { at: 3_000 } }, 3_000, marks);
+    const told = insertCaption([early, bound], { caption: 'between', on: { at: 3_000 } }, 3_000, marks);
     expect(told.map(({ caption }) => caption)).toEqual(['early', 'between', 'bound']);
-    const more = withCaption([early, late], { caption: 'last', on: { at: 9_500 } }, 9_500, marks);
+    const more = insertCaption([early, late], { caption: 'last', on: { at: 9_500 } }, 9_500, marks);
     expect(more.map(({ id }) => id)).toEqual(['a', 'caption-3', 'caption-4']);
   });
 
@@ -97,9 +97,9 @@ describe('captions', () => {
     if (story === null) throw new Error('no story');
     const scenario = { ...story, beats: [...story.beats, late] };
     const state = { scenario, original: scenario, commands: story.commands, marks: [] };
-    expect(captionsOf(state)).toEqual(scenario.beats);
+    expect(editableCaptionsOf(state)).toEqual(scenario.beats);
     const commands = [{ at: 9_000, do: 'kill', process: 'store-1' } as const];
-    expect(captionsOf({ ...state, commands })).toEqual([story.beats[0], late]);
+    expect(editableCaptionsOf({ ...state, commands })).toEqual([story.beats[0], late]);
     const after = { ...late, id: 'written-after-the-click' };
     expect(moveCaptionsBeforeClicks([late, after], { ...state, commands })).toEqual([
       { ...late, on: { at: 8_999 } },

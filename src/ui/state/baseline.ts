@@ -3,14 +3,14 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { baselineOf, designOf } from '../../scenario/library/design-of.ts';
 import type { DesignComparison } from '../subjects/sides.ts';
-import { highlightedUntil, seriesWindowOf } from './chart-window.ts';
+import { effectsHighlightedUntil, seriesWindowOf } from './chart-window.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunServices } from './run.ts';
 import type { UiState } from './store.ts';
-import { effectiveStaging } from './composition.ts';
+import { effectiveDisplayOptions } from './composition.ts';
 import { openLessonOf, type Lesson } from './lesson.ts';
-import { pointedPane } from './pointed-pane.ts';
+import { paneLessonPointsAt } from './pointed-pane.ts';
 
 const BUDGET_MS = 150;
 /**
@@ -42,8 +42,8 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 /** True if the page can show the baseline run. In a lesson, only the chart and the drawing of cross-zone traffic can. */
 function drawsBaseline(state: Pick<UiState, 'lesson'>, design: DesignId): boolean {
   const lesson = openLessonOf(state);
-  if (lesson === null || pointedPane(state) === 'chart') return true;
-  const { ribbons = 'both', showsLog = false, hides = [] } = effectiveStaging(state, lesson.run);
+  if (lesson === null || paneLessonPointsAt(state) === 'chart') return true;
+  const { ribbons = 'both', showsLog = false, hides = [] } = effectiveDisplayOptions(state, lesson.run);
   if (!hides.includes('chart')) return true;
   return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
 }
@@ -61,7 +61,8 @@ function wantedBy(state: UiState): Wanted | null {
   if (state.tradeOff !== null && design !== 'follower-replication') return null;
   if (!drawsBaseline(state, design)) return null;
   // The undo design's metrics, which are about a disaster, are measured from time 0 and not from a click.
-  const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < highlightedUntil(state);
+  const isSinceClick =
+    design !== 'undo' && episode?.isMine === true && cursor < effectsHighlightedUntil(state);
   const from = isSinceClick ? episode.from : 0;
   return { design, scenario, commands, shown, from, headsFor: pendingSeek?.to ?? null };
 }

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { pastShownUs, PLAYHEAD_SHARE, seriesWindowOf, defaultWindowUs, windowOf } from './chart-window.ts';
+import {
+  pastShownUs,
+  PLAYHEAD_SHARE,
+  seriesWindowOf,
+  defaultWindowUs,
+  chartWindowAt,
+} from './chart-window.ts';
 import { INITIAL_UI_STATE } from './store.ts';
 import type { UiState } from './store.ts';
 
@@ -10,16 +16,16 @@ const ZOOMED = { ...INITIAL_UI_STATE, zoom: { from: 4 * S, to: 5 * S } };
 
 test('a zoomed chart shows its range up to where the playhead usually stands, wherever in it the playhead is', () => {
   for (const now of [4 * S, 4.5 * S, 5 * S])
-    expect(windowOf(ZOOMED, now)).toEqual({ from: 4 * S, to: 4 * S + S / PLAYHEAD_SHARE });
+    expect(chartWindowAt(ZOOMED, now)).toEqual({ from: 4 * S, to: 4 * S + S / PLAYHEAD_SHARE });
 });
 
 test('outside its range it follows the playhead, at the same scale', () => {
-  expect([3 * S, 7 * S].map((now) => windowOf(ZOOMED, now).from)).toEqual([2 * S, 6 * S]);
+  expect([3 * S, 7 * S].map((now) => chartWindowAt(ZOOMED, now).from)).toEqual([2 * S, 6 * S]);
 });
 
 test('a zoom wins over the whole run', () => {
-  expect(windowOf({ ...INITIAL_UI_STATE, showsWholeRun: true }, 50 * S).from).toBe(0);
-  expect(windowOf({ ...ZOOMED, showsWholeRun: true }, 5 * S).from).toBe(4 * S);
+  expect(chartWindowAt({ ...INITIAL_UI_STATE, showsWholeRun: true }, 50 * S).from).toBe(0);
+  expect(chartWindowAt({ ...ZOOMED, showsWholeRun: true }, 5 * S).from).toBe(4 * S);
 });
 
 test('the chart usually shows what 12 s of play cover, from 1 s to 30 s, and a design up to four times that', () => {

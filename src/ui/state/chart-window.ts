@@ -38,7 +38,7 @@ function isWhole({ showsWholeRun, hasStoryEnded, frame }: Known, now: SimTime): 
  * Returns the time until which the effects of the latest commands are highlighted: a default chart window after their measurement has
  * closed.
  */
-export function highlightedUntil(known: Known): SimTime {
+export function effectsHighlightedUntil(known: Known): SimTime {
   return (known.experiment?.closedAt ?? Infinity) + defaultWindowUs(known);
 }
 
@@ -48,18 +48,18 @@ export function pastShownUs(known: Known, now: SimTime): number {
   const usual = defaultWindowUs(known);
   if (isWhole(known, now)) return Math.max(usual, now);
   if (known.episode === null) return usual;
-  const end = Math.min(now, highlightedUntil(known));
+  const end = Math.min(now, effectsHighlightedUntil(known));
   return clamp(end - known.episode.from + usual / 4 - (now - end), usual, 6 * usual);
 }
 
 /** Returns the start of the chart's window, which may be before time 0. A zoomed chart does not scroll while the playhead is in its range. */
-export function shownFrom(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): SimTime {
+export function chartWindowStart(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): SimTime {
   const { zoom } = known;
   return (zoom !== null && zoom.from <= now && now <= zoom.to ? zoom.to : now) - pastUs;
 }
 
-export function windowOf(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): TimeWindow {
-  const from = Math.max(0, shownFrom(known, now, pastUs));
+export function chartWindowAt(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): TimeWindow {
+  const from = Math.max(0, chartWindowStart(known, now, pastUs));
   return { from, to: from + pastUs / PLAYHEAD_SHARE };
 }
 

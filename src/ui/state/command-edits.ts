@@ -1,14 +1,14 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import { sortCommands, isNotIn, sameCommand } from '../../scenario/document/commands.ts';
+import { sortCommands, commandAbsentFrom, sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
 import type { Episode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
-import type { Branch, Commands } from './edit-history.ts';
+import type { AbandonedBranch, Commands } from './edit-history.ts';
 
 /** Undoes the last change to the run's commands. Every edit in this file is one step of undo. */
 
@@ -25,10 +25,10 @@ export function undoEpisode(
 ): Promise<Result<true, RefusalReason>> {
   return controller.rewrite('edit', ({ commands, versions }) => {
     const group = sortCommands([...clicked, ...clicked.flatMap((each) => testWriteOf(each, commands) ?? [])]);
-    const isOther = isNotIn(group);
+    const isOther = commandAbsentFrom(group);
     if (commands.every(isOther)) return fail(say.timeline.noCommand);
     const before = versions.undo.findLast((version) => version.every(isOther));
-    const isAdded = isNotIn(before ?? []);
+    const isAdded = commandAbsentFrom(before ?? []);
     const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0) || !isAdded(command));
     return ok(before !== undefined && isNewest ? before : commands.filter(isOther));
   });
@@ -41,7 +41,10 @@ export function redo(controller: Controller): Promise<Result<true, RefusalReason
 }
 
 /** Switches to a branch, a list of commands that was abandoned earlier. The present commands become a branch in its place. */
-export function openBranch(controller: Controller, branch: Branch): Promise<Result<true, RefusalReason>> {
+export function openBranch(
+  controller: Controller,
+  branch: AbandonedBranch,
+): Promise<Result<true, RefusalReason>> {
   return controller.rewrite('branch', ({ versions }) =>
     versions.branches.includes(branch) ? ok(branch.commands) : fail(say.timeline.noBranch),
   );

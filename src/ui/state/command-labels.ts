@@ -1,10 +1,10 @@
 import { findFault } from '../../faults/index.ts';
 import { actionStatement } from '../../model/actions/index.ts';
-import { formatMoment, type SimTime } from '../../model/time.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import { formatTimeToMs, type SimTime } from '../../model/time.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say, tell } from '../strings/index.ts';
-import type { Branch, Commands } from './edit-history.ts';
+import type { AbandonedBranch, Commands } from './edit-history.ts';
 import { firstBranchCommand } from './edit-history.ts';
 
 /** Describes a command in plain language: `transfer the leader of Region 2 to store 3`. */
@@ -45,14 +45,14 @@ export function hasCustomLabel(command: ScenarioCommand): boolean {
 
 /** Returns the label of a button that plays from one moment to another: the first command in that range, if there is one. */
 export function playButtonLabel(commands: Commands, from: SimTime, to: SimTime): string {
-  const next = commands.find((command) => command.at > from && command.at <= to && !isContinuation(command));
+  const next = commands.find((command) => command.at > from && command.at <= to && !isContinueRun(command));
   return next === undefined ? say.lesson.go : commandLabel(next, commands);
 }
 
 /** Describes what an abandoned list of commands (a branch) does that the present run does not. */
-export function describeBranch(branch: Branch, now: Commands): string {
+export function describeBranch(branch: AbandonedBranch, now: Commands): string {
   const own = firstBranchCommand(branch, now);
   return own === null
     ? say.timeline.branchWithout
-    : say.timeline.branchWith(commandLabel(own, branch.commands), formatMoment(own.at));
+    : say.timeline.branchWith(commandLabel(own, branch.commands), formatTimeToMs(own.at));
 }

@@ -76,4 +76,4 @@ function compared({ scenario, report: { checks, outcome } }: ComparedRunResult) 
   return { scenario, checks, outcome };
 }
 
-export const SIDES = ['a', 'b'] as const;
+export const COMPARED_RUN_KEYS = ['a', 'b'] as const;

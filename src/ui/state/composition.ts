@@ -1,24 +1,24 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { displayOptionsOf } from '../../scenario/library/staging.ts';
 import type { Pane, PaneOptions, StageView, StoryDisplayOptions } from '../../scenario/library/staging.ts';
-import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { shownChangefeed } from '../base/lookup.ts';
 import { isUpstreamLost } from '../base/playable.ts';
-import { hasTrait, hasOwnPicture, subjectFor } from '../subjects/for-story.ts';
+import { pictureHasTrait, hasOwnPicture, subjectFor } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
-import { pointedPane } from './pointed-pane.ts';
+import { paneLessonPointsAt } from './pointed-pane.ts';
 import type { UiState } from './store.ts';
-import { partOfView } from './tools.ts';
+import { stagePartOfEmbed } from './tools.ts';
 import { txnStripOf, type TxnStrip } from './txn-strip.ts';
 import { drawnStop } from './lesson.ts';
 
 /** What the story view shows now: its panes, its picture and its changefeed. */
-export interface Composition {
+export interface StoryViewComposition {
   readonly staging: StoryDisplayOptions;
   readonly subject: Subject;
   readonly changefeed: ChangefeedId | null;
@@ -43,7 +43,10 @@ export interface Composition {
 }
 
 /** Returns the story's display settings (its staging), overridden by the panes that the open lesson chooses. */
-export function effectiveStaging(state: Pick<UiState, 'lesson'>, scenario: ScenarioDoc): StoryDisplayOptions {
+export function effectiveDisplayOptions(
+  state: Pick<UiState, 'lesson'>,
+  scenario: ScenarioDoc,
+): StoryDisplayOptions {
   return { ...displayOptionsOf(scenario), ...panesOf(state) };
 }
 
@@ -64,19 +67,19 @@ export function composeStoryView(
   frame: Frame | null,
   state: UiState,
   isPhone = false,
-): Composition {
-  const staging = effectiveStaging(state, scenario);
+): StoryViewComposition {
+  const staging = effectiveDisplayOptions(state, scenario);
   const subject = subjectFor(scenario, staging);
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 ||
     (frame === null ? scenario : state).commands.some((command) => command.do === 'createChangefeed');
   const isSorter = state.stageView === 'sorter' && hasChangefeed;
-  const isWhole = partOfView(state.embed) === null;
+  const isWhole = stagePartOfEmbed(state.embed) === null;
   const txns = txnsOf(scenario, staging, state, isWhole && !isSorter);
   const own = isWhole
     ? ownOf(scenario, subject, txns.hasLedger || !drawsChosen(subject, frame, state))
     : null;
-  const usual = (state.stageView === 'own' && pointedPane(state) !== 'tide' ? own : null) ?? 'plain';
+  const usual = (state.stageView === 'own' && paneLessonPointsAt(state) !== 'tide' ? own : null) ?? 'plain';
   const shown = isSorter ? 'sorter' : usual;
   const hidden = new Set([
     ...hiddenByStaging(staging, state, shown),
@@ -99,9 +102,9 @@ export function composeStoryView(
   };
 }
 
-function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): Composition['own'] {
-  if (isImported(scenario) || scenario.cluster.streaming !== undefined) return 'board';
-  if (hasReaders(scenario)) return 'reads';
+function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): StoryViewComposition['own'] {
+  if (isImportedScenario(scenario) || scenario.cluster.streaming !== undefined) return 'board';
+  if (hasReadWorkloads(scenario)) return 'reads';
   return hasOwnPicture(subject) && !needsTide ? 'picture' : null;
 }
 
@@ -112,7 +115,7 @@ function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): Com
 function drawsChosen(subject: Subject, frame: Frame | null, { changefeed }: UiState): boolean {
   if (frame === null || !frame.changefeeds.some(({ id }) => id === changefeed)) return true;
   const hasTarget = frame.targets.some((target) => target.changefeed === changefeed);
-  return !hasTrait(subject, hasTarget ? 'downstream' : 'targets');
+  return !pictureHasTrait(subject, hasTarget ? 'downstream' : 'targets');
 }
 
 function hasSeenSorter({ view }: StoryDisplayOptions, { sorter }: UiState): boolean {
@@ -144,13 +147,17 @@ function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
 function hiddenByStaging(
   { hides = [] }: StoryDisplayOptions,
   state: UiState,
-  shown: Composition['shown'],
+  shown: StoryViewComposition['shown'],
 ): readonly Pane[] {
-  const pointed = pointedPane(state);
+  const pointed = paneLessonPointsAt(state);
   return pointed === 'chart' || shown === 'plain' ? hides.filter((pane) => pane !== pointed) : hides;
 }
 
-function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: Subject): readonly Pane[] {
+function hiddenByEmbed(
+  { embed }: UiState,
+  shown: StoryViewComposition['shown'],
+  { is }: Subject,
+): readonly Pane[] {
   if (embed === null || embed === 'story') return [];
   if (embed !== 'picture') return ['verbs'];
   const around: Pane[] = ['verbs', 'chart', 'switch'];
@@ -166,13 +173,13 @@ function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: 
 function hiddenOnPhone(state: UiState): readonly Pane[] {
   if (state.tool !== null) return ['chart', 'verbs'];
   if (state.tradeOff !== null) return ['chart'];
-  return pointedPane(state) === 'chart' ? ['cluster', 'regions', 'sink'] : [];
+  return paneLessonPointsAt(state) === 'chart' ? ['cluster', 'regions', 'sink'] : [];
 }
 
 function txnsOf(scenario: ScenarioDoc, staging: StoryDisplayOptions, state: UiState, hasRoom: boolean) {
   const txnStrip = hasRoom && state.opening === null ? txnStripOf(state) : null;
   const hasLocks = txnStrip !== null || staging.showsLocks === true;
-  const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReaders(scenario);
+  const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReadWorkloads(scenario);
   return {
     txnStrip,
     hasLocks,

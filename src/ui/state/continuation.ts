@@ -1,17 +1,17 @@
-import type { ClickMode } from '../../model/click.ts';
+import type { UserActionOptions } from '../../model/click.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isAddedCaption, captionTimeOf } from '../../scenario/document/captions.ts';
-import { headlessEndOf, isContinuation } from '../../scenario/document/continuation.ts';
+import { headlessEndTime, isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import type { UiState } from './store.ts';
 
 /**
  * Returns when a click extends the run's end time. In the scenario builder, which sets the length itself, and in an imported cluster, whose
  * result comes at its end, a click does so only if the run has ended.
  */
-export function continueModeOf({ screen, scenario }: UiState): ClickMode['continues'] {
-  return screen.kind === 'builder' || isImported(scenario) ? 'if-ended' : 'always';
+export function runExtensionModeOf({ screen, scenario }: UiState): UserActionOptions['continues'] {
+  return screen.kind === 'builder' || isImportedScenario(scenario) ? 'if-ended' : 'always';
 }
 
 /**
@@ -22,8 +22,7 @@ export function hasAuthoredCommandsAhead({ scenario, commands, lesson, marks, cu
   const captions = scenario?.beats.filter(isAddedCaption) ?? [];
   if (lesson !== null || captions.length === 0) return false;
   return (
-    commands.some(isContinuation) ||
-    captions.some((beat) => (captionTimeOf(beat, marks) ?? Infinity) > cursor)
+    commands.some(isContinueRun) || captions.some((beat) => (captionTimeOf(beat, marks) ?? Infinity) > cursor)
   );
 }
 
@@ -31,6 +30,6 @@ export function hasAuthoredCommandsAhead({ scenario, commands, lesson, marks, cu
  * Returns the scenario with an end time for running it without playback. If the user has continued the run, that time covers the clicks
  * after the story's end, and `moment`.
  */
-export function withBatchEnd(scenario: ScenarioDoc, moment: SimTime | null = null): ScenarioDoc {
-  return { ...scenario, untilUs: headlessEndOf(scenario, moment) };
+export function withHeadlessEndTime(scenario: ScenarioDoc, moment: SimTime | null = null): ScenarioDoc {
+  return { ...scenario, untilUs: headlessEndTime(scenario, moment) };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { applyClick } from './apply-click.ts';
-import { loadedTestPage, settle, UNTIL_US } from './testing.ts';
+import { loadedTestPage, flushPromises, TEST_RUN_END_US } from './testing.ts';
 
 describe('Controller', () => {
   it('a pause while a run is being built takes back the wish to play it', async () => {
@@ -18,7 +18,7 @@ describe('Controller', () => {
     engine.end = 5_000;
     await controller.seek(engine.end);
     expect(controller.atEnd()).toBe(true);
-    engine.end = UNTIL_US;
+    engine.end = TEST_RUN_END_US;
     const acting = applyClick(controller, { do: 'kill', process: 'capture-a' });
     if (pauses) controller.pause();
     await acting;
@@ -112,7 +112,7 @@ describe('Controller', () => {
     expect(store.getState().playing).toBe(false);
     expect(controller.atEnd()).toBe(true);
     controller.toggle();
-    await settle();
+    await flushPromises();
     expect(engine.calls).toContain('seek 0');
     expect(store.getState().playing).toBe(true);
   });
@@ -131,7 +131,7 @@ describe('Controller', () => {
     await controller.seek(-5);
     expect(store.getState().cursor).toBe(0);
     await controller.seek(9e12);
-    expect(store.getState().cursor).toBe(UNTIL_US);
+    expect(store.getState().cursor).toBe(TEST_RUN_END_US);
   });
 
   it('says a refusal in one line and changes nothing', async () => {
@@ -194,13 +194,13 @@ describe('a change of mind', () => {
     for (let i = 0; i < 8; i++) await host.frame(16);
     controller.toggle();
     controller.pause();
-    await settle();
+    await flushPromises();
     expect(engine.calls).toContain('seek 0');
     expect(store.getState().playing).toBe(false);
     await controller.seek(50_000);
     controller.toggle();
     controller.toggle();
-    await settle();
+    await flushPromises();
     expect(store.getState().playing).toBe(false);
   });
 
@@ -254,7 +254,7 @@ describe('running until something happens', () => {
     engine.end = 20_000;
     expect(await controller.runUntil({ on: 'violation' })).toMatchObject({ ok: false });
     expect(store.getState().waiting).toBeNull();
-    engine.end = UNTIL_US;
+    engine.end = TEST_RUN_END_US;
     for (const other of [
       () => controller.pause(),
       () => controller.toggle(),
@@ -270,8 +270,8 @@ describe('running until something happens', () => {
   it('hears what comes with the last moment of a run, though a portion of work ended in it', async () => {
     const { controller, engine } = await loadedTestPage();
     engine.end = Infinity;
-    engine.at = UNTIL_US;
-    engine.metAt = UNTIL_US + 10_000;
+    engine.at = TEST_RUN_END_US;
+    engine.metAt = TEST_RUN_END_US + 10_000;
     expect(await controller.runUntil({ on: 'violation' })).toEqual({ ok: true, value: 'it happened' });
   });
 

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { ClickMode } from '../../model/click.ts';
+import type { UserActionOptions } from '../../model/click.ts';
 import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { EntityRef } from '../../model/inspection.ts';
@@ -8,24 +8,24 @@ import type { WriteRow } from '../../model/journal.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TXN_TIMELINE_FILTER } from '../../model/txn-timeline-reader.ts';
-import { interactiveEndOf } from '../../scenario/document/continuation.ts';
+import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { nonDefaultChoices } from '../../scenario/link/choices.ts';
 import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
-import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
+import { UNKNOWN_LINK_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { EditReply, EngineCalls, LoadReply, RefusalReason } from '../../worker/protocol.ts';
-import { messageOf, processOf, refTo, regionOf, txnOf } from '../base/refs.ts';
+import { messageOfRef, processOfRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
 import { traceKindsToKeep } from '../subjects/for-story.ts';
-import { continueModeOf, hasAuthoredCommandsAhead } from './continuation.ts';
-import { withRun, withNewTexts } from './opening.ts';
+import { runExtensionModeOf, hasAuthoredCommandsAhead } from './continuation.ts';
+import { stateWithOpenedRun, stateForEditedTexts } from './opening.ts';
 import type { OpenRunRequest, RunViewpoint } from './opening.ts';
-import { fetchOriginal } from './original.ts';
-import { focusOf } from './frame-publisher.ts';
-import { isAtEnd, isMoving, PAUSED } from './playback.ts';
+import { fetchOriginalScenario } from './original.ts';
+import { logFocusAfterSelection } from './frame-publisher.ts';
+import { isPlayheadAtEnd, isPlaybackAdvancing, PAUSED } from './playback.ts';
 import { BASE_TRACE_FILTER } from './pane-queries.ts';
-import { RATE_MAX, stepRate } from './rates.ts';
+import { PLAYBACK_RATE_MAX, stepPlaybackRate } from './rates.ts';
 import { BUDGET_SEEK_CHUNK_MS, Run } from './run.ts';
 import type { RunServices } from './run.ts';
 import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
@@ -74,7 +74,7 @@ export class Controller {
   load(
     scenario: ScenarioDoc,
     viewpoint: RunViewpoint & { play?: boolean },
-    origin: LinkOrigin = NO_ORIGIN,
+    origin: LinkOrigin = UNKNOWN_LINK_ORIGIN,
   ): Promise<Result<LoadReply>> {
     this.stop();
     const loaded = this.replace(async () => ok({ ...viewpoint, scenario, origin }));
@@ -110,8 +110,8 @@ export class Controller {
   }
 
   private async open(turn: QueuedRequest, opening: OpenRunRequest): Promise<Result<LoadReply>> {
-    const { scenario, at, clicks, origin = NO_ORIGIN } = opening;
-    const to = Math.min(at ?? 0, interactiveEndOf(scenario));
+    const { scenario, at, clicks, origin = UNKNOWN_LINK_ORIGIN } = opening;
+    const to = Math.min(at ?? 0, interactiveEndTime(scenario));
     this.store.setState({ opening: { scenario, to } });
     const loaded = await this.engine.load(scenario, origin.print, traceKindsToKeep(scenario), at ?? 0);
     if (!loaded.ok) {
@@ -121,13 +121,13 @@ export class Controller {
     // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
     if (turn.overtakenBy === null) this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     this.run.close();
-    this.store.setState((state) => withRun(state, opening, loaded.value));
+    this.store.setState((state) => stateWithOpenedRun(state, opening, loaded.value));
     const run = new Run(this.parts, this.turns, this.run.nextSpare);
     this.run = run;
     run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
     await Promise.all([
       run.travel(turn, to),
-      fetchOriginal(scenario, clicks).then((original) => run.store.setState({ original })),
+      fetchOriginalScenario(scenario, clicks).then((original) => run.store.setState({ original })),
     ]);
     return loaded;
   }
@@ -177,13 +177,13 @@ export class Controller {
   }
 
   atEnd(): boolean {
-    return isAtEnd(this.store.getState());
+    return isPlayheadAtEnd(this.store.getState());
   }
 
   setRate(rate: number): void {
     const apply = () => {
       this.run.publisher.forgetRate();
-      this.store.setState({ rate: Math.min(RATE_MAX, Math.max(0.001, rate)), achievedRate: null });
+      this.store.setState({ rate: Math.min(PLAYBACK_RATE_MAX, Math.max(0.001, rate)), achievedRate: null });
     };
     apply();
     // Set the rate again after the queued requests: a run that is still being opened would overwrite it.
@@ -191,11 +191,11 @@ export class Controller {
   }
 
   faster(): void {
-    this.setRate(stepRate(this.store.getState().rate, 1));
+    this.setRate(stepPlaybackRate(this.store.getState().rate, 1));
   }
 
   slower(): void {
-    this.setRate(stepRate(this.store.getState().rate, -1));
+    this.setRate(stepPlaybackRate(this.store.getState().rate, -1));
   }
 
   /* ---- seeking ---------------------------------------------------------------------------------------- */
@@ -227,8 +227,8 @@ export class Controller {
 
   private async stepSelection(): Promise<void> {
     const { selection, frame } = this.store.getState();
-    const region = regionOf(selection);
-    const process = processOf(selection, frame);
+    const region = regionOfRef(selection);
+    const process = processOfRef(selection, frame);
     const found =
       region === null && process === null
         ? fail(say.timeline.selectFirst)
@@ -299,7 +299,7 @@ export class Controller {
    * Carries out an action at the playhead. A refused action shows a toast and changes nothing. `click` is given for an action of the
    * user's.
    */
-  async act(action: Action, click?: ClickMode): Promise<Result<true, RefusalReason>> {
+  async act(action: Action, click?: UserActionOptions): Promise<Result<true, RefusalReason>> {
     return orStopped(
       await this.turns.take(async () =>
         this.apply('edit', await this.engine.act(action, click && this.protecting(click))),
@@ -311,7 +311,10 @@ export class Controller {
   async actText(text: string): Promise<Result<true, RefusalReason>> {
     const request = async () => {
       const action = (await import('../../scenario/actions/parse-action.ts')).parseAction(text);
-      const click: ClickMode = { keeps: 'script', continues: continueModeOf(this.store.getState()) };
+      const click: UserActionOptions = {
+        keeps: 'script',
+        continues: runExtensionModeOf(this.store.getState()),
+      };
       return this.apply(
         'edit',
         action.ok ? await this.engine.act(action.value, this.protecting(click)) : action,
@@ -320,7 +323,7 @@ export class Controller {
     return orStopped(await this.turns.take(request));
   }
 
-  private protecting(click: ClickMode): ClickMode {
+  private protecting(click: UserActionOptions): UserActionOptions {
     return hasAuthoredCommandsAhead(this.store.getState()) ? { ...click, keeps: 'everything' } : click;
   }
 
@@ -346,9 +349,9 @@ export class Controller {
       const edited = await edit();
       if (!edited.ok) return edited;
       const { value: scenario } = edited;
-      const original = await fetchOriginal(scenario);
+      const original = await fetchOriginalScenario(scenario);
       await this.engine.retell(scenario, traceKindsToKeep(scenario));
-      this.store.setState((state) => withNewTexts(state, scenario, original));
+      this.store.setState((state) => stateForEditedTexts(state, scenario, original));
       await this.run.travel(turn, this.run.moment);
       return edited;
     });
@@ -384,10 +387,10 @@ export class Controller {
     if (this.store.getState().selection === ref) return;
     this.store.setState(({ frame, lastRegion, focus, isFocused, followedTxn }) => ({
       selection: ref,
-      followedTxn: txnOf(ref) ?? followedTxn,
-      focus: focusOf(ref, focus),
-      isFocused: isFocused || messageOf(ref) === null,
-      lastRegion: frame?.regions.find(({ id }) => id === regionOf(ref)) ?? lastRegion,
+      followedTxn: txnOfRef(ref) ?? followedTxn,
+      focus: logFocusAfterSelection(ref, focus),
+      isFocused: isFocused || messageOfRef(ref) === null,
+      lastRegion: frame?.regions.find(({ id }) => id === regionOfRef(ref)) ?? lastRegion,
       inspection: null,
       inspectionBefore: null,
       waterfall: null,
@@ -467,7 +470,7 @@ export class Controller {
         this.run.isBusy ||
         isComputingTradeOff(this.store.getState()) ||
         awaitsBrokenRuleRuns(this.store.getState());
-      if (!isBusy || (isMoving(this.store.getState()) && host.now() > patientUntil)) return;
+      if (!isBusy || (isPlaybackAdvancing(this.store.getState()) && host.now() > patientUntil)) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }

@@ -2,16 +2,16 @@ import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
 import { describeCause } from '../base/cause-text.ts';
-import { bytes, bytesPerS, count, shortTs, usd } from '../strings/format.ts';
+import { bytes, bytesPerS, formatCount, shortTs, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
-import { viewOf } from '../base/refs.ts';
+import { viewOfRef } from '../base/refs.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 import { txnHasId } from '../../model/txn-timeline.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** The description of an entity: its accessible name, and the lines of its hover card. */
-export interface Description {
+export interface EntityDescription {
   readonly name: string;
   readonly lines: readonly string[];
 }
@@ -41,7 +41,7 @@ export function peerName(frame: Frame, peer: PeerRow): string {
   return say.aria.peer(peer.region, peerRole(peer), peer.store, `${note}${ill}`);
 }
 
-function describePeer(frame: Frame, peer: PeerRow): Description {
+function describePeer(frame: Frame, peer: PeerRow): EntityDescription {
   const region = regionsById(frame.regions).get(peer.region);
   return {
     name: peerName(frame, peer),
@@ -59,7 +59,7 @@ function describePeer(frame: Frame, peer: PeerRow): Description {
 }
 
 /** Describes any entity that can be hovered or selected; null if the frame no longer has it. */
-export function describeEntity(frame: Frame, ref: EntityRef): Description | null {
+export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription | null {
   const colon = ref.indexOf(':');
   const kind = ref.slice(0, colon);
   const id = ref.slice(colon + 1);
@@ -76,7 +76,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): Description | null
         name: say.aria.region(region.id, region.leader, ''),
         lines: [
           `[${region.startWords}, ${region.endWords}) · epoch ${region.confVer}·${region.version}`,
-          say.tide.keysLine(count(region.keys), region.writeQps.toFixed(region.writeQps < 10 ? 1 : 0)),
+          say.tide.keysLine(formatCount(region.keys), region.writeQps.toFixed(region.writeQps < 10 ? 1 : 0)),
           ...(region.cause === undefined ? [] : [describeCause(region.cause.says, frame)]),
         ],
       };
@@ -121,7 +121,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): Description | null
     case 'changefeed':
       return { name: say.cards.changefeed(id), lines: [] };
     case 'view': {
-      const found = viewOf(ref, frame);
+      const found = viewOfRef(ref, frame);
       return found && { name: say.streams.view(found.view.name), lines: [found.view.sql] };
     }
     case 'txn': {
@@ -136,7 +136,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): Description | null
   }
 }
 
-function describeProcess(frame: Frame, id: string): Description | null {
+function describeProcess(frame: Frame, id: string): EntityDescription | null {
   const process = frame.processes.find((row) => row.id === id);
   const capture = frame.captures.find((row) => row.process === id || row.capture === id);
   if (capture !== undefined) {
@@ -158,7 +158,7 @@ function describeProcess(frame: Frame, id: string): Description | null {
   };
 }
 
-function describeLink(frame: Frame, id: string): Description {
+function describeLink(frame: Frame, id: string): EntityDescription {
   const [from = '', to = ''] = id.split('/');
   const nameOf = (zone: string) => zoneNameIn(frame, zone);
   const rows = frame.links.filter(
@@ -169,7 +169,7 @@ function describeLink(frame: Frame, id: string): Description {
     lines: [
       ...rows.map(
         (row) =>
-          `${nameOf(row.from)} → ${nameOf(row.to)}: ${linkFaultText(row) || say.map.linkCarries(bytesPerS(row.bytesPerS), count(row.messagesPerS))}`,
+          `${nameOf(row.from)} → ${nameOf(row.to)}: ${linkFaultText(row) || say.map.linkCarries(bytesPerS(row.bytesPerS), formatCount(row.messagesPerS))}`,
       ),
       say.map.linkBill(usd(rows.reduce((sum, row) => sum + row.usdPerMonth, 0))),
     ],

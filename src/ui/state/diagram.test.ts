@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SpaceTimeMessage } from '../../model/spacetime.ts';
 import { refTo } from '../base/refs.ts';
-import { fetchDiagram } from './diagram.ts';
+import { fetchSpaceTimeDiagram } from './diagram.ts';
 import { INITIAL_UI_STATE } from './store.ts';
 import type { UiState } from './store.ts';
 
@@ -17,7 +17,7 @@ async function drawn(state: Partial<UiState>, messages = [APPEND], cut = false) 
     const pending = messages.filter(({ dueAt }) => dueAt >= from);
     return { from, to, items: [], pending, notes: [], cut };
   };
-  const { from, to } = await fetchDiagram(
+  const { from, to } = await fetchSpaceTimeDiagram(
     { spaceTime },
     { ...INITIAL_UI_STATE, cursor: 3_000_000, playing: false, ...state },
   );

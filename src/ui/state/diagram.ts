@@ -2,12 +2,12 @@ import { clusterOf, type RegionId } from '../../model/ids.ts';
 import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import { messageOf, regionOf } from '../base/refs.ts';
+import { messageOfRef, regionOfRef } from '../base/refs.ts';
 import type { UiState } from './store.ts';
 import { activeFilterRef } from './tools.ts';
 
 /** The time spans that the diagram of all messages can show. The longest exceeds a heartbeat interval on production timers. */
-export const SPANS_US: readonly SimTime[] = [
+export const DIAGRAM_TIME_SPANS_US: readonly SimTime[] = [
   2_000, 5_000, 10_000, 20_000, 60_000, 150_000, 400_000, 1_000_000, 2_500_000,
 ];
 /** The diagram's least time span, when paused and when playing, unless the user chooses a span. */
@@ -16,12 +16,12 @@ const LEAST_US = { paused: 10_000, playing: 60_000 };
 const AHEAD = 0.1;
 
 /** Fetches the data for the diagram of all messages: for the range selected in the chart, or else for a range around the playhead. */
-export async function fetchDiagram(
+export async function fetchSpaceTimeDiagram(
   engine: Pick<EngineCalls, 'spaceTime'>,
   state: UiState,
 ): Promise<SpaceTime> {
   const { diagram, cursor, playing, range } = state;
-  const region = regionOf(activeFilterRef(state)) ?? 0;
+  const region = regionOfRef(activeFilterRef(state)) ?? 0;
   if (range !== null) return engine.spaceTime(range.from, range.to, region);
   const around = (spanUs: SimTime) => {
     const from = Math.max(0, Math.floor(cursor - spanUs * (1 - AHEAD)));
@@ -31,7 +31,7 @@ export async function fetchDiagram(
   // Fall back to the shortest span with any message: a cluster of one store has no Raft messages, and the longest span would leave no room
   // for a label.
   let firstWithAny: SpaceTime | null = null;
-  for (const spanUs of SPANS_US.filter((us) => us >= LEAST_US.paused)) {
+  for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= LEAST_US.paused)) {
     const piece = await around(spanUs);
     if (piece.cut || hasExchange(piece, region, state)) return piece;
     if (messagesOf(piece).some(({ dueAt }) => dueAt <= cursor)) firstWithAny ??= piece;
@@ -46,7 +46,7 @@ function messagesOf({ items, pending }: SpaceTime): SpaceTimeMessage[] {
 /** True if the time range has the message that the user went to, or a whole Raft message between upstream stores. */
 function hasExchange(piece: SpaceTime, region: RegionId, { cursor, selection }: UiState): boolean {
   return messagesOf(piece).some((message) => {
-    if (message.seq === messageOf(selection) || message.dueAt === cursor) return true;
+    if (message.seq === messageOfRef(selection) || message.dueAt === cursor) return true;
     const isRaft = message.family === 'raft' && clusterOf(message.from) === 'upstream';
     return (
       isRaft &&

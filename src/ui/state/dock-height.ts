@@ -1,10 +1,10 @@
-import { clamp, PHONE_PX } from '../base/geometry.ts';
+import { clamp, PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
 import { browserStorage } from '../storage/storage.ts';
 import type { UiStore } from './store.ts';
 
 /** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
-export const BAR_PX = 44;
+export const DOCK_TAB_BAR_PX = 44;
 const USUAL_PX = 268;
 const LEAST_PX = 170;
 /** The height that the tool panel (dock) never covers: the header, the narration and the playback controls. On a phone, also the zones. */
@@ -16,7 +16,7 @@ const KEY = 'raftide.dock';
  * it.
  */
 export function dockHeights(wished: number | null, { w, h }: Size) {
-  const isPhone = w <= PHONE_PX;
+  const isPhone = w <= PHONE_BREAKPOINT_PX;
   const max = Math.max(LEAST_PX, h - (isPhone ? KEPT_PX.phone : KEPT_PX.wide));
   const usual = isPhone ? 0.36 * h : Math.min(Math.max(USUAL_PX, 0.26 * h), 0.3 * h);
   return { px: Math.round(clamp(wished ?? usual, LEAST_PX, max)), min: LEAST_PX, max };

@@ -1,6 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
-import { firstDifference } from '../../scenario/document/commands.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import { firstDifferingTime } from '../../scenario/document/commands.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { groupByClick } from '../narration/episode.ts';
 
@@ -12,7 +12,7 @@ export const UNDO_MAX = 100;
 export const BRANCHES_MAX = 8;
 
 /** A continuation of the run that an edit abandoned. Its commands fully determine it. */
-export interface Branch {
+export interface AbandonedBranch {
   readonly commands: Commands;
   /** How far the branch had been computed when it was abandoned. */
   readonly newest: SimTime;
@@ -25,7 +25,7 @@ export interface EditHistory {
   /** The redo stack of command lists, with the next one to redo last. */
   readonly redo: readonly Commands[];
   /** The abandoned branches, oldest first. None has the commands of the present run. */
-  readonly branches: readonly Branch[];
+  readonly branches: readonly AbandonedBranch[];
 }
 
 export const EMPTY_EDIT_HISTORY: EditHistory = { undo: [], redo: [], branches: [] };
@@ -39,11 +39,11 @@ export type EditKind = 'edit' | 'undo' | 'redo' | 'branch';
 export function historyAfterEdit(
   versions: EditHistory,
   step: EditKind,
-  former: Branch,
+  former: AbandonedBranch,
   now: Commands,
 ): EditHistory {
   const { undo, redo } = versions;
-  const lost = firstDifference(former.commands, now) < former.newest;
+  const lost = firstDifferingTime(former.commands, now) < former.newest;
   const kept = (step === 'edit' || step === 'branch') && lost ? [former] : [];
   const branches = [
     ...versions.branches.filter((branch) => !isSame(branch.commands, former.commands)),
@@ -71,21 +71,21 @@ function addsToClick(former: Commands, now: Commands): boolean {
 }
 
 /** Returns the time at which a branch diverges from the present run. */
-export function divergenceTimeOf(branch: Branch, now: Commands): SimTime {
-  return Math.min(branch.newest, firstDifference(branch.commands, now));
+export function divergenceTimeOf(branch: AbandonedBranch, now: Commands): SimTime {
+  return Math.min(branch.newest, firstDifferingTime(branch.commands, now));
 }
 
 /** Returns a branch's first command, from the divergence on, that the present run lacks; null if the branch only lacks commands itself. */
-export function firstBranchCommand(branch: Branch, now: Commands): ScenarioCommand | null {
-  const fork = firstDifference(branch.commands, now);
+export function firstBranchCommand(branch: AbandonedBranch, now: Commands): ScenarioCommand | null {
+  const fork = firstDifferingTime(branch.commands, now);
   const known = new Set(now.map((command) => JSON.stringify(command)));
   return (
     branch.commands.find(
-      (command) => command.at >= fork && !isContinuation(command) && !known.has(JSON.stringify(command)),
+      (command) => command.at >= fork && !isContinueRun(command) && !known.has(JSON.stringify(command)),
     ) ?? null
   );
 }
 
 function isSame(a: Commands, b: Commands): boolean {
-  return firstDifference(a, b) === Infinity;
+  return firstDifferingTime(a, b) === Infinity;
 }

@@ -7,14 +7,14 @@ const VISIBLE_MS = 460;
 /** With reduced motion, a message arrow stands still for this many real milliseconds, so that it can be read. */
 const STANDING_MS = 1_100;
 /** How far back delivered messages are fetched to draw the arrows, in multiples of an arrow's display time. */
-export const HISTORY_ARROW_DURATIONS = 5;
+export const ARROW_LOOKBACK_FACTOR = 5;
 /** Requests sent within this time count as one broadcast: a leader sends to all its followers in one iteration of its loop. */
 const TOGETHER_US = 300;
 
 export type MessageKind = 'vote' | 'append' | 'heartbeat';
 
 /** A Raft message as it is drawn now: an arrow with its progress. */
-export interface Arrow extends RaftMessageRow {
+export interface MessageArrow extends RaftMessageRow {
   /** From 0 to 1 while the message is in flight. Above 1 it has arrived, and fades until 2. */
   readonly progress: number;
 }
@@ -29,7 +29,7 @@ export function messageKindOf(label: string): MessageKind {
   return /append|broadcast|snapshot/.test(label) ? 'append' : 'heartbeat';
 }
 
-export function isReply(label: string): boolean {
+export function isReplyLabel(label: string): boolean {
   return label.endsWith(' reply');
 }
 
@@ -53,8 +53,8 @@ export class MessageExchanges {
   private readonly shown = new Map<RegionId, Exchange>();
   private lastAt = -Infinity;
 
-  update(delivered: readonly RaftMessageRow[], now: SimTime, lifeUs: number): Arrow[] {
-    if (now < this.lastAt || now - this.lastAt > HISTORY_ARROW_DURATIONS * lifeUs) this.shown.clear();
+  update(delivered: readonly RaftMessageRow[], now: SimTime, lifeUs: number): MessageArrow[] {
+    if (now < this.lastAt || now - this.lastAt > ARROW_LOOKBACK_FACTOR * lifeUs) this.shown.clear();
     this.lastAt = now;
     const byRegion = new Map<RegionId, RaftMessageRow[]>();
     for (const row of delivered) {
@@ -78,7 +78,7 @@ function nextExchange(
   now: SimTime,
   lifeUs: number,
 ): Exchange | undefined {
-  const requests = rows.filter(({ label }) => !isReply(label));
+  const requests = rows.filter(({ label }) => !isReplyLabel(label));
   let current = known;
   for (;;) {
     const freeAt = current === undefined ? -Infinity : current.from + 2 * current.lifeUs;
@@ -110,7 +110,7 @@ function arrowsOf(
   { requests, from, lifeUs }: Exchange,
   rows: readonly RaftMessageRow[],
   now: SimTime,
-): Arrow[] {
+): MessageArrow[] {
   const progress = (now - from) / lifeUs;
   if (progress < 1) return requests.map((row) => ({ ...row, progress }));
   if (progress >= 2) return [];

@@ -5,7 +5,7 @@ import type { Controller } from './controller.ts';
 import { openLessonOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
-import { withTool } from './tools.ts';
+import { stateWithToolOpen } from './tools.ts';
 
 /** True if a waterfall chart can be opened. It needs the tool panel, which lessons and the screen that explains a broken rule lack. */
 export function canOpenWaterfall(state: UiState): boolean {
@@ -15,7 +15,7 @@ export function canOpenWaterfall(state: UiState): boolean {
 /** Selects a write or a lag, and opens its waterfall chart in the inspector. */
 export function openWaterfall(controller: Controller, ref: EntityRef): void {
   controller.pause();
-  controller.store.setState(withTool('inspector'));
+  controller.store.setState(stateWithToolOpen('inspector'));
   controller.select(ref);
 }
 

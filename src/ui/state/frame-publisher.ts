@@ -1,11 +1,11 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { AdvanceReply } from '../../worker/protocol.ts';
-import { messageOf, txnOf } from '../base/refs.ts';
-import type { Host } from './page-host.ts';
+import { messageOfRef, txnOfRef } from '../base/refs.ts';
+import type { PageHost } from './page-host.ts';
 import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
-import { rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
+import { playbackRateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { openLessonOf } from './lesson.ts';
 
 /** The interval between updates of React's text and numbers: quick enough to follow, slow enough to read. */
@@ -28,7 +28,7 @@ export class FramePublisher {
 
   constructor(
     private readonly store: RunStore,
-    private readonly host: Pick<Host, 'now'>,
+    private readonly host: Pick<PageHost, 'now'>,
   ) {}
 
   /**
@@ -85,7 +85,7 @@ export class FramePublisher {
  * user waits for each event.
  */
 function gapMsOf({ lesson, frame, shown, pace, cursor, rate }: UiState): number {
-  const isAwaited = frame !== shown && rateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
+  const isAwaited = frame !== shown && playbackRateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
   return isAwaited || openLessonOf({ lesson }) !== null ? FAST_UPDATE_MS : SHOWN_EVERY_MS;
 }
 
@@ -93,6 +93,9 @@ function gapMsOf({ lesson, frame, shown, pace, cursor, rate }: UiState): number 
  * Returns the entity on which the Log and Messages tools focus. Selecting a message, which is short-lived, or a transaction, which has no
  * location, keeps the previous focus.
  */
-export function focusOf(selection: EntityRef | null, before: EntityRef | null): EntityRef | null {
-  return messageOf(selection) === null && txnOf(selection) === null ? selection : before;
+export function logFocusAfterSelection(
+  selection: EntityRef | null,
+  before: EntityRef | null,
+): EntityRef | null {
+  return messageOfRef(selection) === null && txnOfRef(selection) === null ? selection : before;
 }

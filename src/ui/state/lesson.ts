@@ -1,11 +1,11 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Question } from '../../scenario/library/lessons/questions.ts';
 import type { LessonStop } from '../../scenario/library/lessons/step.ts';
 import type { PaneOptions } from '../../scenario/library/staging.ts';
-import { nonDefaultChoices, type PartialChoices } from '../../scenario/link/choices.ts';
+import { nonDefaultChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
 import type { SpeedRange } from '../narration/pace.ts';
 import { writtenCaptionTimes } from '../narration/reading.ts';
 import type { RunStore } from './run-store.ts';
@@ -48,7 +48,7 @@ export interface Lesson {
   /** The answer that the user chose for the lesson's question, until they leave the stop that reveals the right one. */
   readonly guess: string | null;
   /** The view choices that the lesson's author had made. */
-  readonly chosen?: PartialChoices;
+  readonly chosen?: PartialDisplayChoices;
   /** True if the lesson is a design's last step, whose last button opens the full page. */
   readonly endsPath?: boolean;
   /** The lesson that follows. Its run is precomputed while this lesson is paused at a stop. */
@@ -66,7 +66,7 @@ export interface TimedStop extends LessonStop {
 }
 
 /** Makes a lesson that is moving to its first stop. By default the stops are the run's captions. */
-export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' | 'panes'>> = {}): Lesson {
+export function createLesson(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' | 'panes'>> = {}): Lesson {
   const { stops = run.beats, panes = { hides: ['chart'] } } = given;
   return {
     run,
@@ -85,8 +85,8 @@ export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' |
 }
 
 /** Makes a lesson from a run's captions, with the view choices of its author. */
-export function authoredLesson(run: ScenarioDoc, chosen: PartialChoices): Lesson {
-  const lesson = lessonOf(run);
+export function createAuthoredLesson(run: ScenarioDoc, chosen: PartialDisplayChoices): Lesson {
+  const lesson = createLesson(run);
   const { stageView: view } = chosen;
   return { ...lesson, panes: { ...lesson.panes, ...(view && { view }) }, chosen: nonDefaultChoices(chosen) };
 }
@@ -140,7 +140,7 @@ export function openLessonOf({ lesson }: Pick<UiState, 'lesson'>): Lesson | null
 }
 
 /** True if the user has pressed a lesson's "Your turn" switch, and the run plays on inside the lesson. */
-export function isReadersTurn({ lesson }: Pick<UiState, 'lesson'>): boolean {
+export function isUserActingInLesson({ lesson }: Pick<UiState, 'lesson'>): boolean {
   return lesson !== null && lesson.press !== null;
 }
 
@@ -161,7 +161,7 @@ export function lessonClosedAt(lesson: Lesson, at: SimTime): Lesson {
 }
 
 /** Closes the lesson and shows the full story view. A lesson that was playing to its next stop pauses where it is. */
-export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): void {
+export function exitLessonToFullView(store: Pick<RunStore, 'getState' | 'setState'>): void {
   const { lesson, playing } = store.getState();
   if (lesson?.isOpen !== true) return;
   store.setState({
@@ -171,7 +171,7 @@ export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): 
 }
 
 export function isRunUnchanged(run: ScenarioDoc, { scenario, commands }: UiState): boolean {
-  return scenario === run && samePlain(commands, run.commands);
+  return scenario === run && isDeepEqual(commands, run.commands);
 }
 
 /** Closes the lesson if the user plays, seeks or acts by other means, since a lesson's sentence is true only at its stop. */
@@ -183,5 +183,6 @@ export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
   const hasActed = state.opening === null && state.commands !== before.commands;
   const hasMoved = lesson.move === null && (state.playing || state.cursor !== before.cursor);
   const isReplaced = lesson.move === null && state.opening !== null;
-  if (needsView || isReplaced || ((hasActed || hasMoved) && !isReadersTurn(state))) showEverything(store);
+  if (needsView || isReplaced || ((hasActed || hasMoved) && !isUserActingInLesson(state)))
+    exitLessonToFullView(store);
 }

@@ -3,11 +3,11 @@ import type { UiStore } from './store.ts';
 
 const KEY = 'raftide.letter-keys';
 
-export function storedLetterKeys(): boolean {
+export function storedLetterShortcutsOn(): boolean {
   return browserStorage.get(KEY) !== 'off';
 }
 
-export function switchLetterKeys(store: UiStore, hasLetterKeys: boolean): void {
+export function setLetterShortcuts(store: UiStore, hasLetterKeys: boolean): void {
   store.setState({ hasLetterKeys });
   browserStorage.set(KEY, hasLetterKeys ? 'on' : 'off');
 }

@@ -1,8 +1,8 @@
-import type { FlightFamily, Frame } from '../../model/frame.ts';
+import type { MessageFamily, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { flightOf, messageOf, refTo } from '../base/refs.ts';
+import { inFlightMessageOfRef, messageOfRef, refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import type { UiState } from './store.ts';
@@ -18,8 +18,8 @@ export interface ArrowHitArea {
 
 /** Returns the frame as if the message `ref` were still in flight, since the stage draws a message for longer than it flies. */
 export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Frame | null {
-  const drawn = arrows.find(({ message }) => message.seq === messageOf(ref))?.message;
-  if (frame === null || drawn === undefined || flightOf(ref, frame) !== null) return frame;
+  const drawn = arrows.find(({ message }) => message.seq === messageOfRef(ref))?.message;
+  if (frame === null || drawn === undefined || inFlightMessageOfRef(ref, frame) !== null) return frame;
   return {
     ...frame,
     flights: [
@@ -40,7 +40,7 @@ export function seekToMessageFlight(controller: Controller, seq: number | null):
     void controller.seek(Math.max(drawn.sentAt, commands.findLast(({ at }) => at < drawn.dueAt)?.at ?? 0));
 }
 
-export function openArrow(controller: Controller, { key, message }: ArrowHitArea): void {
+export function openMessageArrowPopover(controller: Controller, { key, message }: ArrowHitArea): void {
   controller.select(refTo.message(message.seq));
   controller.store.setState({ openArrow: key });
 }
@@ -50,7 +50,7 @@ export function openAdjacentArrow(controller: Controller, by: 1 | -1): boolean {
   const { arrows, openArrow: open } = controller.store.getState();
   const at = arrows.findIndex(({ key }) => key === open);
   const next = arrows.at(at < 0 ? Math.min(0, by) : (at + by) % arrows.length);
-  if (next !== undefined) openArrow(controller, next);
+  if (next !== undefined) openMessageArrowPopover(controller, next);
   return next !== undefined;
 }
 
@@ -59,7 +59,7 @@ export function adjacentMessage(
   frame: Frame,
   selection: EntityRef | null,
   by: 1 | -1,
-  familiesOff: readonly FlightFamily[] = [],
+  familiesOff: readonly MessageFamily[] = [],
 ): EntityRef | null {
   const rows = frame.flights
     .filter((row) => !familiesOff.includes(row.family))

@@ -1,5 +1,5 @@
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
-import { withBatchEnd } from './continuation.ts';
+import { withHeadlessEndTime } from './continuation.ts';
 import type { Page } from './page.ts';
 import { withBrokenRule, withHunt } from './screen.ts';
 import type { BuilderStart, HuntRequest } from './screen.ts';
@@ -15,7 +15,7 @@ export function openBuilder(store: UiStore, from: BuilderStart): void {
   });
 }
 
-export function openLayouts(store: UiStore, request: LayoutsRequest | null = null): void {
+export function openLayoutComparison(store: UiStore, request: LayoutsRequest | null = null): void {
   store.setState({
     screen: { kind: 'layouts', request },
     dialog: null,
@@ -25,8 +25,11 @@ export function openLayouts(store: UiStore, request: LayoutsRequest | null = nul
 }
 
 /** Opens the comparison of cluster layouts, with the open scenario beside the three-zone and three-city presets. */
-export async function tryEveryFailure({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<void> {
-  openLayouts(store, { of: [await engine.document(), 'three-zones', 'three-cities'], load: 'txn' });
+export async function compareLayoutsWithOpenRun({
+  store,
+  engine,
+}: Pick<Page, 'store' | 'engine'>): Promise<void> {
+  openLayoutComparison(store, { of: [await engine.document(), 'three-zones', 'three-cities'], load: 'txn' });
 }
 
 export function openHunt(store: UiStore, request: HuntRequest): void {
@@ -35,7 +38,7 @@ export function openHunt(store: UiStore, request: HuntRequest): void {
 
 /** Starts a search for violations in the open scenario, including all its commands so far. */
 export async function huntHere({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<void> {
-  openHunt(store, { scenario: withBatchEnd(await engine.document()) });
+  openHunt(store, { scenario: withHeadlessEndTime(await engine.document()) });
 }
 
 /** Shows what breaks without `rule`; null returns to the run. */

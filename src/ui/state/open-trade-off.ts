@@ -1,6 +1,6 @@
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { PAUSED } from './playback.ts';
-import type { TradeOff, TradeOffServices } from './trade-off.ts';
+import type { TradeOffState, TradeOffServices } from './trade-off.ts';
 
 /** Opens the trade-off plot for the current scenario. Resolves when the run of its first point is shown. */
 export async function openTradeOff(
@@ -8,7 +8,7 @@ export async function openTradeOff(
   { vary = '', point, at = null }: Partial<Viewpoint> = {},
 ): Promise<void> {
   const { store, controller, engine } = parts;
-  const asked: TradeOff = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
+  const asked: TradeOffState = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
   store.setState({ ...PAUSED, tradeOff: asked });
   const [{ TradeOffRunner }] = await Promise.all([import('./trade-off-runner.ts'), controller.settled()]);
   const scenario = await engine.document();

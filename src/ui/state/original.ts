@@ -9,16 +9,16 @@ import type { UiState } from './store.ts';
  * Returns the scenario as it was before the user's changes. The opening story is returned directly, so that it plays before the library is
  * fetched.
  */
-export async function fetchOriginal(
+export async function fetchOriginalScenario(
   scenario: ScenarioDoc,
   clicks?: readonly number[],
 ): Promise<OriginalScenario> {
   if (scenario === aStoreDies) return scenario;
-  return (await import('../../scenario/library/original.ts')).originalOf(scenario, clicks);
+  return (await import('../../scenario/library/original.ts')).originalScenarioOf(scenario, clicks);
 }
 
 /** Returns the indexes of the user's own commands, as part of a viewpoint. Empty until the original scenario is known. */
-export function clicksOf({
+export function userCommandIndexesOf({
   original,
   commands,
 }: Pick<UiState, 'original' | 'commands'>): Pick<Viewpoint, 'clicks'> {

@@ -1,7 +1,7 @@
-import { waitsOf } from '../../model/cause.ts';
+import { currentWaitsOf } from '../../model/cause.ts';
 import type { Wait } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { isDisasterDamage } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import { say, tell } from '../strings/index.ts';
@@ -9,7 +9,7 @@ import { say, tell } from '../strings/index.ts';
 /** Returns the run's result in a few words. At time 0 it says that the run has not begun, rather than that its guarantees hold. */
 export function resultLabel(outcome: Outcome): string {
   const { result, atMs, safety } = outcome;
-  const wait = badgeWait(outcome);
+  const wait = waitForStatusBadge(outcome);
   const words = say.outcome;
   if (atMs === 0) return words.notBegun;
   if (wait !== undefined) return words.waiting[wait.what[0]];
@@ -17,8 +17,8 @@ export function resultLabel(outcome: Outcome): string {
 }
 
 /** Returns the wait to show on the run's status badge while the result is still ok, since a short wait does not change the result. */
-export function badgeWait(outcome: Outcome): Wait | undefined {
-  return outcome.result === 'ok' ? waitsOf(outcome)[0] : undefined;
+export function waitForStatusBadge(outcome: Outcome): Wait | undefined {
+  return outcome.result === 'ok' ? currentWaitsOf(outcome)[0] : undefined;
 }
 
 /** Returns a caveat's title: its kind, and the action that caused it. */
@@ -27,5 +27,5 @@ export function caveatTitle({ kind, cause, says }: Caveat): string {
   const damage = isDisasterDamage(says) ? say.header.lostInDisaster : say.header.damage;
   return cause === null
     ? damage
-    : `${damage} · ${say.header.causedAt(formatMoment(cause.at))} · ${tell(cause.says)}`;
+    : `${damage} · ${say.header.causedAt(formatTimeToMs(cause.at))} · ${tell(cause.says)}`;
 }

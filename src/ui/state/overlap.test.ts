@@ -7,7 +7,7 @@ import { applyClick } from './apply-click.ts';
 import { redo, removeCommand, undo } from './command-edits.ts';
 import { rerun } from './rerun.ts';
 import { NO_RUN } from './run-state.ts';
-import { loadedTestPage, NO_SERIES, settle } from './testing.ts';
+import { loadedTestPage, NO_SERIES, flushPromises } from './testing.ts';
 
 const S = 1_000_000;
 const START = { at: null, selection: null };
@@ -98,7 +98,7 @@ it.each([
   async (_, interrupt) => {
     const page = await slowPage();
     const far = page.controller.seek(100 * S);
-    await settle();
+    await flushPromises();
     expect(page.store.getState().pendingSeek?.to).toBe(100 * S);
     page.engine.calls = [];
     await Promise.all([far, interrupt(page)]);
@@ -136,10 +136,10 @@ it('a late answer about a run that was left is dropped', async () => {
   controller.refresh();
   await controller.load(scenario, START);
   answers[0]?.();
-  await settle();
+  await flushPromises();
   expect(store.getState().series).toBe(NO_RUN.series);
   answers[1]?.();
-  await settle();
+  await flushPromises();
   expect(store.getState().series).toBe(NO_SERIES);
 });
 
@@ -153,7 +153,7 @@ it.each([
     host.cores = () => cores;
     engine.portion = S / 100;
     const opening = controller.load(must(libraryDoc('dr-undo'), 'a design'), { ...START, at: 10 * S });
-    await settle();
+    await flushPromises();
     expect(engine.at).toBeLessThan(S);
     expect(spares.filter(({ isClosed }) => !isClosed).map(({ at }) => at)).toEqual(moments);
     await Promise.all([opening, controller.load(scenario, START)]);

@@ -1,5 +1,5 @@
 /** The page's clock, animation frames and number of cores. Tests supply their own. */
-export interface Host {
+export interface PageHost {
   cores(): number;
   now(): number;
   /** True while a video is recorded: the clock then moves only in steps, and each step waits for the engine. */
@@ -19,7 +19,7 @@ export function stepPageClock(ms: number | null): void {
   offsetMs = now - performance.now();
 }
 
-export const PAGE_HOST: Host = {
+export const PAGE_HOST: PageHost = {
   cores: () => navigator.hardwareConcurrency,
   now: () => heldMs ?? performance.now() + offsetMs,
   isHeld: () => heldMs !== null,

@@ -1,6 +1,6 @@
 import { addedCommandIndexes } from '../../scenario/document/commands.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
-import type { Address } from '../../scenario/link/address.ts';
+import type { PageAddress } from '../../scenario/link/address.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Result } from '../../base/result.ts';
 import { fail } from '../../base/result.ts';
@@ -13,8 +13,8 @@ import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
 import { resolveTheme, storeThemeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
-import { isReadersTurn } from './lesson.ts';
-import { fetchOriginal } from './original.ts';
+import { isUserActingInLesson } from './lesson.ts';
+import { fetchOriginalScenario } from './original.ts';
 import type { UiStore } from './store.ts';
 import { lessonAddress, viewpointOf } from './viewpoint.ts';
 
@@ -39,12 +39,12 @@ export interface Page {
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
   /** The link to this run at this moment with this selection. */
   link(): Promise<Result<string>>;
-  linkTo(address: Address): Promise<Result<string>>;
+  linkTo(address: PageAddress): Promise<Result<string>>;
   /**
    * Copies a link to the clipboard: to this run, to an address, or a link that is still being made. Call this during the click, or WebKit
    * refuses.
    */
-  copyLink(wanted?: Address | Promise<Result<string>>): Promise<void>;
+  copyLink(wanted?: PageAddress | Promise<Result<string>>): Promise<void>;
   /** Opens the present address in the site's newest release. */
   openInNewest(): void;
 
@@ -69,7 +69,7 @@ export async function copiedLink({
 }: Pick<Page, 'controller' | 'engine' | 'store'>): Promise<Result<string>> {
   await controller.retelling;
   // While the user is acting inside a lesson, link to the run with their commands, although a reload returns to the lesson's stop.
-  const step = isReadersTurn(store.getState()) ? null : lessonAddress(store.getState());
+  const step = isUserActingInLesson(store.getState()) ? null : lessonAddress(store.getState());
   return step === null
     ? makeLink(engine, store)
     : (await import('../../scenario/link/address.ts')).writeAddress(step);
@@ -87,7 +87,7 @@ export async function makeLink(
   const scenario = runner?.scenario ?? (await engine.document());
   const clicks = addedCommandIndexes(
     scenario.commands,
-    store.getState().original ?? (await fetchOriginal(scenario)),
+    store.getState().original ?? (await fetchOriginalScenario(scenario)),
   );
   // The link gets no fingerprint if the engine has crashed, or while a trade-off plot is open, when the engine holds another run.
   const print = runner ? null : await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);

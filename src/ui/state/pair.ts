@@ -1,11 +1,11 @@
 import { openLessonOf, stopsOf } from './lesson.ts';
-import { brokenRuleOf, hidesRun } from './screen.ts';
+import { brokenRuleOf, screenHidesRun } from './screen.ts';
 import type { UiState } from './store.ts';
 
 /** True if the screen is to show what breaks without a rule, and the pair of runs for that is not computed yet. */
 export function awaitsBrokenRuleRuns(state: UiState): boolean {
   const { phase, screen, embed, pairedRule } = state;
-  if (phase !== 'ready' || hidesRun(screen) || (embed ?? 'story') !== 'story') return false;
+  if (phase !== 'ready' || screenHidesRun(screen) || (embed ?? 'story') !== 'story') return false;
   const lesson = openLessonOf(state);
   const stop = lesson?.move === null ? stopsOf(lesson)[lesson.index] : undefined;
   const rule = brokenRuleOf(screen) ?? stop?.pairOf ?? stop?.without;

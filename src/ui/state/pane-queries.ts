@@ -1,11 +1,11 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
-import { lagOf, processOf, regionOf, writeOf } from '../base/refs.ts';
+import { lagOfRef, processOfRef, regionOfRef, writeOfRef } from '../base/refs.ts';
 import { hasOwnPicture, subjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
-import { sorterKeyOf } from '../subjects/sorter-key.ts';
+import { keyOfSorterToShow } from '../subjects/sorter-key.ts';
 import { seriesWindowOf } from './chart-window.ts';
 import { describeEntity } from './describe.ts';
 import { fetchRangeTable } from './range.ts';
@@ -13,9 +13,9 @@ import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { activeFilterRef } from './tools.ts';
 import { regionsById } from '../base/lookup.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { regionsApplyingLate, regionsWaitingOnLog } from '../subjects/open-log.ts';
-import type { OpenLog } from '../subjects/open-log.ts';
+import type { ExpandedRaftLog } from '../subjects/open-log.ts';
 import { composeStoryView } from './composition.ts';
 import { FAST_UPDATE_MS } from './frame-publisher.ts';
 import { openLessonOf } from './lesson.ts';
@@ -135,7 +135,7 @@ export class PaneQueries {
     if (range === null) return;
     const rangeTable = await fetchRangeTable(this.engine, range);
     const state = this.store.getState();
-    if (state.range === range && !samePlain(rangeTable, state.rangeTable))
+    if (state.range === range && !isDeepEqual(rangeTable, state.rangeTable))
       this.store.setState({ rangeTable });
   }
 
@@ -145,14 +145,14 @@ export class PaneQueries {
     const { commands, frame, logFilter } = this.store.getState();
     const asked = [filter, logFilter.showsAll, commands];
     // The lines of a range that lies behind the playhead do not change, and finding them may take a replay.
-    if (filter.before < (frame?.at ?? 0) && samePlain(asked, this.logAsked)) return;
+    if (filter.before < (frame?.at ?? 0) && isDeepEqual(asked, this.logAsked)) return;
     this.logAsked = filter.before < (frame?.at ?? 0) ? asked : null;
     this.store.setState({ log: await this.engine.log(filter, !logFilter.showsAll) });
   }
 
   private async querySelection(selection: EntityRef): Promise<void> {
     const isWanted = () => !this.store.signal.aborted && this.store.getState().selection === selection;
-    const [write, lag] = [writeOf(selection), lagOf(selection)];
+    const [write, lag] = [writeOfRef(selection), lagOfRef(selection)];
     if (lag !== null) {
       const waterfall = (await this.engine.lagWaterfall(lag)) ?? 'missing';
       if (isWanted()) this.store.setState({ waterfall });
@@ -195,7 +195,10 @@ export class PaneQueries {
     if (composed?.shown !== 'sorter' || frame === null) return;
     const changefeed = composed.changefeed ?? '';
     this.store.setState({
-      sorter: await this.engine.sorter(changefeed, sorterKeyOf(frame, changefeed, selection, known?.key)),
+      sorter: await this.engine.sorter(
+        changefeed,
+        keyOfSorterToShow(frame, changefeed, selection, known?.key),
+      ),
     });
   }
 
@@ -219,8 +222,8 @@ export class PaneQueries {
 
   private async queryDiagram(): Promise<void> {
     if (!this.isOpen('messages') || !this.store.getState().isDiagramShown) return;
-    const { fetchDiagram } = await import('./diagram.ts');
-    this.store.setState({ spaceTime: await fetchDiagram(this.engine, this.store.getState()) });
+    const { fetchSpaceTimeDiagram } = await import('./diagram.ts');
+    this.store.setState({ spaceTime: await fetchSpaceTimeDiagram(this.engine, this.store.getState()) });
   }
 
   private async queryHeat(): Promise<void> {
@@ -248,8 +251,8 @@ export class PaneQueries {
       before: Math.min(frame?.at ?? 0, range?.to ?? Infinity),
       limit: playing ? LOG_LINES.playing : LOG_LINES.paused,
       kinds: await kindsOf(logFilter.family),
-      region: narrow === null ? null : regionOf(narrow),
-      process: narrow === null ? null : processOf(narrow, frame),
+      region: narrow === null ? null : regionOfRef(narrow),
+      process: narrow === null ? null : processOfRef(narrow, frame),
       text: logFilter.text,
     };
   }
@@ -259,9 +262,10 @@ export class PaneQueries {
  * Returns the Region whose Raft log to open: the user's choice, else the one that the story or lesson is about, else one whose log explains
  * a wait.
  */
-function logToOpen(state: UiState): Omit<OpenLog, 'records'> | null {
+function logToOpen(state: UiState): Omit<ExpandedRaftLog, 'records'> | null {
   const { scenario, frame, pinnedLog, openLog, cursor, playing, rate } = state;
-  if (scenario === null || frame === null || (isImported(scenario) && pinnedLog === null)) return null;
+  if (scenario === null || frame === null || (isImportedScenario(scenario) && pinnedLog === null))
+    return null;
   const subject = subjectFor(scenario);
   const { shown, hasLocks } = composeStoryView(scenario, frame, state);
   const hasRoom = ['plain', 'reads'].includes(shown) && !hasLocks;

@@ -1,15 +1,15 @@
 import { createStore } from 'zustand/vanilla';
 import { decodeText } from '../../base/text.ts';
-import { exampleText } from '../../dump/example.ts';
-import { emptyReading } from '../../dump/read/reading.ts';
-import type { Reading } from '../../dump/read/reading.ts';
-import { readText, TEXT_BYTES_MAX } from '../../dump/read/text.ts';
+import { examplePdCtlOutput } from '../../dump/example.ts';
+import { emptyParsedText } from '../../dump/read/reading.ts';
+import type { ParsedText } from '../../dump/read/reading.ts';
+import { parsePastedText, TEXT_BYTES_MAX } from '../../dump/read/text.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Page } from './page.ts';
 
 interface Pasted {
-  readonly readings: readonly Reading[];
+  readonly readings: readonly ParsedText[];
   /** The number of files that have yet to be read. */
   readonly waiting: number;
   readonly zoneLabel: string | null;
@@ -28,17 +28,17 @@ export const pastedClusterStore = createStore<Pasted>(() => ({
 }));
 
 /** The parsed example text. The first real text replaces it, or the two would be combined into one cluster. */
-let example: Reading | null = null;
+let example: ParsedText | null = null;
 
-export function addExample(name: string): void {
-  example = readText(name, exampleText());
+export function addExampleClusterDump(name: string): void {
+  example = parsePastedText(name, examplePdCtlOutput());
   pastedClusterStore.setState({ readings: [example] });
 }
 
 /** Reads the files and adds them in one update, so that the facts of a large cluster are computed once. */
-export async function addFiles(files: readonly File[]): Promise<void> {
+export async function addClusterDumpFiles(files: readonly File[]): Promise<void> {
   pastedClusterStore.setState(({ waiting }) => ({ waiting: waiting + files.length }));
-  const added: Reading[] = [];
+  const added: ParsedText[] = [];
   for (const file of files) added.push(await readingOf(file));
   pastedClusterStore.setState(({ readings, waiting }) => ({
     readings: [...readings.filter((each) => each !== example), ...added],
@@ -46,17 +46,17 @@ export async function addFiles(files: readonly File[]): Promise<void> {
   }));
 }
 
-async function readingOf(file: File): Promise<Reading> {
+async function readingOf(file: File): Promise<ParsedText> {
   const { name } = file;
   if (file.size > TEXT_BYTES_MAX)
-    return { ...emptyReading(name), problems: [['read.too-large', name, TEXT_BYTES_MAX / MIB]] };
+    return { ...emptyParsedText(name), problems: [['read.too-large', name, TEXT_BYTES_MAX / MIB]] };
   const buffer = await file.arrayBuffer().catch(() => null);
-  if (buffer === null) return { ...emptyReading(name), problems: [['read.unreadable', name]] };
-  return readText(name, decodeText(new Uint8Array(buffer)));
+  if (buffer === null) return { ...emptyParsedText(name), problems: [['read.unreadable', name]] };
+  return parsePastedText(name, decodeText(new Uint8Array(buffer)));
 }
 
 /** Handles dropped files: a single scenario document is run; anything else is read as a dump of a real cluster. */
-export async function openDropped(files: readonly File[], page: Page): Promise<void> {
+export async function openDroppedFiles(files: readonly File[], page: Page): Promise<void> {
   const [only] = files;
   if (only === undefined) return;
   if (files.length === 1 && (await isScenario(only))) {
@@ -64,7 +64,7 @@ export async function openDropped(files: readonly File[], page: Page): Promise<v
     if (!opened.ok) page.controller.toast('problem', opened.error);
   } else if (page.store.getState().embed === null) {
     page.store.setState({ dialog: 'inspect' });
-    await addFiles(files);
+    await addClusterDumpFiles(files);
   }
 }
 

@@ -22,11 +22,11 @@ const LONGEST_FRAME_MS = 100;
 
 export const PAUSED = { playing: false, achievedRate: null } as const satisfies Partial<UiState>;
 
-export function isAtEnd({ frame, cursor, untilUs, newest }: UiState): boolean {
+export function isPlayheadAtEnd({ frame, cursor, untilUs, newest }: UiState): boolean {
   return frame !== null && (cursor >= untilUs || (frame.run !== 'running' && cursor >= newest));
 }
 
-export function isMoving({ playing, isScrubbing }: UiState): boolean {
+export function isPlaybackAdvancing({ playing, isScrubbing }: UiState): boolean {
   return playing && !isScrubbing;
 }
 
@@ -50,7 +50,7 @@ export class Playback {
   private isBehind = false;
 
   constructor(private readonly parts: Parts) {
-    parts.store.subscribe((state) => (isMoving(state) ? this.start() : this.stop()));
+    parts.store.subscribe((state) => (isPlaybackAdvancing(state) ? this.start() : this.stop()));
     parts.store.signal.addEventListener('abort', () => this.stop());
   }
 
@@ -77,7 +77,7 @@ export class Playback {
     const { frame, cursor, rate, pace, untilUs } = store.getState();
     // While the engine is busy, elapsed time accumulates, and the next advance catches up.
     if (frame === null || turns.length > 0 || this.isAdvancing) return;
-    if (isAtEnd(store.getState())) {
+    if (isPlayheadAtEnd(store.getState())) {
       store.setState(PAUSED);
       return;
     }
@@ -123,7 +123,7 @@ export class Playback {
       publisher.take(moved, met === null ? target : null);
       publisher.measureRate();
       this.follow();
-      if (met !== null || isAtEnd(store.getState())) store.setState(PAUSED);
+      if (met !== null || isPlayheadAtEnd(store.getState())) store.setState(PAUSED);
     } catch (error) {
       crashed(error);
     } finally {

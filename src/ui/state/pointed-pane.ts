@@ -15,7 +15,7 @@ const PANES: readonly (readonly [RegExp, Pane])[] = [
  * Returns the pane of the cluster diagram that the open lesson's stop points at; null if the stop points into a story's own picture, or at
  * nothing.
  */
-export function pointedPane({ lesson }: Pick<UiState, 'lesson'>): Pane | null {
+export function paneLessonPointsAt({ lesson }: Pick<UiState, 'lesson'>): Pane | null {
   const points = lesson?.isOpen === true ? (drawnStop(lesson)?.points ?? '') : '';
   return PANES.find(([pattern]) => pattern.test(points))?.[1] ?? null;
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
-import type { HuntAnswer, HuntJob } from '../../hunt/index.ts';
+import type { HuntJobResult, HuntJob } from '../../hunt/index.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
-import { Pool } from './pool.ts';
+import { WorkerPool } from './pool.ts';
 
 const jobs = [0, 1, 2, 3].map((seed): HuntJob => ({
   scenario: { ...aStoreDies, seed },
@@ -14,9 +14,9 @@ const settled = () => new Promise((resolve) => setTimeout(resolve));
 
 /** Two workers whose jobs end when the test says so. */
 function bench() {
-  const busy = new Map<number, { finish: (answer: HuntAnswer) => void; crash: (error: Error) => void }>();
+  const busy = new Map<number, { finish: (answer: HuntJobResult) => void; crash: (error: Error) => void }>();
   const heard: number[] = [];
-  const pool = new Pool<HuntJob, HuntAnswer>(() => {
+  const pool = new WorkerPool<HuntJob, HuntJobResult>(() => {
     let seed = -1;
     return {
       run: ({ scenario }) =>

@@ -6,12 +6,12 @@ export interface JobWorker<Job, Answer> {
 const WORKERS_MAX = 4;
 
 /** Returns how many workers to start, leaving one core to the page. */
-export function workersFor(cores: number): number {
+export function workerCountForCores(cores: number): number {
   return Math.max(1, Math.min(WORKERS_MAX, cores - 1));
 }
 
 /** Runs jobs on workers. A paused pool has no workers: the jobs that they were doing start again when it resumes. */
-export class Pool<Job, Answer> {
+export class WorkerPool<Job, Answer> {
   private workers: JobWorker<Job, Answer>[] = [];
   private idle: JobWorker<Job, Answer>[] = [];
   private state: 'running' | 'paused' | 'closed' = 'running';
@@ -55,7 +55,7 @@ export class Pool<Job, Answer> {
     this.become('closed');
   }
 
-  private become(state: Pool<Job, Answer>['state']): void {
+  private become(state: WorkerPool<Job, Answer>['state']): void {
     this.state = state;
     for (const worker of this.workers) worker.close();
     this.workers = [];

@@ -2,16 +2,16 @@ import { rangeBefore } from '../../model/range.ts';
 import type { RangeTable, TimeRange } from '../../model/range.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import type { Controller } from './controller.ts';
-import { showEverything } from './lesson.ts';
+import { exitLessonToFullView } from './lesson.ts';
 
 /** Selects a range of the chart, or with null clears it. The zoom stays, so that a part of a zoomed range can be measured. */
 export function selectRange({ store }: Controller, range: TimeRange | null): void {
-  if (range !== null) showEverything(store);
+  if (range !== null) exitLessonToFullView(store);
   store.setState({ range, draggedRange: null, ...(range === null && { rangeTable: null }) });
 }
 
 /** Zooms the chart to a range; null restores the default window. The chart ends at the playhead, so the playhead moves to the range's end. */
-export async function zoomTo(controller: Controller, zoom: TimeRange | null): Promise<void> {
+export async function zoomChartTo(controller: Controller, zoom: TimeRange | null): Promise<void> {
   controller.store.setState({ zoom });
   if (zoom === null) return;
   controller.pause();

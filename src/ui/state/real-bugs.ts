@@ -2,7 +2,7 @@ import { CATALOGUE } from '../../scenario/library/catalogue.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { bugsOf } from '../../scenario/library/known-bugs.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
-import { ruleOf } from './rules.ts';
+import { safetyRuleOfStory } from './rules.ts';
 
 /** A story that is based on a public bug report. */
 export interface RealBug {
@@ -15,7 +15,7 @@ export interface RealBug {
 /** The stories of real bugs, in the order in which the gallery lists them. Those that show their bug when a rule is switched off come first. */
 export const REAL_BUGS: readonly RealBug[] = CATALOGUE.flatMap(({ id }) => {
   const reports = bugsOf(id).flatMap((bug) => bug.reports);
-  return reports.length === 0 ? [] : [{ story: id, reports, rule: ruleOf(id) }];
+  return reports.length === 0 ? [] : [{ story: id, reports, rule: safetyRuleOfStory(id) }];
 }).toSorted((a, b) => Number(a.rule === null) - Number(b.rule === null));
 
 export function realBugOf(story: string | undefined): RealBug | null {

@@ -1,12 +1,12 @@
 import { fail, ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Timers } from '../../model/timers.ts';
+import type { TimerPreset } from '../../model/timers.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { expectedAnswerAt } from '../narration/episode.ts';
+import { expectedRecoveryTime } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
-import { clicksOf } from './original.ts';
+import { userCommandIndexesOf } from './original.ts';
 
 /** Rebuilds the open run with other settings or rules, and goes on from the same moment. All commands are kept. */
 export async function rerun(
@@ -17,7 +17,7 @@ export async function rerun(
     const { scenario, commands, versions, rate } = state;
     if (scenario === null) return fail(say.errors.notReady);
     const next = { ...scenario, commands, ...change(scenario) };
-    return ok({ scenario: next, at, ...clicksOf(state), kept: { versions, rate } });
+    return ok({ scenario: next, at, ...userCommandIndexesOf(state), kept: { versions, rate } });
   });
   if (!loaded.ok) controller.toast('problem', loaded.error);
   return loaded.ok;
@@ -38,26 +38,26 @@ const skipped = new WeakMap<ScenarioDoc, { readonly at: SimTime; readonly us: nu
  */
 function quietFrom(scenario: ScenarioDoc, now: SimTime): SimTime {
   const past = scenario.commands.filter(({ at }) => at <= now);
-  return Math.max(expectedAnswerAt(past, scenario), (past.at(-1)?.at ?? 0) + SETTLED_US);
+  return Math.max(expectedRecoveryTime(past, scenario), (past.at(-1)?.at ?? 0) + SETTLED_US);
 }
 
 /**
  * Runs the scenario again with shortened or production timeouts, up to the matching moment. The undo history is cleared, since its commands
  * have times for the old timeouts.
  */
-export async function switchTimers(controller: Controller, timers: Timers): Promise<void> {
+export async function rerunWithTimerPreset(controller: Controller, timers: TimerPreset): Promise<void> {
   const loaded = await controller.reopen(async (state, now) => {
-    const { momentWithTimers, withTimers } = await import('../../scenario/document/with-timers.ts');
+    const { scaleTimeToTimers, withTimers } = await import('../../scenario/document/with-timers.ts');
     const { scenario, commands, versions, rate } = state;
     if (scenario === null) return fail(say.errors.notReady);
     const open = { ...scenario, commands };
     const next = withTimers(open, timers);
-    const opening = { scenario: next, ...clicksOf(state) };
+    const opening = { scenario: next, ...userCommandIndexesOf(state) };
     if (next === open) return ok({ ...opening, at: now, kept: { versions, rate } });
     const shown = timers === 'real' ? Math.min(now, quietFrom(open, now)) : now;
     const before = commands.length === scenario.commands.length ? skipped.get(scenario) : undefined;
     const at =
-      momentWithTimers(open, timers, shown) + (before !== undefined && now >= before.at ? before.us : 0);
+      scaleTimeToTimers(open, timers, shown) + (before !== undefined && now >= before.at ? before.us : 0);
     skipped.set(next, { at, us: now - shown });
     return ok({ ...opening, at });
   });

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
-import { BREAKABLE_RULES } from '../../scenario/rules/index.ts';
-import { ruleAfter, ruleToExplain } from './rules.ts';
+import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
+import { RULES_WITH_FAILING_STORY } from '../../scenario/rules/index.ts';
+import { nextBreakableRule, ruleToExplain } from './rules.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 
 test('"Next rule" visits every rule that can be broken, and then begins again', () => {
-  const shown = BREAKABLE_RULES;
+  const shown = RULES_WITH_FAILING_STORY;
   let rule = must(shown[0], 'a rule');
-  const visited = shown.map(() => (rule = ruleAfter(rule)));
+  const visited = shown.map(() => (rule = nextBreakableRule(rule)));
   expect(new Set(visited).size).toBe(shown.length);
   expect(rule).toBe(shown[0]);
 });
 
 const STORY = must(libraryDoc('stale-leader'), 'the story');
-const VIOLATION: MarkRow = { at: 1, kind: 'violation', says: '', command: null };
+const VIOLATION: TimeAxisMark = { at: 1, kind: 'violation', says: '', command: null };
 
 function offered(
   changes: Partial<ScenarioDoc>,
-  marks: readonly MarkRow[] = [],
+  marks: readonly TimeAxisMark[] = [],
   ruleLeft: string | null = null,
 ) {
   const scenario = { ...STORY, ...changes };
@@ -31,15 +31,15 @@ test('a run that a card has opened leads back to its rule only while that is off
   expect(offered({ rules: { off: ['R-SORT', 'R-CHECK-LEADER'] } }, [], 'R-CHECK-LEADER')).toBe(
     'R-CHECK-LEADER',
   );
-  expect(offered({ rules: { off: ['R-SORT'] } }, [], 'R-CHECK-LEADER')).toBe(WHY_IT_BROKE);
+  expect(offered({ rules: { off: ['R-SORT'] } }, [], 'R-CHECK-LEADER')).toBe(EXPLAIN_ANY_VIOLATION);
 });
 
 test('only a story is known to show its rule, and any other broken run is asked why', () => {
   const rules = { off: ['R-CHECK-LEADER'] };
   expect(offered({})).toBe('R-CHECK-LEADER');
   expect(offered({ rules }, [VIOLATION])).toBe('R-CHECK-LEADER');
-  expect(offered({ rules, commands: [] }, [VIOLATION])).toBe(WHY_IT_BROKE);
-  expect(offered({ seed: 99 }, [VIOLATION])).toBe(WHY_IT_BROKE);
-  expect(offered({ id: 'mine' }, [VIOLATION])).toBe(WHY_IT_BROKE);
+  expect(offered({ rules, commands: [] }, [VIOLATION])).toBe(EXPLAIN_ANY_VIOLATION);
+  expect(offered({ seed: 99 }, [VIOLATION])).toBe(EXPLAIN_ANY_VIOLATION);
+  expect(offered({ id: 'mine' }, [VIOLATION])).toBe(EXPLAIN_ANY_VIOLATION);
   expect(offered({ id: 'mine' })).toBeNull();
 });

@@ -3,7 +3,7 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { LogWindow } from '../../model/log.ts';
 import type { RangeTable, TimeRange } from '../../model/range.ts';
-import type { MarkRow, SeriesWindow } from '../../model/series.ts';
+import type { TimeAxisMark, SeriesWindow } from '../../model/series.ts';
 import type {
   CaptionTimes,
   ExperimentState,
@@ -20,7 +20,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { OriginalScenario } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { NO_CHOICES, type Choices } from '../../scenario/link/choices.ts';
+import { DEFAULT_DISPLAY_CHOICES, type DisplayChoices } from '../../scenario/link/choices.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
 import type { RunComparison } from './comparison.ts';
 import type { ArrowHitArea } from './messages.ts';
@@ -30,7 +30,7 @@ import type { Episode } from '../narration/episode.ts';
 import type { SpeedRange } from '../narration/pace.ts';
 import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
 import type { Commands, EditHistory } from './edit-history.ts';
-import type { OpenLog } from '../subjects/open-log.ts';
+import type { ExpandedRaftLog } from '../subjects/open-log.ts';
 import type { DesignComparison } from '../subjects/sides.ts';
 import type { TxnTimeline } from '../../model/txn-timeline.ts';
 import type { LagWaterfall, Waterfall } from '../../model/waterfall.ts';
@@ -53,7 +53,7 @@ export type VariantProgress =
  * The state of the open run, replaced whole when another run opens. `frame`, `cursor` and `newest` change on every animation frame, and are
  * drawn by canvases that subscribe. `shown`, `shownAt` and `shownNewest` are copies of them for React, updated a few times a second.
  */
-export interface RunState extends Choices {
+export interface RunState extends DisplayChoices {
   readonly scenario: ScenarioDoc | null;
   readonly title: string;
   readonly untilUs: SimTime;
@@ -63,7 +63,7 @@ export interface RunState extends Choices {
   readonly shownAt: SimTime;
   readonly newest: SimTime;
   readonly shownNewest: SimTime;
-  readonly marks: readonly MarkRow[];
+  readonly marks: readonly TimeAxisMark[];
   /** The run's commands, in order. A link carries these, but nothing of `versions`. */
   readonly commands: Commands;
   readonly versions: EditHistory;
@@ -115,7 +115,7 @@ export interface RunState extends Choices {
   readonly original: OriginalScenario | null;
   /** The trace records from which the story's own picture is drawn. */
   readonly subjectRecords: readonly TraceRecord[];
-  readonly openLog: OpenLog | null;
+  readonly openLog: ExpandedRaftLog | null;
   /** The time from which the story view narrates the run from its trace; null until `original` is known. */
   readonly tracedFrom: SimTime | null;
   /** The times at which the written captions appear; null until they have been looked up. */
@@ -161,7 +161,7 @@ export interface RunState extends Choices {
 }
 
 export const NO_RUN: RunState = {
-  ...NO_CHOICES,
+  ...DEFAULT_DISPLAY_CHOICES,
   scenario: null,
   title: '',
   untilUs: 0,

@@ -11,7 +11,7 @@ export interface RunStore {
   subscribe(listener: (state: UiState, before: UiState) => void): void;
 }
 
-export function storeUntil(signal: AbortSignal, store: UiStore): RunStore {
+export function storeScopedToSignal(signal: AbortSignal, store: UiStore): RunStore {
   return {
     signal,
     getState: store.getState,

@@ -1,13 +1,13 @@
 import type { SimTime } from '../../model/time.ts';
 import type { AdvanceReply, SpareEngine } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
-import type { Host } from './page-host.ts';
+import type { PageHost } from './page-host.ts';
 import type { Page } from './page.ts';
 import { leaveLessonIfMoved } from './lesson.ts';
 import { FramePublisher } from './frame-publisher.ts';
 import { Playback } from './playback.ts';
 import { PaneQueries } from './pane-queries.ts';
-import { storeUntil } from './run-store.ts';
+import { storeScopedToSignal } from './run-store.ts';
 import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { StoryTracker } from './story-tracker.ts';
@@ -36,7 +36,7 @@ const QUERY_INPUTS = [
 
 /** The page's services that each of its runs uses. */
 export interface RunServices extends Pick<Page, 'store' | 'engine' | 'startSpareEngine' | 'crashed'> {
-  readonly host: Host;
+  readonly host: PageHost;
 }
 
 /** Owns everything that works for the open run: its playback, its queries and its baseline's worker. `close` ends them together. */
@@ -60,7 +60,7 @@ export class Run {
     spare: SpareEngine | null = null,
   ) {
     const { engine, host, crashed } = parts;
-    const store = storeUntil(this.lifetime.signal, parts.store);
+    const store = storeScopedToSignal(this.lifetime.signal, parts.store);
     const publisher = new FramePublisher(store, host);
     const questions = new PaneQueries(engine, store, () => host.now(), crashed);
     const story = new StoryTracker(engine, store, () => host.now(), crashed);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { brokenRuleOf, hidesRun, RUN_SCREEN, withBrokenRule, withHunt, withoutHunt } from './screen.ts';
+import { brokenRuleOf, screenHidesRun, RUN_SCREEN, withBrokenRule, withHunt, withoutHunt } from './screen.ts';
 import type { Screen } from './screen.ts';
 
 const STEP: Screen = { kind: 'path', design: 'undo', step: 2, brokenRule: null };
@@ -19,7 +19,7 @@ it.each([RUN_SCREEN, STEP, BUILDER, withBrokenRule(RUN_SCREEN, 'R-SORT')])(
   'leaving a hunt returns to the $kind behind it, also after a second hunt',
   (screen) => {
     const hunting = withHunt(withHunt(screen, { rule: 'R-SORT' }), { rule: 'R-FLUSH-LEADER' });
-    expect(hidesRun(hunting)).toBe(true);
+    expect(screenHidesRun(hunting)).toBe(true);
     expect(withoutHunt(hunting)).toBe(screen);
   },
 );

@@ -62,7 +62,7 @@ export function withoutHunt(screen: Screen): Screen {
   return screen.kind === 'hunt' ? screen.behind : screen;
 }
 
-export function hidesRun({ kind }: Screen): boolean {
+export function screenHidesRun({ kind }: Screen): boolean {
   return kind === 'hunt' || kind === 'builder' || kind === 'course' || kind === 'layouts';
 }
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { browserStorage, tabStorage } from '../storage/storage.ts';
-import { storedLetterKeys, switchLetterKeys } from './letter-keys.ts';
+import { storedLetterShortcutsOn, setLetterShortcuts } from './letter-keys.ts';
 import { createUiStore } from './store.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -33,11 +33,11 @@ test.each([
 test('letter keys are on until they are switched off', () => {
   const store = createUiStore();
   const items = stubStorage('localStorage');
-  expect(storedLetterKeys()).toBe(true);
-  switchLetterKeys(store, false);
-  expect([items.get('raftide.letter-keys'), storedLetterKeys()]).toEqual(['off', false]);
-  switchLetterKeys(store, true);
-  expect(storedLetterKeys()).toBe(true);
+  expect(storedLetterShortcutsOn()).toBe(true);
+  setLetterShortcuts(store, false);
+  expect([items.get('raftide.letter-keys'), storedLetterShortcutsOn()]).toEqual(['off', false]);
+  setLetterShortcuts(store, true);
+  expect(storedLetterShortcutsOn()).toBe(true);
 });
 
 test.each([
@@ -48,6 +48,6 @@ test.each([
   // Stub `localStorage` first, so that the getter is removed after the test.
   stubStorage('localStorage');
   Object.defineProperty(globalThis, 'localStorage', { get });
-  switchLetterKeys(store, false);
-  expect([store.getState().hasLetterKeys, storedLetterKeys()]).toEqual([false, true]);
+  setLetterShortcuts(store, false);
+  expect([store.getState().hasLetterKeys, storedLetterShortcutsOn()]).toEqual([false, true]);
 });

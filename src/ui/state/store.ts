@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { FlightFamily } from '../../model/frame.ts';
+import type { MessageFamily } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -12,11 +12,11 @@ import type { HuntRequest, Screen } from './screen.ts';
 import type { EmbedView } from './tools.ts';
 import { NO_RUN } from './run-state.ts';
 import type { RunState } from './run-state.ts';
-import type { TradeOff } from './trade-off.ts';
+import type { TradeOffState } from './trade-off.ts';
 import type { Lesson } from './lesson.ts';
 
 /** What the key-range heatmap colours its cells by. */
-export type HeatBy = 'writes' | 'lag' | 'leader';
+export type HeatmapMetric = 'writes' | 'lag' | 'leader';
 /** The id of a dialog. `demo` is the Share dialog, scrolled to the Playwright script. */
 export type DialogId = 'share' | 'demo' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'inspect';
 
@@ -48,11 +48,11 @@ export interface UiState extends RunState {
   readonly isFocused: boolean;
   /** True once the story has played to its end, so that the chart shows the whole run. */
   readonly hasStoryEnded: boolean;
-  readonly familiesOff: readonly FlightFamily[];
+  readonly familiesOff: readonly MessageFamily[];
   readonly diagram: DiagramState;
   /** True while the Messages tool shows the diagram of all messages, not the flow of one action. */
   readonly isDiagramShown: boolean;
-  readonly heatBy: HeatBy;
+  readonly heatBy: HeatmapMetric;
   readonly logFilter: LogFilter;
   /** The open tool, such as the log or the inspector; null while the tool panel is closed. */
   readonly tool: ToolId | null;
@@ -66,7 +66,7 @@ export interface UiState extends RunState {
   readonly lesson: Lesson | null;
   /** The rule whose two runs, with and without it, have been computed for the screen. */
   readonly pairedRule: string | null;
-  readonly tradeOff: TradeOff | null;
+  readonly tradeOff: TradeOffState | null;
   /** The search for a failing run from which the open run came; else null. */
   readonly huntLeft: HuntRequest | null;
   /** The safety rule from whose "Why it broke" explanation this run was opened; else null. */

@@ -1,17 +1,17 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { clickCountOf, type Episode } from '../narration/episode.ts';
 import { narrate, type Narrative } from '../narration/narrate.ts';
-import { slowMotionOf, STEP_DISPLAY_US, undoPace, type SpeedRange } from '../narration/pace.ts';
-import { progressOf, fastForwardOf, readingPaceOf } from '../narration/reading.ts';
+import { slowMotionForSteps, STEP_DISPLAY_US, undoSlowMotion, type SpeedRange } from '../narration/pace.ts';
+import { storyProgressAt, fastForwardRanges, captionReadingPace } from '../narration/reading.ts';
 import { lessonSlowMotion, writeSlowMotion } from '../narration/slow-writes.ts';
 import { stopsOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 
 /** Returns the time ranges in which playback slows down, speeds up or waits. */
-export function paceOf(state: UiState, episodes: readonly Episode[]): readonly SpeedRange[] {
+export function playbackSpeedRangesOf(state: UiState, episodes: readonly Episode[]): readonly SpeedRange[] {
   const { holdAt, lesson, commands } = state;
   if (lesson?.isOpen === true) {
     const { showsWrites, showsElection } = lesson.panes;
@@ -30,10 +30,10 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly SpeedR
   const next = episodes.find(({ from }) => from > cursor)?.from;
   const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
   if (skipped) return stop;
-  const undo = undoPace(frame?.undo);
+  const undo = undoSlowMotion(frame?.undo);
   const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
   if (clickCountOf(episode) > 1 && !hasStepsOfWrite(told)) return [...stop, ...undo];
-  const slow = [...slowMotionOf(told.stepsFrom, told.steps, rate), ...undo];
+  const slow = [...slowMotionForSteps(told.stepsFrom, told.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
   const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
   return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
@@ -66,27 +66,31 @@ export function isPacedForReading({
 }: UiState): boolean {
   if (lesson?.isOpen === true) return false;
   return (
-    scenario !== null && !isImported(scenario) && cursor < (until ?? -1) && rate <= scenario.rate && !skipped
+    scenario !== null &&
+    !isImportedScenario(scenario) &&
+    cursor < (until ?? -1) &&
+    rate <= scenario.rate &&
+    !skipped
   );
 }
 
 function captionPace(state: UiState): readonly SpeedRange[] {
   const { scenario, marks, captionTimes, cursor, rate } = state;
   if (scenario === null || captionTimes === null || !isPacedForReading(state)) return [];
-  return readingPaceOf(scenario, marks, captionTimes, cursor, rate, captionsFrom(state));
+  return captionReadingPace(scenario, marks, captionTimes, cursor, rate, captionsFrom(state));
 }
 
 /** Returns the speed ranges of a story with only written captions: fast-forward between the captions. */
 function writtenPace(state: UiState, scenario: ScenarioDoc): readonly SpeedRange[] {
   const { skipped, marks, cursor } = state;
   if (skipped) return [];
-  const quiet = fastForwardOf(scenario, progressOf(scenario, marks, cursor, captionsFrom(state)));
-  return [...quiet, ...undoPace(state.frame?.undo)];
+  const quiet = fastForwardRanges(scenario, storyProgressAt(scenario, marks, cursor, captionsFrom(state)));
+  return [...quiet, ...undoSlowMotion(state.frame?.undo)];
 }
 
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
   // A visitor who speeds the run up wants no slow motion.
   if (rate > scenario.rate || reducedMotion || brokenRuleOf(screen) !== null) return false;
   // An imported cluster shows no protocol steps, and its sentence states one constant speed.
-  return !isImported(scenario);
+  return !isImportedScenario(scenario);
 }

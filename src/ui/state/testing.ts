@@ -1,8 +1,8 @@
 import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { CommandWriteProgress } from '../../model/experiment.ts';
-import { firstDifference, sortCommands } from '../../scenario/document/commands.ts';
+import { firstDifferingTime, sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Action } from '../../model/command.ts';
@@ -12,12 +12,12 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { EditReply, EngineCalls, AdvanceReply } from '../../worker/protocol.ts';
 import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
-import type { Host } from './page-host.ts';
+import type { PageHost } from './page-host.ts';
 import { createUiStore } from './store.ts';
 import type { Commands } from './edit-history.ts';
 
 const EVENT_US = 1_000;
-export const UNTIL_US = 120_000_000;
+export const TEST_RUN_END_US = 120_000_000;
 
 const none = new Float64Array();
 /** The chart series of a run in which nothing was measured. */
@@ -49,7 +49,7 @@ class FakeEngine implements EngineCalls {
   advancing = 0;
   advancingMost = 0;
   refuse = '';
-  end = UNTIL_US;
+  end = TEST_RUN_END_US;
   commands: Commands = [];
   /** The time at which the condition of `runUntil` becomes true. */
   metAt = Infinity;
@@ -85,11 +85,11 @@ class FakeEngine implements EngineCalls {
   }
 
   private changed(): EditReply {
-    return { ...this.moved(), commands: this.commands, untilUs: UNTIL_US };
+    return { ...this.moved(), commands: this.commands, untilUs: TEST_RUN_END_US };
   }
 
   private reachedIn(scenario: ScenarioDoc, at: number): number {
-    return this.prepared?.at === at && samePlain(this.prepared.scenario, scenario)
+    return this.prepared?.at === at && isDeepEqual(this.prepared.scenario, scenario)
       ? this.prepared.reached
       : 0;
   }
@@ -110,7 +110,12 @@ class FakeEngine implements EngineCalls {
     this.commands = scenario.commands;
     return Promise.resolve({
       ok: true as const,
-      value: { title: scenario.title, untilUs: UNTIL_US, frame: this.frame(), commands: this.commands },
+      value: {
+        title: scenario.title,
+        untilUs: TEST_RUN_END_US,
+        frame: this.frame(),
+        commands: this.commands,
+      },
     });
   }
 
@@ -153,7 +158,7 @@ class FakeEngine implements EngineCalls {
 
   rewrite(commands: Commands) {
     this.calls.push(`rewrite ${commands.length}`);
-    const from = firstDifference(this.commands, sortCommands(commands));
+    const from = firstDifferingTime(this.commands, sortCommands(commands));
     this.commands = sortCommands(commands);
     this.newest = Math.min(this.newest, from - 1);
     this.at = Math.min(this.at, this.newest);
@@ -332,7 +337,7 @@ class FakeEngine implements EngineCalls {
 }
 
 /** A fake clock and animation frames, which advance only when the test says so. */
-class FakeHost implements Host {
+class FakeHost implements PageHost {
   time = 0;
   waiting: (() => void) | null = null;
   requests = 0;
@@ -356,12 +361,12 @@ class FakeHost implements Host {
     const { waiting } = this;
     this.waiting = null;
     waiting?.();
-    await settle();
+    await flushPromises();
   }
 }
 
 /** Lets all resolved promises run their continuations. */
-export async function settle(): Promise<void> {
+export async function flushPromises(): Promise<void> {
   for (let i = 0; i < 30; i++) await Promise.resolve();
 }
 
@@ -387,6 +392,6 @@ export async function loadedTestPage() {
   });
   const scenario: ScenarioDoc = { ...must(libraryDoc('first-light'), 'the default story'), commands: [] };
   await controller.load(scenario, { at: null, selection: null });
-  await settle();
+  await flushPromises();
   return { engine, host, store, controller, crashes, scenario, spares };
 }

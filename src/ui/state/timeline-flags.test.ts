@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { flagsOf } from './timeline-flags.ts';
 
@@ -10,7 +10,7 @@ describe('flagsOf', () => {
       { at: 2e6, kind: 'refused', says: 'store-9 is not there', command: 1 },
       { at: 2e6, kind: 'violation', says: 'a promise was broken', command: null },
       { at: 2e6, kind: 'caption', says: 'a caption', command: null },
-    ] satisfies MarkRow[],
+    ] satisfies TimeAxisMark[],
     commands: [
       { at: 1e6, do: 'kill', process: 'store-1' },
       { at: 2e6, do: 'kill', process: 'store-9' },

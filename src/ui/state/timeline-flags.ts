@@ -1,6 +1,6 @@
-import type { MarkRow } from '../../model/series.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { tell } from '../strings/index.ts';
@@ -10,7 +10,7 @@ import { hasCustomLabel } from './command-labels.ts';
 /** A flag above the timeline: a command, done or still to come, or an event that no command caused. */
 export interface Flag {
   readonly at: SimTime;
-  readonly kind: MarkRow['kind'];
+  readonly kind: TimeAxisMark['kind'];
   readonly words: string;
   /** The index of the flag's command among the run's commands; null for a flag that cannot be moved. */
   readonly command: number | null;
@@ -25,7 +25,7 @@ export interface DraggedCommand {
 }
 
 export interface FlagInput {
-  readonly marks: readonly MarkRow[];
+  readonly marks: readonly TimeAxisMark[];
   readonly commands: readonly ScenarioCommand[];
   readonly draft: DraggedCommand | null;
   readonly wordsOf: (command: ScenarioCommand) => string;
@@ -37,7 +37,7 @@ export interface FlagInput {
  * command caused.
  */
 export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagInput): readonly Flag[] {
-  const done = new Map<number, MarkRow>();
+  const done = new Map<number, TimeAxisMark>();
   for (const mark of marks)
     if (mark.command !== null && !done.has(mark.command)) done.set(mark.command, mark);
   const flags = commands.map((command, index): Flag => {
@@ -58,6 +58,6 @@ export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagI
     if (command === null) flags.push({ at, kind, words: tell(says), command, pending: false });
   return flags.filter(({ command }) => {
     const own = commands[command ?? -1];
-    return !isContinuation(own) && !isTestWrite(own, commands);
+    return !isContinueRun(own) && !isTestWrite(own, commands);
   });
 }

@@ -1,4 +1,4 @@
-import type { PathId } from '../../scenario/library/paths.ts';
+import type { LearningPathId } from '../../scenario/library/paths.ts';
 import { say, translateStory } from '../strings/index.ts';
 import type { UiState } from './store.ts';
 
@@ -6,13 +6,13 @@ import type { UiState } from './store.ts';
  * Returns the title of the tab or the embed. A step of the course has its own title: the story whose run it borrows would not name the
  * design.
  */
-export function titleOf({ screen, scenario, opening }: UiState): string {
+export function pageTitleOf({ screen, scenario, opening }: UiState): string {
   const run = opening?.scenario ?? scenario;
   if (screen.kind !== 'path') return translateStory(run?.id, run?.title ?? '');
   const { design, step } = screen;
-  return `${pathName(design)} · ${Object.values(say.paths.steps[design])[step - 1]}`;
+  return `${lessonPathName(design)} · ${Object.values(say.paths.steps[design])[step - 1]}`;
 }
 
-export function pathName(path: PathId): string {
+export function lessonPathName(path: LearningPathId): string {
   return (path === 'basics' ? say.course.basics : say.stories.designs[path]).name;
 }

@@ -1,9 +1,9 @@
 import { must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
-import { crashedPoint, type PointResults } from '../../model/trade-off.ts';
+import { isDeepEqual } from '../../base/same.ts';
+import { crashedRunResults, type PointResults } from '../../model/trade-off.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { toSparse } from '../../scenario/document/sparse.ts';
+import { omitDefaults } from '../../scenario/document/sparse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { dialOf, DIALS } from '../../scenario/trade-off/dials.ts';
@@ -11,11 +11,11 @@ import { nameOfPoint, planVary, type PlannedPoint, type VaryPlan } from '../../s
 import { formatVary, parseVary, type VaryRequest } from '../../scenario/trade-off/request.ts';
 import { describeTradeOff } from '../narration/trade-off.ts';
 import { say } from '../strings/index.ts';
-import { RECORDING } from '../subjects/recorded.ts';
-import { clicksOf } from './original.ts';
-import { Pool, workersFor, type JobWorker } from './pool.ts';
+import { RECORDED_RESULTS } from '../subjects/recorded.ts';
+import { userCommandIndexesOf } from './original.ts';
+import { WorkerPool, workerCountForCores, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
-import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffServices } from './trade-off.ts';
+import { leaveTradeOff, offersTradeOff, type TradeOffState, type TradeOffServices } from './trade-off.ts';
 import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
 import type { SimTime } from '../../model/time.ts';
 
@@ -31,7 +31,7 @@ export class TradeOffRunner {
   /** The point of the story's prerecorded trade-off plot whose run is already open when the plot opens. */
   private readonly resumed: PlannedPoint | undefined;
   private readonly staged = new WeakSet<ScenarioDoc>();
-  private pool: Pool<ScenarioDoc, PointResults> | null = null;
+  private pool: WorkerPool<ScenarioDoc, PointResults> | null = null;
 
   constructor(
     private readonly parts: TradeOffServices,
@@ -42,7 +42,8 @@ export class TradeOffRunner {
     this.recorded = plan?.ok === true ? plan.value : null;
     this.resumed = this.recorded?.points.find(({ run }) => isSameRun(run, open));
     this.scenario = (this.resumed && story) ?? open;
-    this.clicks = this.resumed === undefined ? (clicksOf(parts.store.getState()).clicks ?? []) : [];
+    this.clicks =
+      this.resumed === undefined ? (userCommandIndexesOf(parts.store.getState()).clicks ?? []) : [];
   }
 
   /** Opens the trade-off that `flags` describe. If a link's flags are invalid, its run stays open, with a warning. */
@@ -98,7 +99,7 @@ export class TradeOffRunner {
     const jobs = [...new Set([...first, ...plan.runs])].filter(
       (run) => answers[plan.runs.indexOf(run)] === null,
     );
-    const pool = new Pool(() => this.startWorker(), workersFor(navigator.hardwareConcurrency));
+    const pool = new WorkerPool(() => this.startWorker(), workerCountForCores(navigator.hardwareConcurrency));
     this.pool?.close();
     this.pool = pool;
     this.update({ plan, answers, chosen });
@@ -133,19 +134,19 @@ export class TradeOffRunner {
         scenario,
         at,
         clicks,
-        kept: { rate, versions: samePlain(commands, scenario.commands) ? versions : EMPTY_EDIT_HISTORY },
+        kept: { rate, versions: isDeepEqual(commands, scenario.commands) ? versions : EMPTY_EDIT_HISTORY },
       });
     });
     if (!loaded.ok) controller.toast('problem', loaded.error);
   }
 
   /** This runner's trade-off in the store; null once the user has left it. */
-  private get state(): TradeOff | null {
+  private get state(): TradeOffState | null {
     const { tradeOff } = this.parts.store.getState();
     return tradeOff?.runner === this ? tradeOff : null;
   }
 
-  private update(change: Partial<TradeOff>): void {
+  private update(change: Partial<TradeOffState>): void {
     if (this.state === null) return;
     const next = { ...this.state, ...change };
     const { plan, answers, chosen } = next;
@@ -156,13 +157,15 @@ export class TradeOffRunner {
   /** True if the user has left the trade-off: by Play, an action, another screen, or a run that is none of the points. */
   private isLeft({ playing, screen, scenario, commands }: UiState, before: UiState): boolean {
     if (playing || screen.kind !== 'run' || scenario === null) return true;
-    return scenario === before.scenario ? !samePlain(commands, before.commands) : !this.staged.has(scenario);
+    return scenario === before.scenario
+      ? !isDeepEqual(commands, before.commands)
+      : !this.staged.has(scenario);
   }
 
   /** Returns the point to select first: the one selected before, else the one with the run's own value. */
   private firstPointOf({ points, dial, over }: VaryPlan): PlannedPoint {
     const before = this.state?.chosen ?? this.resumed;
-    const isSameSetting = samePlain(over, (this.state?.plan ?? this.recorded)?.over);
+    const isSameSetting = isDeepEqual(over, (this.state?.plan ?? this.recorded)?.over);
     const same = points.find(
       (each) => isSameSetting && before !== undefined && nameOfPoint(each) === nameOfPoint(before),
     );
@@ -175,7 +178,7 @@ export class TradeOffRunner {
   private answerTo(run: ScenarioDoc): PointResults | null {
     const { recorded, state } = this;
     const indexIn = (plan?: VaryPlan | null) => plan?.runs.findIndex((each) => isSameRun(each, run)) ?? -1;
-    const ofDial = recorded?.dial && RECORDING.dials[recorded.dial].answers[indexIn(recorded)];
+    const ofDial = recorded?.dial && RECORDED_RESULTS.dials[recorded.dial].answers[indexIn(recorded)];
     return ofDial ?? state?.answers[indexIn(state.plan)] ?? null;
   }
 
@@ -190,7 +193,7 @@ export class TradeOffRunner {
       worker ??= this.parts.startJobWorker();
       return worker.pointJob(scenario).catch((error: unknown) => {
         close();
-        return crashedPoint(error);
+        return crashedRunResults(error);
       });
     };
     return { run, close };
@@ -198,5 +201,5 @@ export class TradeOffRunner {
 }
 
 function isSameRun(a: ScenarioDoc, b: ScenarioDoc): boolean {
-  return samePlain(toSparse(a), toSparse(b));
+  return isDeepEqual(omitDefaults(a), omitDefaults(b));
 }

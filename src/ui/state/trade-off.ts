@@ -1,4 +1,4 @@
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import type { PlannedPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
 import type { PlanResults } from '../../scenario/trade-off/report.ts';
@@ -8,7 +8,7 @@ import type { UiState, UiStore } from './store.ts';
 import type { TradeOffRunner } from './trade-off-runner.ts';
 
 /** The state of an open trade-off, in which the chart's x axis is a setting instead of time. The open run is one of its points. */
-export interface TradeOff {
+export interface TradeOffState {
   /** The object that computes the points; null until its module is fetched. */
   readonly runner: TradeOffRunner | null;
   /** The runs to compute; null until there is a setting to vary. */
@@ -34,7 +34,7 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
   return (
     screen.kind === 'run' &&
     scenario !== null &&
-    !isImported(scenario) &&
+    !isImportedScenario(scenario) &&
     (embed === null || embed === 'story' || embed === 'latency')
   );
 }
@@ -43,7 +43,7 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
  * True if the switch to the trade-off plot is shown directly, as for a design. Otherwise it is in the popover of the chart's title, if
  * there is one.
  */
-export function showsAxisSwitch(state: UiState, hasCard: boolean): boolean {
+export function showsTradeOffSwitch(state: UiState, hasCard: boolean): boolean {
   if (!offersTradeOff(state) || openLessonOf(state) !== null) return false;
   return !hasCard || state.tradeOff !== null || designOf(state.scenario) !== null;
 }

@@ -1,8 +1,8 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { parseDuration } from '../../model/time.ts';
-import { interactiveEndOf } from '../../scenario/document/continuation.ts';
+import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { withChanges } from '../../scenario/document/variant.ts';
+import { applyVariantChanges } from '../../scenario/document/variant.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { say, tell } from '../strings/index.ts';
 import { compareRuns } from './comparison.ts';
@@ -32,13 +32,13 @@ export function startComparison(
   };
   store.signal.addEventListener('abort', stop);
   store.subscribe(({ commands }, before) => {
-    if (commands !== before.commands && !samePlain(commands, scenario.commands)) stop();
+    if (commands !== before.commands && !isDeepEqual(commands, scenario.commands)) stop();
   });
 
   const to = parseDuration(until);
-  const variant = withChanges(scenario, changes);
+  const variant = applyVariantChanges(scenario, changes);
   if (!variant.ok) return show({ stage: 'failed', error: tell(variant.error) });
-  if (to === null || to < 1 || to > interactiveEndOf(scenario))
+  if (to === null || to < 1 || to > interactiveEndTime(scenario))
     return show({ stage: 'failed', error: say.errors.unknownTime(until) });
   show({ stage: 'running', done: 0 });
   void compareRuns(

@@ -1,9 +1,9 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Address } from '../../scenario/link/address.ts';
-import { nonDefaultChoices, type PartialChoices } from '../../scenario/link/choices.ts';
+import type { PageAddress } from '../../scenario/link/address.ts';
+import { nonDefaultChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { initialStageView } from './composition.ts';
-import { openLessonOf, isReadersTurn, isRunUnchanged, stopsOf, type Lesson } from './lesson.ts';
+import { openLessonOf, isUserActingInLesson, isRunUnchanged, stopsOf, type Lesson } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { hasFixedView } from './tools.ts';
@@ -16,7 +16,7 @@ export function viewpointOf(state: UiState, usualView = initialStageView(state.s
   const { cursor, selection, tool, compared, crash, screen } = state;
   const brokenRule = brokenRuleOf(screen);
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
-  const lesson = isReadersTurn(state) ? null : openLessonOf(state);
+  const lesson = isUserActingInLesson(state) ? null : openLessonOf(state);
   return {
     at: cursor === 0 ? null : Math.round(cursor),
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
@@ -26,7 +26,10 @@ export function viewpointOf(state: UiState, usualView = initialStageView(state.s
     ...(lesson !== null && stopOf(lesson)),
     ...wayBackOf(state),
     // In a lesson, use its author's choices: a stop may have switched to the changefeed that it points at.
-    ...choicesOf(lesson === null ? state : { ...state, changefeed: null, ...lesson.chosen }, usualView),
+    ...viewChoicesForLink(
+      lesson === null ? state : { ...state, changefeed: null, ...lesson.chosen },
+      usualView,
+    ),
     ...(brokenRule !== null && { brokenRule }),
   };
 }
@@ -42,12 +45,15 @@ function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
  * Returns the view choices that differ from what a link's recipient gets by default. An embedded part's view is its host's choice, and is
  * left out.
  */
-export function choicesOf(state: UiState, usualView = initialStageView(state.scenario)): PartialChoices {
+export function viewChoicesForLink(
+  state: UiState,
+  usualView = initialStageView(state.scenario),
+): PartialDisplayChoices {
   return nonDefaultChoices(state, hasFixedView(state.embed) ? state.stageView : usualView);
 }
 
 /** Returns the view choices to carry over to `next`: all of them if it is a variant of the open run, else none. */
-export function choicesKeptFor(next: ScenarioDoc, state: UiState): PartialChoices {
+export function viewChoicesKeptFor(next: ScenarioDoc, state: UiState): PartialDisplayChoices {
   return next.id === state.scenario?.id ? nonDefaultChoices(state) : {};
 }
 
@@ -65,7 +71,7 @@ function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
  * Returns the address of the open lesson, for a step of the course or "Explain this screen"; null once its run has been changed outside the
  * lesson, or is compared with another.
  */
-export function lessonAddress(state: UiState): Address | null {
+export function lessonAddress(state: UiState): PageAddress | null {
   const { screen, lesson } = state;
   if (lesson === null || state.tool === 'variant') return null;
   if (!lesson.isOpen && !isRunUnchanged(lesson.run, state)) return null;

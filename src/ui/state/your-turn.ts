@@ -1,11 +1,11 @@
 import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { TurnAnswer } from '../../scenario/library/lessons/answer.ts';
+import type { ExerciseFeedback } from '../../scenario/library/lessons/answer.ts';
 import {
-  actionsOf,
+  actionsOfButtonPress,
   replayedCommands,
   commandsUpTo,
-  type Switch,
+  type ExerciseButton,
 } from '../../scenario/library/lessons/switches.ts';
 import type { Controller } from './controller.ts';
 import { changeLesson, openLessonOf, isRunUnchanged, stopsOf, shownStop } from './lesson.ts';
@@ -22,28 +22,28 @@ const PLAYS_US = 20 * US_PER_S;
  * Returns the lesson's explanation of what the user's "Your turn" switches have caused in the frame shown; null before the first press of a
  * switch.
  */
-export function currentAnswer({
+export function currentYourTurnFeedback({
   lesson,
   shown,
   commands,
   subjectRecords,
   openLog,
-}: UiState): TurnAnswer | null {
+}: UiState): ExerciseFeedback | null {
   if (lesson === null || lesson.press === null || shown === null) return null;
   const records = (lesson.panes.showsWrites && openLog?.records) ?? subjectRecords;
   return shownStop(lesson)?.answers?.of(shown, commandsUpTo(shown.at, commands), records) ?? null;
 }
 
-export async function canPressSwitch({ engine, store }: Page, each: Switch): Promise<boolean> {
+export async function canPressLessonSwitch({ engine, store }: Page, each: ExerciseButton): Promise<boolean> {
   const { frame, commands, phase } = store.getState();
   if (frame === null || phase !== 'ready') return false;
   if ('replays' in each) return true;
-  const actions = actionsOf(each, frame, commands);
+  const actions = actionsOfButtonPress(each, frame, commands);
   return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null);
 }
 
 /** Issues the commands of a lesson's "Your turn" switch in place of the later scripted ones, and plays on. The controller reports a refusal. */
-export async function pressSwitch(controller: Controller, pressed: Switch): Promise<void> {
+export async function pressLessonSwitch(controller: Controller, pressed: ExerciseButton): Promise<void> {
   const { store } = controller;
   const { frame, commands } = store.getState();
   const lesson = openLessonOf(store.getState());
@@ -59,7 +59,7 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
           controller.seek(stop.at),
           controller.rewrite('edit', () => ok(replayedCommands(pressed, lesson.run.commands, stop.at))),
         ]
-      : actionsOf(pressed, frame, commands).map((action) =>
+      : actionsOfButtonPress(pressed, frame, commands).map((action) =>
           controller.act(action, { keeps: 'nothing', continues: 'always' }),
         ),
   );
@@ -82,7 +82,7 @@ function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const pace = () => {
     if (!isWanted()) return stop();
     const state = store.getState();
-    const rate = currentAnswer(state)?.rate ?? 1;
+    const rate = currentYourTurnFeedback(state)?.rate ?? 1;
     if (!state.playing) pausesAt = Infinity;
     if (state.cursor >= pausesAt) controller.pause();
     else if (rate !== state.lesson?.pace[0]?.rate)

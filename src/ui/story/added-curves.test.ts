@@ -1,51 +1,52 @@
 import { expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
 import {
-  contextWith,
+  testPaintContext,
   formatSamplesInMs,
   MS,
   textPositionsOf,
   S,
-  seriesOf,
+  testSeries,
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
-import { rangeName } from '../narration/range-table.ts';
+import { formatTimeRange } from '../narration/range-table.ts';
 import { say } from '../strings/index.ts';
-import { addedCurvesLegend, addedLayers, highestValueOf } from './added-curves.ts';
+import { addedCurvesLegend, optionalCurveLayers, highestValueOf } from './added-curves.ts';
 
-const series = seriesOf({ 'write-p50': [1, 2, 3, 4, 5], 'write-p99': [9], 'resolved-ts-lag': [700] });
-const other = seriesOf({ 'write-p99': [6], 'checkpoint-lag': [800] });
+const series = testSeries({ 'write-p50': [1, 2, 3, 4, 5], 'write-p99': [9], 'resolved-ts-lag': [700] });
+const other = testSeries({ 'write-p99': [6], 'checkpoint-lag': [800] });
 const variant = { stage: 'done', sides: { b: { series: other } } } as const;
 
 test('a curve that is switched on is drawn in its own plot, from just before the window to the playhead', () => {
-  const context = contextWith({ state: { series, seriesOn: ['write-p50', 'resolved-ts-lag'] } });
-  const layers = addedLayers(context, 'latency', 2 * S);
+  const context = testPaintContext({ state: { series, seriesOn: ['write-p50', 'resolved-ts-lag'] } });
+  const layers = optionalCurveLayers(context, 'latency', 2 * S);
   expect(layers.map(({ samples }) => formatSamplesInMs(samples))).toEqual(['1500:2 2500:3 3500:4']);
   expect(highestValueOf(layers)).toBe(4 * MS);
-  expect(layers[0]?.describe?.({ at: 1.5 * S, value: MS })).toContain(rangeName({ from: S, to: 2 * S }));
-  expect(addedLayers(context, 'lag', 0).map(({ samples }) => formatSamplesInMs(samples))).toEqual([
+  expect(layers[0]?.describe?.({ at: 1.5 * S, value: MS })).toContain(
+    formatTimeRange({ from: S, to: 2 * S }),
+  );
+  expect(optionalCurveLayers(context, 'lag', 0).map(({ samples }) => formatSamplesInMs(samples))).toEqual([
     '500:700',
   ]);
 });
 
 test('a finished variant adds the 99th percentile of both runs and its own lag, in dashes', () => {
   const drawn = (plot: 'latency' | 'lag') =>
-    addedLayers(contextWith({ state: { series, variant } }), plot, 0).map(({ samples, dashes }) => [
-      formatSamplesInMs(samples),
-      dashes,
-    ]);
+    optionalCurveLayers(testPaintContext({ state: { series, variant } }), plot, 0).map(
+      ({ samples, dashes }) => [formatSamplesInMs(samples), dashes],
+    );
   expect(drawn('latency')).toEqual([
     ['500:9', []],
     ['500:6', [5, 4]],
   ]);
   expect(drawn('lag')).toEqual([['500:800', [5, 4]]]);
   expect(
-    addedLayers(contextWith({ state: { series, variant: { stage: 'running' } } }), 'latency', 0),
+    optionalCurveLayers(testPaintContext({ state: { series, variant: { stage: 'running' } } }), 'latency', 0),
   ).toEqual([]);
 });
 
 test('the key lists the curves and the variant, as far as the plot has room', () => {
-  const context = contextWith({ state: { series, variant } });
+  const context = testPaintContext({ state: { series, variant } });
   const first = { [say.series['write-p99']]: [108, 80] };
   expect(textPositionsOf(addedCurvesLegend(context, 'latency', UPPER_PLOT_BOX, 80))).toEqual({
     ...first,

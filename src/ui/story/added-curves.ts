@@ -1,4 +1,4 @@
-import type { LineId, SeriesWindow } from '../../model/series.ts';
+import type { ChartLineId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatDuration, US_PER_MS } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -8,7 +8,7 @@ import { optionalCurves } from '../chart/series-style.ts';
 import { measuredSamples } from '../chart/series.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { text } from '../chart/shapes.ts';
-import { rangeName } from '../narration/range-table.ts';
+import { formatTimeRange } from '../narration/range-table.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -21,11 +21,14 @@ function variantSeriesOf({ variant }: UiState): SeriesWindow | null {
  * Returns the optional curves that are switched on for one plot. A variant run is compared by its p99 write latency, so that curve is added
  * too.
  */
-export function addedCurves({ state, colours }: PaintContext, plot: OptionalCurve['plot']): OptionalCurve[] {
+export function enabledOptionalCurves(
+  { state, colours }: PaintContext,
+  plot: OptionalCurve['plot'],
+): OptionalCurve[] {
   const { series, seriesOn } = state;
   const variant = variantSeriesOf(state);
   if (seriesOn.length === 0 && variant === null) return [];
-  const isOn = (id: LineId) => seriesOn.includes(id) || (variant !== null && id === 'write-p99');
+  const isOn = (id: ChartLineId) => seriesOn.includes(id) || (variant !== null && id === 'write-p99');
   return optionalCurves(series, colours).filter((curve) => curve.plot === plot && isOn(curve.id));
 }
 
@@ -33,7 +36,7 @@ export function addedCurves({ state, colours }: PaintContext, plot: OptionalCurv
  * Returns the lines of a plot's optional curves up to the playhead, with those of a variant run dashed. The lag plot also gets the
  * variant's checkpoint lag.
  */
-export function addedLayers(
+export function optionalCurveLayers(
   context: PaintContext,
   plot: OptionalCurve['plot'],
   from: SimTime,
@@ -45,13 +48,13 @@ export function addedLayers(
     ...stroke,
     // The tooltip names the point's interval, because a bucket is short and may hold only a single write.
     describe: ({ at, value }: Sample) =>
-      `${say.range.reading(name, formatDuration(value))}\n${rangeName({ from: at - of.bucketUs / 2, to: at + of.bucketUs / 2 })}`,
+      `${say.range.reading(name, formatDuration(value))}\n${formatTimeRange({ from: at - of.bucketUs / 2, to: at + of.bucketUs / 2 })}`,
     bucketUs: of.bucketUs,
     samples: measuredSamples(of, id).flatMap(({ at, value }) =>
       at > from - of.bucketUs && at <= now ? [{ at, value: value * US_PER_MS }] : [],
     ),
   });
-  const curves = addedCurves(context, plot);
+  const curves = enabledOptionalCurves(context, plot);
   const own = series === null ? [] : curves.map((curve) => lineOf(series, curve));
   if (variant === null) return own;
   const lag =
@@ -92,7 +95,10 @@ export function addedCurvesLegend(
   y: number,
 ): Shape[] {
   const { colours, state } = context;
-  const names = addedCurves(context, plot).map(({ name, stroke }) => ({ name, colour: stroke.colour }));
+  const names = enabledOptionalCurves(context, plot).map(({ name, stroke }) => ({
+    name,
+    colour: stroke.colour,
+  }));
   if (plot === 'latency' && variantSeriesOf(state) !== null)
     names.push({ name: say.latency.variant, colour: colours.ink2 });
   return names.flatMap(({ name, colour }, i) =>

@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
 
 /** Switches the chart between this run over time, and many runs over the values of a setting. */
-export function AxisSwitch({ isTradeOff }: { isTradeOff: boolean }) {
+export function TimeOrTradeOffSwitch({ isTradeOff }: { isTradeOff: boolean }) {
   const page = usePage();
   const words = say.tradeOff;
   return (

@@ -1,23 +1,23 @@
 import { lazy, Suspense } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { RunTimers } from '../widgets/run-timers.tsx';
+import { TimerPresetButton } from '../widgets/run-timers.tsx';
 import { visibleRun } from './parts.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
-import { type Composition } from '../state/composition.ts';
+import { type StoryViewComposition } from '../state/composition.ts';
 
 const EpochLegend = lazyWithPrefetch(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
 const ImportedBoard = lazy(async () => ({
-  default: (await import('../cluster/board/imported-board.tsx')).ImportedBoard,
+  default: (await import('../cluster/board/imported-board.tsx')).ImportedClusterBoard,
 }));
 
 /** The main area of the story view: the cluster diagram, or the panel of materialized views or of an imported cluster that replaces it. */
 export function StoryBody({
   composed,
   ...props
-}: Omit<StageProps, 'composed'> & { composed: Composition | null }) {
+}: Omit<StageProps, 'composed'> & { composed: StoryViewComposition | null }) {
   const { scenario, frame } = visibleRun(props.state);
 
   const isOnBoard = scenario !== null && composed?.shown === 'board';
@@ -26,12 +26,12 @@ export function StoryBody({
       {composed?.own === 'board' && composed.hasSwitch && (
         <div className="story-board-head">
           <ViewSwitch {...composed} />
-          {isOnBoard && !isImported(scenario) && (
+          {isOnBoard && !isImportedScenario(scenario) && (
             <Suspense fallback={null}>
               <EpochLegend />
             </Suspense>
           )}
-          {isOnBoard && <RunTimers />}
+          {isOnBoard && <TimerPresetButton />}
         </div>
       )}
       <div className="story-body">
@@ -50,6 +50,8 @@ function Board({ scenario, isWaiting }: { scenario: ScenarioDoc; isWaiting: bool
   const outline = <div className="outline-shape flex-1" />;
   if (isWaiting) return outline;
   return (
-    <Suspense fallback={outline}>{isImported(scenario) ? <ImportedBoard /> : <StreamsBoard />}</Suspense>
+    <Suspense fallback={outline}>
+      {isImportedScenario(scenario) ? <ImportedBoard /> : <StreamsBoard />}
+    </Suspense>
   );
 }

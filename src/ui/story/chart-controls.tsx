@@ -2,25 +2,25 @@ import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Suspense, useState } from 'react';
 import type { ExperimentState } from '../../model/experiment.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { baselineOf } from '../../scenario/library/design-of.ts';
-import { AxisSwitch } from './axis-switch.tsx';
-import { titleOf } from './chart-notes.ts';
+import { TimeOrTradeOffSwitch } from './axis-switch.tsx';
+import { chartTitleLayout } from './chart-notes.ts';
 import { DesignTable } from './design-table.tsx';
-import { latenciesIn } from './latency-plot.ts';
-import { hitRadiusOf } from './painter.ts';
+import { medianAndSlowestLatency } from './latency-plot.ts';
+import { chartHitRadiusPx } from './painter.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { Seeker } from '../chart/seeker.tsx';
+import { ChartScrubber } from '../chart/seeker.tsx';
 import { rectStyle } from '../stage/stage-button.tsx';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
 import { clickCountOf } from '../narration/episode.ts';
-import { clickRows } from '../narration/click-table.ts';
-import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
+import { clickComparisonRows } from '../narration/click-table.ts';
+import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './parts.ts';
 import { canOpenWaterfall, openWaterfall, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
 import { refTo } from '../base/refs.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -52,7 +52,7 @@ export function ChartControls({
   painter,
   legend,
   ...props
-}: RowProps & { painter: StagePainter; legend: ReactNode }) {
+}: StageRowProps & { painter: StagePainter; legend: ReactNode }) {
   const { controller, store } = usePage();
   const { layout, state, narrative, isMarked, scenario } = props;
   const { latency, lag, panels, timeline, belowChart } = layout;
@@ -60,22 +60,24 @@ export function ChartControls({
   const [pointer, setPointer] = useState<Point | null>(null);
   const readout = pointer && store.getState().heldWindow === null ? painter.readoutAt(pointer) : null;
   const top = panels[0] ?? latency;
-  const { words: title, ...titlePlace } = titleOf(layout);
+  const { words: title, ...titlePlace } = chartTitleLayout(layout);
   const bottom = Math.max(...[latency, timeline, lag ?? latency].map(({ y, h }) => y + h));
   const box = { ...top, h: bottom - top.y };
   const { experiment, cursor } = state;
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
   const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
-  const { medianUs, slowestUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
+  const { medianUs, slowestUs } = medianAndSlowestLatency(state.journal, painter.window.from, state.cursor);
   const { point: pointAt, lineAt, tip } = useCommandName(state, box, painter.window);
   const questions = questionsOf(controller, state, painter.window.from, slowestUs > 0);
   return (
     <>
-      <Seeker
+      <ChartScrubber
         box={box}
         label={say.story.chart.timeline}
         valueText={
-          layout.showsReads ? formatMoment(cursor) : say.story.chart.described(formatMoment(cursor), medianUs)
+          layout.showsReads
+            ? formatTimeToMs(cursor)
+            : say.story.chart.described(formatTimeToMs(cursor), medianUs)
         }
         at={cursor}
         range={{ from: 0, to: state.untilUs }}
@@ -84,7 +86,7 @@ export function ChartControls({
         pickAt={(point, isTouch) => {
           // A tap on a command's line shows its name instead of seeking: touch has no hover, and a seek would remove what followed the
           // command from the chart.
-          const line = isTouch ? lineAt(point.x, hitRadiusOf(layout)) : null;
+          const line = isTouch ? lineAt(point.x, chartHitRadiusPx(layout)) : null;
           return (
             pickOf(controller, state, painter, point) ?? (line === null ? undefined : () => pointAt(line))
           );
@@ -96,7 +98,7 @@ export function ChartControls({
           onSelect: (range) => selectRange(controller, range),
         }}
         onPoint={(point) => {
-          pointAt(point === 'playhead' ? 'newest' : point && lineAt(point.x, hitRadiusOf(layout)));
+          pointAt(point === 'playhead' ? 'newest' : point && lineAt(point.x, chartHitRadiusPx(layout)));
           setPointer(point === 'playhead' ? null : point);
         }}
         onGrab={() => {
@@ -122,12 +124,12 @@ export function ChartControls({
           <ChevronDown size={13} aria-hidden="true" />
         </CardButton>
       )}
-      {hasSwitchOnTimeline(layout, state) && (
+      {isTradeOffSwitchOnTimeline(layout, state) && (
         <div
           className="stage-choice"
           style={rectStyle({ ...timeline, x: timeline.x + timeline.w - AXIS_SWITCH_PX, w: AXIS_SWITCH_PX })}
         >
-          <AxisSwitch isTradeOff={false} />
+          <TimeOrTradeOffSwitch isTradeOff={false} />
         </div>
       )}
       {belowChart !== null && state.range === null && (
@@ -162,7 +164,7 @@ function questionsOf(controller: Controller, state: UiState, from: SimTime, hasW
 }
 
 /** The buttons of a selected or zoomed range, by default in the `top` plot, and the range's table. */
-function RangeControls({ layout, state: { range, zoom }, design, top }: RowProps & { top: Rect }) {
+function RangeControls({ layout, state: { range, zoom }, design, top }: StageRowProps & { top: Rect }) {
   if (range === null && zoom === null) return null;
   return (
     <Suspense fallback={null}>
@@ -184,7 +186,7 @@ function Below({
   experiment,
   legend,
   ...props
-}: RowProps & { experiment: ExperimentState | null; legend: ReactNode }) {
+}: StageRowProps & { experiment: ExperimentState | null; legend: ReactNode }) {
   const { state, scenario, design } = props;
   const hasSides =
     design !== null &&
@@ -197,7 +199,7 @@ function Below({
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;
 }
 
-function Comparison({ experiment, changefeed, state }: RowProps & { experiment: ExperimentState }) {
+function Comparison({ experiment, changefeed, state }: StageRowProps & { experiment: ExperimentState }) {
   const { controller } = usePage();
   const { episode, cursor } = state;
   const words = say.story.table;
@@ -217,29 +219,31 @@ function Comparison({ experiment, changefeed, state }: RowProps & { experiment: 
         </tr>
       </thead>
       <tbody>
-        {clickRows(experiment, changefeed).map(({ id, lagOf, name, cells: [withIt, withoutIt], isLit }) => (
-          <tr key={name}>
-            {lagOf === undefined ? (
-              <MetricRowHeader
-                name={name}
-                question={say.story.chart.explainSlowest}
-                ask={
-                  id === 'slowestWriteMs' && slowestWriteMs !== null && canOpenWaterfall(state)
-                    ? () => explainSlowestWrite(controller, from, at)
-                    : null
-                }
-              />
-            ) : (
-              <MetricRowHeader
-                name={name}
-                question={say.story.chart.explainLag}
-                ask={canOpenWaterfall(state) ? () => explainWorstLag(controller, from, at, lagOf) : null}
-              />
-            )}
-            <td data-lit={isLit || undefined}>{withIt}</td>
-            <td>{withoutIt}</td>
-          </tr>
-        ))}
+        {clickComparisonRows(experiment, changefeed).map(
+          ({ id, lagOf, name, cells: [withIt, withoutIt], isLit }) => (
+            <tr key={name}>
+              {lagOf === undefined ? (
+                <MetricRowHeader
+                  name={name}
+                  question={say.story.chart.explainSlowest}
+                  ask={
+                    id === 'slowestWriteMs' && slowestWriteMs !== null && canOpenWaterfall(state)
+                      ? () => explainSlowestWrite(controller, from, at)
+                      : null
+                  }
+                />
+              ) : (
+                <MetricRowHeader
+                  name={name}
+                  question={say.story.chart.explainLag}
+                  ask={canOpenWaterfall(state) ? () => explainWorstLag(controller, from, at, lagOf) : null}
+                />
+              )}
+              <td data-lit={isLit || undefined}>{withIt}</td>
+              <td>{withoutIt}</td>
+            </tr>
+          ),
+        )}
       </tbody>
     </table>
   );

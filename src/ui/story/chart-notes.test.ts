@@ -4,9 +4,23 @@ import type { Rect } from '../base/geometry.ts';
 import type { Pen } from '../base/pen.ts';
 import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
-import { AXIS, contextWith, LOWER_PLOT_BOX, textPositionsOf, S, UPPER_PLOT_BOX } from '../chart/testing.ts';
+import {
+  AXIS,
+  testPaintContext,
+  LOWER_PLOT_BOX,
+  textPositionsOf,
+  S,
+  UPPER_PLOT_BOX,
+} from '../chart/testing.ts';
 import { say } from '../strings/index.ts';
-import { textBoxOf, fitLabels, labelBoxes, rangeButtonBoxes, separateNotes, titleOf } from './chart-notes.ts';
+import {
+  textBoxOf,
+  fitLabels,
+  labelBoxes,
+  rangeButtonBoxes,
+  separateOverlappingNotes,
+  chartTitleLayout,
+} from './chart-notes.ts';
 
 function sideAt(at: number, ...notes: Rect[]) {
   const box = rect(0, 0, 400, 100);
@@ -27,7 +41,7 @@ test('a label changes sides or is left out, and is neither clipped nor on a titl
   expect([300, 200, 150].map((at) => sideAt(at, rect(100, 45, 95, 10)))).toEqual(['right', 'left', null]);
 });
 
-const PEN = contextWith();
+const PEN = testPaintContext();
 /** In this test lettering, two letters are 22 px wide and 18 px high. */
 const LETTERING = { colour: '', size: 20 };
 const PLOT = { box: UPPER_PLOT_BOX, scale: linearScale(2), layers: [] };
@@ -47,9 +61,15 @@ test('a second label at the same point takes the other side, and a third is left
 });
 
 test('the title stands above the first plot, and on a phone inside it', () => {
-  expect(titleOf(PEN.layout)).toMatchObject({ words: say.story.chart.latency, left: 100, top: 24 });
-  const { layout } = contextWith({ layout: { chart: 'rpo', panels: [LOWER_PLOT_BOX], isStacked: true } });
-  expect(titleOf(layout)).toMatchObject({ words: say.designs.charts.rpo.title, left: 106, top: 300 });
+  expect(chartTitleLayout(PEN.layout)).toMatchObject({ words: say.story.chart.latency, left: 100, top: 24 });
+  const { layout } = testPaintContext({
+    layout: { chart: 'rpo', panels: [LOWER_PLOT_BOX], isStacked: true },
+  });
+  expect(chartTitleLayout(layout)).toMatchObject({
+    words: say.designs.charts.rpo.title,
+    left: 106,
+    top: 300,
+  });
 });
 
 test('a note moves right of the title or note that it would cover, unless it is aligned right', () => {
@@ -59,7 +79,7 @@ test('a note moves right of the title or note that it would cover, unless it is 
     text('cd', 210, 100, LETTERING),
     text('ef', 215, 100, { ...LETTERING, align: 'right' }),
   ];
-  const { plots, boxes } = separateNotes(PEN, PEN.layout, [{ ...PLOT, notes }]);
+  const { plots, boxes } = separateOverlappingNotes(PEN, PEN.layout, [{ ...PLOT, notes }]);
   const titleW = say.story.chart.latency.length * 0.55 * 15 + 16;
   expect(boxes[0]).toEqual({ x: 100, y: 29.25, w: expect.closeTo(titleW), h: 13.5 });
   expect(textPositionsOf(plots[0]?.notes)).toEqual({
@@ -76,7 +96,7 @@ test('the buttons of a range cover the first plot’s corner, unless they have a
     { from: S, to: 2 * S },
     { from: 0, to: 3 * S },
   ];
-  const covered = (state: object, layout = {}) => rangeButtonBoxes(contextWith({ state, layout }));
+  const covered = (state: object, layout = {}) => rangeButtonBoxes(testPaintContext({ state, layout }));
   for (const state of [{ range }, { zoom }, { range, zoom: range }])
     expect(covered(state)).toEqual([rect(400, 50, 100, 30)]);
   expect(covered({ range, zoom })).toEqual([rect(330, 50, 170, 30)]);

@@ -1,12 +1,12 @@
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import { inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { heightOf, widthOf } from '../base/pen.ts';
+import { penTextHeight, penTextWidth } from '../base/pen.ts';
 import type { Pen } from '../base/pen.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
-import { yOf } from '../chart/plot.ts';
+import { yOfValue } from '../chart/plot.ts';
 import type { Shape, Text } from '../chart/shapes.ts';
-import { xOf } from '../chart/time-scale.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 import { chartTitleOffset, type StageLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
@@ -20,7 +20,7 @@ const GAP_PX = 6;
 const RANGE_BUTTON = { w: 70, h: 30 };
 
 /** Returns the text and position of the chart's title button: above the first plot, or inside that plot on a phone. */
-export function titleOf(layout: StageLayout) {
+export function chartTitleLayout(layout: StageLayout) {
   const { chart, panels, latency, isStacked } = layout;
   const { x, y } = panels[0] ?? latency;
   return {
@@ -35,7 +35,7 @@ export function titleOf(layout: StageLayout) {
  * Moves each note that would overlap an earlier one to the right of it: the numbers follow the playhead, which passes the titles early in a
  * run. The returned `boxes` are the final positions of all notes.
  */
-export function separateNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
+export function separateOverlappingNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
   const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
   const place = (note: Shape): Shape => {
     if (note.is !== 'text') return note;
@@ -78,7 +78,7 @@ export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly 
 export function rangeButtonBoxes({ layout, state: { range, zoom } }: PaintContext): Rect[] {
   if ((range ?? zoom) === null || layout.rangeButtons !== undefined) return [];
   const { x, y, w } = layout.panels[0] ?? layout.latency;
-  const buttons = range !== null && zoom !== null && !samePlain(range, zoom) ? 2 : 1;
+  const buttons = range !== null && zoom !== null && !isDeepEqual(range, zoom) ? 2 : 1;
   const coveredPx = RANGE_BUTTON.h + buttons * RANGE_BUTTON.w;
   return [rect(x + w - coveredPx, y, coveredPx, RANGE_BUTTON.h)];
 }
@@ -92,21 +92,21 @@ function labelBox(pen: Pen, label: PlotLayer & { is: 'label' }, plot: Plot, axis
   return textBoxOf(pen, {
     ...label,
     is: 'text',
-    x: xOf(axis, sample.at) + offset.x,
-    y: yOf(plot, sample.value) + offset.y,
+    x: xOfTime(axis, sample.at) + offset.x,
+    y: yOfValue(plot, sample.value) + offset.y,
   });
 }
 
 function titleBox(pen: Pen, layout: StageLayout): Rect {
-  const { words, left, top, height } = titleOf(layout);
+  const { words, left, top, height } = chartTitleLayout(layout);
   // The size of `--label` in `story.css`.
   const lettering = { colour: pen.colours.ink, size: Math.max(12 / pen.unit, 15), weight: 600 };
-  const h = heightOf(pen, lettering);
-  return rect(left, top + (height - h) / 2, widthOf(pen, words, lettering) + CHEVRON_PX, h);
+  const h = penTextHeight(pen, lettering);
+  return rect(left, top + (height - h) / 2, penTextWidth(pen, words, lettering) + CHEVRON_PX, h);
 }
 
 export function textBoxOf(pen: Pen, note: Text): Rect {
-  const [w, h] = [widthOf(pen, note.words, note), heightOf(pen, note)];
+  const [w, h] = [penTextWidth(pen, note.words, note), penTextHeight(pen, note)];
   const before = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
   return rect(note.x - before, note.y - h / 2, w, h);
 }

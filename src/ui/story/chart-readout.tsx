@@ -1,11 +1,11 @@
-import { hasFailed } from '../../model/journal.ts';
+import { hasWriteFailed } from '../../model/journal.ts';
 import type { WriteRow } from '../../model/journal.ts';
-import { formatDuration, formatMoment } from '../../model/time.ts';
+import { formatDuration, formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import { keyInSentence } from '../base/short.ts';
 import { writeEndSample } from '../chart/latency.ts';
-import type { Readout } from '../chart/readout.ts';
+import type { ChartTooltip } from '../chart/readout.ts';
 import { say } from '../strings/index.ts';
 
 /** A tooltip is shown below its point unless the chart has fewer than this many pixels there. */
@@ -19,18 +19,18 @@ export function writeTooltipText(write: WriteRow, now: SimTime): string {
     words[fateOf(write, now)],
     `${write.op} ${keyInSentence(write.key)}`,
   ];
-  return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatMoment(write.at), write.retries)}`;
+  return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatTimeToMs(write.at), write.retries)}`;
 }
 
 function fateOf(write: WriteRow, now: SimTime) {
   if (write.until === null || write.until > now) return 'waiting';
   if (write.isAborted === true) return 'aborted';
   if (write.outcome === 'unknown') return 'unknown';
-  return hasFailed(write) ? 'failed' : 'answered';
+  return hasWriteFailed(write) ? 'failed' : 'answered';
 }
 
 /** A ring around the value under the pointer, and its tooltip, which stays inside `box`. */
-export function ReadoutTip({ readout: { x, y, words }, box }: { readout: Readout; box: Rect }) {
+export function ReadoutTip({ readout: { x, y, words }, box }: { readout: ChartTooltip; box: Rect }) {
   const isBelow = y + TIP_PX < box.y + box.h;
   const translate = `${(-100 * (x - box.x)) / box.w}% ${isBelow ? '12px' : 'calc(-100% - 12px)'}`;
   return (

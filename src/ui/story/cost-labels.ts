@@ -1,5 +1,5 @@
-import { rootsOf } from '../../model/cause.ts';
-import { greatestFirst } from '../../model/disruption.ts';
+import { rootCausesOf } from '../../model/cause.ts';
+import { worstDisruptionsFirst } from '../../model/disruption.ts';
 import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { JournalWindow } from '../../model/journal.ts';
@@ -18,7 +18,7 @@ import { seriesSamples } from './design-curves.ts';
 /** The metric that a plot shows. */
 export type PlotMetric = ChartId | 'reads';
 
-export interface Label {
+export interface DisruptionCauseLabel {
   readonly cost: Disruption;
   readonly cause: DisruptionCause;
   readonly words: string;
@@ -40,7 +40,7 @@ const TEETH_US = 500_000;
  * Returns the outages and spikes that have raised a plot's metric, the greatest first. `place` is the plot's index: each streaming cluster
  * has its own plot.
  */
-export function costsOn(
+export function disruptionsOnPlot(
   quantity: PlotMetric,
   place: number,
   known: Known,
@@ -48,7 +48,7 @@ export function costsOn(
   now: SimTime,
 ): Disruption[] {
   const of = (kind: Disruption['of']) =>
-    greatestFirst((known.journal?.costs ?? []).filter((cost) => cost.of === kind));
+    worstDisruptionsFirst((known.journal?.costs ?? []).filter((cost) => cost.of === kind));
   const { streams, outcome } = frame;
   switch (quantity) {
     case 'reads':
@@ -72,10 +72,13 @@ export function costsOn(
  * Returns a chart label for each root cause. Many materialized views or read clients can wait for the same thing at once, which gets only
  * one label.
  */
-export function labelsOf(costs: readonly Disruption[], names: Pick<Frame, 'azs' | 'tables'>): Label[] {
+export function disruptionCauseLabels(
+  costs: readonly Disruption[],
+  names: Pick<Frame, 'azs' | 'tables'>,
+): DisruptionCauseLabel[] {
   const all = costs.flatMap((cost) =>
     cost.causes.flatMap((cause) =>
-      rootsOf(cause).map((says) => ({
+      rootCausesOf(cause).map((says) => ({
         cost,
         cause,
         words: describeCause(says, names),

@@ -5,10 +5,10 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { depthScale } from '../chart/scales.ts';
+import { downwardLagScale } from '../chart/scales.ts';
 import {
   AXIS,
-  contextWith,
+  testPaintContext,
   journalWith,
   LOWER_PLOT_BOX,
   textPositionsOf,
@@ -19,8 +19,8 @@ import {
 import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
-import { costsOn, labelsOf } from './cost-labels.ts';
-import { costNotes } from './cost-notes.ts';
+import { disruptionsOnPlot, disruptionCauseLabels } from './cost-labels.ts';
+import { placeDisruptionLabels } from './cost-notes.ts';
 
 const FRAME = { azs: [] } as Partial<Frame> as Frame;
 const down = (process: string) => ['cause.down', process] as const;
@@ -35,7 +35,7 @@ function spike(from: number, to: number, says: CauseStatement, isFailure = true)
 
 test('each root has a label, and one that two costs share at a time is told once', () => {
   const both = spike(1, 3, ['cause.several', [down('pd-1'), ['cause.paused', 'pd-2']]]);
-  const labels = labelsOf([both, spike(2, 4, down('pd-1')), spike(8, 9, down('pd-1'))], FRAME);
+  const labels = disruptionCauseLabels([both, spike(2, 4, down('pd-1')), spike(8, 9, down('pd-1'))], FRAME);
   expect(labels.map(({ words, from }) => [words, from / S])).toEqual([
     ['pd-1 is down', 1],
     ['pd-2 is paused', 1],
@@ -51,7 +51,9 @@ test('data at risk is labelled only where a failure lifts it above its teeth', (
       bucketUs: 1,
       values: { 'data-at-risk': Float64Array.of(riskMs) },
     } as SeriesWindow;
-    return costsOn('rpo', 0, { scenario, series, journal: { costs: [cost] } }, FRAME, 9 * S).length > 0;
+    return (
+      disruptionsOnPlot('rpo', 0, { scenario, series, journal: { costs: [cost] } }, FRAME, 9 * S).length > 0
+    );
   };
   const [failure, syncpoints] = [spike(1, 3, down('pd-1')), { syncpointIntervalUs: 2 * S }];
   expect([2_900, 4_000].map((ms) => isLabelled(failure, ms, syncpoints))).toEqual([false, true]);
@@ -72,8 +74,13 @@ function notesOn(
   taken: Rect[] = [],
   box = LOWER_PLOT_BOX,
 ) {
-  const context = contextWith({ state: { journal: journalWith({ costs }) }, ...parts });
-  const notes = costNotes(context, AXIS, [{ box, scale: depthScale(4 * S, 4 * S), layers: [] }], taken);
+  const context = testPaintContext({ state: { journal: journalWith({ costs }) }, ...parts });
+  const notes = placeDisruptionLabels(
+    context,
+    AXIS,
+    [{ box, scale: downwardLagScale(4 * S, 4 * S), layers: [] }],
+    taken,
+  );
   const dots = notes.shapes.flatMap((shape) => (shape.is === 'circles' ? shape.points : []));
   return { ...notes, dots, places: textPositionsOf(notes.shapes) };
 }
@@ -152,7 +159,7 @@ test('each plot has the costs of its own quantity', () => {
 test('an outage is told from the start of its shade, by its failures if it has any, and never by a retry', () => {
   const outage = (...given: Parameters<typeof spike>): Disruption => ({ ...spike(...given), of: 'writes' });
   const told = (...costs: Disruption[]) =>
-    costsOn(
+    disruptionsOnPlot(
       'latency',
       0,
       { scenario: null, series: null, journal: { costs } },

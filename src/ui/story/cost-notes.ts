@@ -1,35 +1,35 @@
 import { haveSameRoot } from '../../model/cause.ts';
 import type { Disruption } from '../../model/disruption.ts';
-import type { LagId } from '../../model/waterfall.ts';
+import type { LagSampleRef } from '../../model/waterfall.ts';
 import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { shortened, widthOf } from '../base/pen.ts';
+import { truncateToWidth, penTextWidth } from '../base/pen.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
-import { yOf } from '../chart/plot.ts';
+import { yOfValue } from '../chart/plot.ts';
 import { panel, text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { xOf } from '../chart/time-scale.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
-import { costsOn, labelsOf } from './cost-labels.ts';
-import type { Label, PlotMetric } from './cost-labels.ts';
+import { disruptionsOnPlot, disruptionCauseLabels } from './cost-labels.ts';
+import type { DisruptionCauseLabel, PlotMetric } from './cost-labels.ts';
 
 const ROW_PX = 15;
 const PADDING_PX = 3;
 const PEAK_REACH_PX = 12;
 
 /** A clickable area of the chart that opens the waterfall of a lag spike. */
-export interface LagSpot {
+export interface LagSpikeHitArea {
   readonly box: Rect;
-  readonly lag: LagId;
+  readonly lag: LagSampleRef;
 }
 
-interface Placed extends Pick<Label, 'cost' | 'words'> {
+interface Placed extends Pick<DisruptionCauseLabel, 'cost' | 'words'> {
   readonly box: Rect;
 }
 
 /** Labels each outage and each lag spike with its causes, avoiding the boxes in `taken`. */
-export function costNotes(
+export function placeDisruptionLabels(
   context: PaintContext,
   axis: TimeAxis,
   plots: readonly Plot[],
@@ -37,21 +37,21 @@ export function costNotes(
 ) {
   const { colours, state, frame, now } = context;
   const lettering = { colour: colours.accent, size: 12.5, weight: 600 };
-  const [placed, dots, spots]: [Placed[], Shape[], LagSpot[]] = [[], [], []];
+  const [placed, dots, spots]: [Placed[], Shape[], LagSpikeHitArea[]] = [[], [], []];
   for (const [place, plot] of plots.entries()) {
     const quantity = quantityOf(context, plot);
-    const costs = (quantity === null ? [] : costsOn(quantity, place, state, frame, now)).filter(
+    const costs = (quantity === null ? [] : disruptionsOnPlot(quantity, place, state, frame, now)).filter(
       ({ from, to }) => to > axis.window.from && from < axis.window.to,
     );
-    const labels = labelsOf(costs, frame);
-    const fit = (label: Label, beside: readonly Placed[]): Placed[] => {
+    const labels = disruptionCauseLabels(costs, frame);
+    const fit = (label: DisruptionCauseLabel, beside: readonly Placed[]): Placed[] => {
       const { cost, from } = label;
-      const words = shortened(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, lettering);
-      const w = widthOf(context, words, lettering) + 2 * PADDING_PX;
+      const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, lettering);
+      const w = penTextWidth(context, words, lettering) + 2 * PADDING_PX;
       const box = placeOf(
         roomOf(cost, costs, plot.box, axis),
         w,
-        [xOf(axis, from) + 2, xOf(axis, Math.min(cost.to, now)) - w],
+        [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now)) - w],
         [...taken, ...[...placed, ...beside].map((each) => each.box)],
       );
       return box === undefined ? [] : [{ cost, words, box }];
@@ -66,7 +66,10 @@ export function costNotes(
     if (quantity === 'rpo') continue;
     for (const { id, peak } of new Set(labels.map(({ cost }) => cost))) {
       if (peak === null || peak.at < axis.window.from || peak.at > axis.window.to) continue;
-      const [x, y] = [xOf(axis, peak.at), clamp(yOf(plot, peak.us), plot.box.y, plot.box.y + plot.box.h)];
+      const [x, y] = [
+        xOfTime(axis, peak.at),
+        clamp(yOfValue(plot, peak.us), plot.box.y, plot.box.y + plot.box.h),
+      ];
       spots.push({ box: inflateRect(rect(x, y, 0, 0), PEAK_REACH_PX), lag: { id, at: peak.at } });
       if (peak.at < (state.journal?.to ?? 0))
         dots.push({ is: 'circles', points: [{ x, y }], radius: 3.5, colour: colours.accent });
@@ -91,7 +94,10 @@ function quantityOf({ layout }: PaintContext, { box }: Plot): PlotMetric | null 
 }
 
 /** Returns a cause label's text. The default lag plot shows the chosen changefeed, so a label about another changefeed names it. */
-function wordsOf({ cost: { of, id }, words }: Label, { layout, changefeed }: PaintContext): string {
+function wordsOf(
+  { cost: { of, id }, words }: DisruptionCauseLabel,
+  { layout, changefeed }: PaintContext,
+): string {
   const isOther = of === 'changefeed' && layout.chart === 'latency' && id !== changefeed;
   return isOther && !words.startsWith(id) ? say.story.chart.of(id, words) : words;
 }
@@ -101,7 +107,7 @@ function wordsOf({ cost: { of, id }, words }: Label, { layout, changefeed }: Pai
  * above such a peak would read as that peak's cause.
  */
 function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: TimeAxis): Rect {
-  const peaksOf = (some: readonly Disruption[]) => some.map(({ peak, to }) => xOf(axis, peak?.at ?? to));
+  const peaksOf = (some: readonly Disruption[]) => some.map(({ peak, to }) => xOfTime(axis, peak?.at ?? to));
   const others = all.filter(
     (each) => !cost.causes.every((cause) => each.causes.some((other) => haveSameRoot(cause, other))),
   );

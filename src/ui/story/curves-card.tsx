@@ -1,21 +1,21 @@
 import { useEffect, useState } from 'react';
 import { RANGE_MIN_US, type RangeFigures } from '../../model/range.ts';
-import type { LineId } from '../../model/series.ts';
+import type { ChartLineId } from '../../model/series.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { PHONE_PX } from '../base/geometry.ts';
+import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import { LegendLine } from '../chart/legend-line.tsx';
 import { optionalCurves, isViewAgeSeries } from '../chart/series-style.ts';
 import { useColours } from '../chart/use-colours.ts';
-import { rangeName } from '../narration/range-table.ts';
-import { windowOf } from '../state/chart-window.ts';
+import { formatTimeRange } from '../narration/range-table.ts';
+import { chartWindowAt } from '../state/chart-window.ts';
 import { selectRange } from '../state/range.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { offersTradeOff, showsAxisSwitch } from '../state/trade-off.ts';
+import { offersTradeOff, showsTradeOffSwitch } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 import type { CardAnchorProps } from '../widgets/card-button.tsx';
-import { FiguresTable } from '../widgets/figures-table.tsx';
+import { RangeMetricsTable } from '../widgets/figures-table.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
-import { AxisSwitch } from './axis-switch.tsx';
+import { TimeOrTradeOffSwitch } from './axis-switch.tsx';
 
 interface Question {
   readonly words: string;
@@ -39,8 +39,8 @@ export function CurvesCard({ design, questions, ...place }: Props) {
     seriesOn: state.seriesOn,
     showsWholeRun: state.showsWholeRun,
   }));
-  const hasTradeOff = useUi((state) => offersTradeOff(state) && !showsAxisSwitch(state, true));
-  const toggle = (id: LineId) =>
+  const hasTradeOff = useUi((state) => offersTradeOff(state) && !showsTradeOffSwitch(state, true));
+  const toggle = (id: ChartLineId) =>
     store.setState({
       seriesOn: seriesOn.includes(id) ? seriesOn.filter((other) => other !== id) : [...seriesOn, id],
     });
@@ -49,13 +49,13 @@ export function CurvesCard({ design, questions, ...place }: Props) {
     <FloatingCard
       {...place}
       label={say.latency.choose}
-      {...(window.innerWidth > PHONE_PX ? { side: 'left', gapPx: AXIS_PX } : { side: 'top' })}
+      {...(window.innerWidth > PHONE_BREAKPOINT_PX ? { side: 'left', gapPx: AXIS_PX } : { side: 'top' })}
       align="start"
       className="max-h-(--radix-popover-content-available-height) w-[270px] overflow-y-auto px-3 py-2 text-xs"
     >
       {hasTradeOff && (
         <div className="mt-1 mb-2.5 flex">
-          <AxisSwitch isTradeOff={false} />
+          <TimeOrTradeOffSwitch isTradeOff={false} />
         </div>
       )}
       <ShownFigures design={design} onSelect={place.onClose} />
@@ -100,7 +100,7 @@ function ShownFigures({ design, onSelect }: { design: DesignId | null; onSelect:
   const { controller, crashed } = usePage();
   const { from, to } = useUi((state) => {
     const inMs = (at: number) => Math.floor(at / RANGE_MIN_US) * RANGE_MIN_US;
-    return { from: inMs(windowOf(state, state.shownAt).from), to: inMs(state.shownAt) };
+    return { from: inMs(chartWindowAt(state, state.shownAt).from), to: inMs(state.shownAt) };
   });
   const [figures, setFigures] = useState<RangeFigures | null>(null);
   useEffect(() => {
@@ -114,9 +114,9 @@ function ShownFigures({ design, onSelect }: { design: DesignId | null; onSelect:
   };
   return (
     <div className="mb-1.5 border-b border-hairline pb-2 text-ink-2">
-      <FiguresTable
+      <RangeMetricsTable
         corner={say.range.inView}
-        columns={[{ head: rangeName(figures), figures }]}
+        columns={[{ head: formatTimeRange(figures), figures }]}
         design={design}
         hasReads
       />

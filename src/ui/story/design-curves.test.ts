@@ -3,14 +3,14 @@ import { rect } from '../base/geometry.ts';
 import { linearScale } from '../chart/scales.ts';
 import {
   AXIS,
-  contextWith,
+  testPaintContext,
   formatSamplesInMs,
   layersOf,
   MS,
   NO_EASING,
   textPositionsOf,
   S,
-  seriesOf,
+  testSeries,
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
 import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
@@ -23,7 +23,7 @@ const endingAt = (value: number, words = String(value)): DesignCurve => ({
 });
 
 test('a column has what was measured from one bucket before the window up to the playhead', () => {
-  const series = seriesOf({ 'data-at-risk': [1, 2, Number.NaN, 4, 5] });
+  const series = testSeries({ 'data-at-risk': [1, 2, Number.NaN, 4, 5] });
   expect(formatSamplesInMs(seriesSamples(series, 'data-at-risk', 2 * S, 3 * S, MS))).toBe('1000:2 3000:4');
   expect(seriesSamples(series, 'checkpoint-lag', 0, 3 * S, MS)).toEqual([]);
   expect(seriesSamples(null, 'data-at-risk', 0, 3 * S, MS)).toEqual([]);
@@ -32,7 +32,8 @@ test('a column has what was measured from one bucket before the window up to the
 test('the scale ends at a round value 15 % above all curves, and has no tick at its edges', () => {
   const scaleOf = (...values: number[]) => {
     const curves = values.map((value) => endingAt(value));
-    return valueAxisFor(contextWith(), UPPER_PLOT_BOX, curves, { least: 10, label: String }, NO_EASING).scale;
+    return valueAxisFor(testPaintContext(), UPPER_PLOT_BOX, curves, { least: 10, label: String }, NO_EASING)
+      .scale;
   };
   expect([scaleOf(1).heightOf(15), scaleOf(28, 12).heightOf(40)]).toEqual([1, 1]);
   expect(scaleOf(28).ticks(4)).toEqual([10, 20, 30]);
@@ -51,7 +52,7 @@ test('a curve breaks at its gaps, is filled if asked, and ends in a dot', () => 
 test('figures stand at the ends of their curves, 42 px apart and inside the plot, as many as fit', () => {
   const heightsOf = (curves: DesignCurve[], box = UPPER_PLOT_BOX, top = 0) => {
     const values = { box, scale: linearScale(200), padding: { top, bottom: 0 } };
-    const places = Object.entries(textPositionsOf(curveEndLabels(contextWith(), AXIS, values, curves)));
+    const places = Object.entries(textPositionsOf(curveEndLabels(testPaintContext(), AXIS, values, curves)));
     return Object.fromEntries(places.flatMap(([words, [, y]]) => (words === '' ? [] : [[words, y]])));
   };
   expect(heightsOf([endingAt(50), endingAt(150)])).toEqual({ 150: 96, 50: 196 });
@@ -71,7 +72,7 @@ test('the key stands above the right corner, if it fits beside the title and the
   const keyOf = (letters: number, isStacked = false) =>
     Object.values(
       textPositionsOf(
-        legendNote(contextWith({ layout: { isStacked } }), UPPER_PLOT_BOX, 'x'.repeat(letters)),
+        legendNote(testPaintContext({ layout: { isStacked } }), UPPER_PLOT_BOX, 'x'.repeat(letters)),
       ),
     );
   expect([keyOf(37), keyOf(38), keyOf(5, true)]).toEqual([[[500, 36]], [], []]);

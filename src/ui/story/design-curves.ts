@@ -1,17 +1,17 @@
 import { must } from '../../base/assert.ts';
-import type { LineId, SeriesWindow } from '../../model/series.ts';
+import type { ChartLineId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { widthOf } from '../base/pen.ts';
+import { penTextWidth } from '../base/pen.ts';
 import type { PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
-import { yOf } from '../chart/plot.ts';
+import { yOfValue } from '../chart/plot.ts';
 import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { playheadValueShapes } from '../chart/stage-notes.ts';
-import { roundUp } from '../chart/ticks.ts';
+import { roundUpToNiceNumber } from '../chart/ticks.ts';
 import { chartTitleOffset } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { highestValueOf } from './added-curves.ts';
@@ -38,7 +38,7 @@ export interface DesignCurve {
  */
 export function seriesSamples(
   series: SeriesWindow | null,
-  id: LineId,
+  id: ChartLineId,
   from: SimTime,
   now: SimTime,
   factor: number,
@@ -60,7 +60,7 @@ export function valueAxisFor(
   { least, label }: { readonly least: number; readonly label: (value: number) => string },
   ease: Ease,
 ): ValueAxis {
-  const goal = roundUp(Math.max(least, highestValueOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
+  const goal = roundUpToNiceNumber(Math.max(least, highestValueOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
   const top = ease('design', goal);
   const ticks = (count: number) =>
     linearScale(goal)
@@ -107,7 +107,7 @@ export function curveEndLabels(
       const last = samples.at(-1);
       return figure === null || last === undefined
         ? []
-        : { ...figure, colour, y: yOf(values, last.value) - 4 };
+        : { ...figure, colour, y: yOfValue(values, last.value) - 4 };
     })
     .sort((a, b) => a.y - b.y)
     .slice(0, Math.max(1, Math.floor(box.h / room)));
@@ -124,7 +124,7 @@ export function curveEndLabels(
 export function legendNote(context: PaintContext, box: Rect, words: string): Shape[] {
   const { layout, colours, unit } = context;
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
-  if (layout.isStacked || widthOf(context, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
+  if (layout.isStacked || penTextWidth(context, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
     return [];
   return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, lettering)];
 }

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import {
   AXIS,
-  contextWith,
+  testPaintContext,
   formatSamplesInMs,
   journalWith,
   layersOf,
   MS,
   NO_EASING,
   textPositionsOf,
-  pointsOf,
+  testLagPoints,
   S,
-  seriesOf,
+  testSeries,
   textsOf,
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
@@ -19,11 +19,11 @@ import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 import { designPlot } from './design-plot.ts';
 
-const series = seriesOf({ 'checkpoint-lag': [1_000, 2_000] });
+const series = testSeries({ 'checkpoint-lag': [1_000, 2_000] });
 const side = (lagMs: number | null, recovery: object | null = null) => ({
   frame: { at: 0, recovery },
   summary: { figures: { lagMs } },
-  series: seriesOf({ 'checkpoint-lag': [500] }),
+  series: testSeries({ 'checkpoint-lag': [500] }),
 });
 const compared = (own: ReturnType<typeof side>, baseline: ReturnType<typeof side> | null = null) => ({
   series,
@@ -31,7 +31,10 @@ const compared = (own: ReturnType<typeof side>, baseline: ReturnType<typeof side
 });
 
 function drawn(parts: DeepPartial<PaintContext>, chart: Parameters<typeof designPlot>[2] = 'lag') {
-  const context = contextWith({ ...parts, layout: { panels: [UPPER_PLOT_BOX], chart, ...parts.layout } });
+  const context = testPaintContext({
+    ...parts,
+    layout: { panels: [UPPER_PLOT_BOX], chart, ...parts.layout },
+  });
   const plot = designPlot(context, AXIS, chart, NO_EASING);
   const curves = layersOf(plot, 'curve').map(
     ({ colour, samples }) => `${colour} ${formatSamplesInMs(samples)}`,
@@ -64,7 +67,7 @@ test('what a disaster has cost stays level from the last sample on', () => {
 });
 
 test('traffic breaks after two buckets without a write, and then has no figure', () => {
-  const state = { series: seriesOf({ 'cross-zone-bytes': [100, NaN, 200, NaN, NaN, 300] }) };
+  const state = { series: testSeries({ 'cross-zone-bytes': [100, NaN, 200, NaN, NaN, 300] }) };
   const at = (now: number) => drawn({ state, now }, 'cross-zone-traffic');
   expect(at(5 * S).curves).toEqual(['deep 0:0.1 2000:0.2', 'deep 5000:0.3']);
   expect(at(2 * S).notes).toHaveProperty(['200 B']);
@@ -80,7 +83,7 @@ test('a phone names the baseline in a line that the scale leaves free', () => {
 });
 
 test('without a baseline, the lag without a click is drawn from the click on', () => {
-  const lags = [{ changefeed: 'cf-1', points: pointsOf([1_000, 900], [3_000, 900]), checkpoint: null }];
+  const lags = [{ changefeed: 'cf-1', points: testLagPoints([1_000, 900], [3_000, 900]), checkpoint: null }];
   const state = { episode: { from: 2_000 * MS }, experiment: { without: journalWith({ lags }) } };
   expect(drawn({ state }).curves).toEqual(['ink3 3000:900']);
   expect(drawn({ state }, 'rpo').curves).toEqual([]);

@@ -4,20 +4,20 @@ import { formatDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
-import { lagsUntil } from '../chart/lag.ts';
+import { lagSamplesUntil } from '../chart/lag.ts';
 import { comparisonLineStyle } from '../chart/latency.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape, Text } from '../chart/shapes.ts';
-import { markLayers } from '../chart/stage-notes.ts';
-import { nameOfSide } from '../narration/design-table.ts';
+import { eventMarkLayers } from '../chart/stage-notes.ts';
+import { comparisonSideName } from '../narration/design-table.ts';
 import type { ChartId } from '../stage/layout.ts';
 import { lagCurveOf } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { currentComparison } from '../state/baseline.ts';
 import { bytes, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { sidesOf } from '../subjects/sides.ts';
+import { comparisonSidesOf } from '../subjects/sides.ts';
 import type { ComparisonSide } from '../subjects/sides.ts';
 import { textBoxOf } from './chart-notes.ts';
 import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
@@ -74,11 +74,11 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
   const { state, colours, layout, now } = context;
   const quantity = QUANTITIES[chart];
   const compared = currentComparison(state);
-  const [own, baseline] = compared === null ? [] : sidesOf(compared);
+  const [own, baseline] = compared === null ? [] : comparisonSidesOf(compared);
   const curve = (side: ComparisonSide | undefined, isOwn: boolean): DesignCurve => {
     const series = isOwn ? state.series : (compared?.baseline?.series ?? null);
     const { samples, gapUs, value } = lineOf(quantity, series, side, axis.window.from, now);
-    const meaning = side === undefined || baseline === undefined ? '' : nameOfSide(side, 'short');
+    const meaning = side === undefined || baseline === undefined ? '' : comparisonSideName(side, 'short');
     return {
       samples,
       gapUs,
@@ -98,7 +98,7 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(context, axis),
+      ...eventMarkLayers(context, axis),
       ...curveLayers(curves),
       ...(baseline === undefined ? withoutClick(context, chart) : []),
     ],
@@ -158,7 +158,12 @@ function lineOf(
 /** Names the baseline inside the plot on a phone, which has no room for a name below each value, nor for the table. */
 function baselineNote({ colours }: PaintContext, box: Rect, baseline: ComparisonSide): Shape {
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
-  return text(say.designs.grey(nameOfSide(baseline, 'inSentence')), box.x + box.w - 8, box.y + 12, lettering);
+  return text(
+    say.designs.grey(comparisonSideName(baseline, 'inSentence')),
+    box.x + box.w - 8,
+    box.y + 12,
+    lettering,
+  );
 }
 
 function withoutClick(
@@ -168,7 +173,9 @@ function withoutClick(
   if (chart !== 'lag' || !narrative.compares || experiment === null || episode === null) return [];
   const curve = lagCurveOf(experiment.without.lags, changefeed);
   const samples =
-    curve === undefined ? [] : lagsUntil(curve, experiment.without.to).filter(({ at }) => at >= episode.from);
+    curve === undefined
+      ? []
+      : lagSamplesUntil(curve, experiment.without.to).filter(({ at }) => at >= episode.from);
   const describe = tooltipFormatter(say.range.otherRun(say.story.chart.lag));
   return [{ is: 'curve', samples, ...comparisonLineStyle(colours), opacity: 0.55, describe }];
 }

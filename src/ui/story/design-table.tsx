@@ -1,4 +1,4 @@
-import { designColumns, nameOfSide, designTableRows } from '../narration/design-table.ts';
+import { designColumns, comparisonSideName, designTableRows } from '../narration/design-table.ts';
 import { currentComparison } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -27,8 +27,8 @@ export function DesignTable({ state }: { state: UiState }) {
             {summary.from === 0 ? whole : say.designs.since(secondsWithTenths(summary.from))}
           </th>
           {sides.map((side) => (
-            <th key={nameOfSide(side, 'short')} scope="col">
-              {nameOfSide(side, 'short')}
+            <th key={comparisonSideName(side, 'short')} scope="col">
+              {comparisonSideName(side, 'short')}
             </th>
           ))}
         </tr>

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { LagCurve } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { depthScale } from '../chart/scales.ts';
+import { downwardLagScale } from '../chart/scales.ts';
 import {
   AXIS,
-  contextWith,
+  testPaintContext,
   formatSamplesInMs,
   journalWith,
   layersOf,
   LOWER_PLOT_BOX,
   MS,
   textPositionsOf,
-  pointsOf,
+  testLagPoints,
   firstTooltipLine,
   S,
 } from '../chart/testing.ts';
@@ -23,7 +23,7 @@ import { lagPlot, worstLagIn } from './lag-plot.ts';
 const words = say.story.chart;
 const curve = (...points: [number, number][]): LagCurve => ({
   changefeed: 'cf-1',
-  points: pointsOf(...points),
+  points: testLagPoints(...points),
   checkpoint: null,
 });
 const checkpoint = (atMs: number, ageMs: number) => ({
@@ -35,8 +35,8 @@ const checkpoint = (atMs: number, ageMs: number) => ({
 
 /** Returns a test lag plot, in which a lag of 0 is at y = 300, and each second is 50 px lower. */
 function plotOf(lags: LagCurve[], { state, ...rest }: DeepPartial<PaintContext> = {}) {
-  const context = contextWith({ state: { journal: journalWith({ lags }), ...state }, ...rest });
-  return lagPlot(context, AXIS, LOWER_PLOT_BOX, depthScale(4 * S, 4 * S));
+  const context = testPaintContext({ state: { journal: journalWith({ lags }), ...state }, ...rest });
+  return lagPlot(context, AXIS, LOWER_PLOT_BOX, downwardLagScale(4 * S, 4 * S));
 }
 
 test('the worst lag is the highest peak in view, or the present age of the checkpoint', () => {

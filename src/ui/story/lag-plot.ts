@@ -4,28 +4,33 @@ import type { LagCurve } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
+import {
+  changefeedDeliveryOf,
+  awaitsFirstCheckpoint,
+  changefeedLagUs,
+  missingOrLostLabel,
+} from '../base/lookup.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
-import { samplesFrom, lagsUntil } from '../chart/lag.ts';
+import { samplesFrom, lagSamplesUntil } from '../chart/lag.ts';
 import { comparisonLineStyle } from '../chart/latency.ts';
-import { yOf } from '../chart/plot.ts';
+import { yOfValue } from '../chart/plot.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { xOf } from '../chart/time-scale.ts';
-import { effectOn, isWorse } from '../narration/effect.ts';
-import { lagCurveOf, worstLagOf } from '../stage/scene.ts';
+import { xOfTime } from '../chart/time-scale.ts';
+import { effectOnMetric, isWorse } from '../narration/effect.ts';
+import { lagCurveOf, highlightedWorstLagUs } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { briefDuration, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { addedCurvesLegend, addedLayers } from './added-curves.ts';
-import { playheadValueShapes, markLayers } from '../chart/stage-notes.ts';
+import { addedCurvesLegend, optionalCurveLayers } from './added-curves.ts';
+import { playheadValueShapes, eventMarkLayers } from '../chart/stage-notes.ts';
 
 /** During playback, checkpoint steps up to this fraction of the lag do not move the lag's label, which would only jitter. */
 const SMALL_TEETH = 0.2;
 
-export function curvesOf({ state }: PaintContext): readonly LagCurve[] {
+export function changefeedLagCurves({ state }: PaintContext): readonly LagCurve[] {
   return state.journal?.lags ?? [];
 }
 
@@ -42,11 +47,11 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
   const top = layout.isStacked ? '' : words.now;
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
-  const curve = lagCurveOf(curvesOf(context), changefeed);
+  const curve = lagCurveOf(changefeedLagCurves(context), changefeed);
   // In a short plot the title goes into the half that the curve leaves free.
   const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
   const nearUs = curve?.points.find(({ at }) => at >= titleAt)?.us ?? 0;
-  const isAtTop = layout.isStacked && yOf(values, nearUs) > box.y + box.h / 2;
+  const isAtTop = layout.isStacked && yOfValue(values, nearUs) > box.y + box.h / 2;
   const titleY = isAtTop ? box.y + 9 : box.y + box.h - Math.max(10, 16 * unit);
   const title = text(words.lag, box.x + (layout.isCompact ? 6 : 10), titleY, {
     colour: colours.deep,
@@ -57,9 +62,9 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
     ...values,
     hasPanel: true,
     layers: [
-      ...markLayers(context, axis),
+      ...eventMarkLayers(context, axis),
       ...(curve === undefined ? [] : curveLayers(context, axis, values, curve)),
-      ...addedLayers(context, 'lag', axis.window.from),
+      ...optionalCurveLayers(context, 'lag', axis.window.from),
     ],
     notes: [
       title,
@@ -71,16 +76,16 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
 
 function curveLayers(context: PaintContext, axis: TimeAxis, values: ValueAxis, curve: LagCurve): PlotLayer[] {
   const { colours, now } = context;
-  const samples = lagsUntil(curve, now);
+  const samples = lagSamplesUntil(curve, now);
   if (samples.length === 0) return [];
-  const others = curvesOf(context).filter((other) => other.changefeed !== curve.changefeed);
+  const others = changefeedLagCurves(context).filter((other) => other.changefeed !== curve.changefeed);
   const deep = { is: 'curve', colour: colours.deep } as const;
   return [
     { is: 'area', samples, base: Infinity, colour: colours.waterBottom },
     ...twinLayers(context, axis, samples),
     ...others.map((other) => ({
       ...deep,
-      samples: lagsUntil(other, now),
+      samples: lagSamplesUntil(other, now),
       width: 0.7,
       describe: tooltipFormatter(other.changefeed),
     })),
@@ -102,7 +107,7 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
   const { without } = experiment;
   const curve = lagCurveOf(without.lags, changefeed);
   if (curve === undefined) return [];
-  const samples = samplesFrom(episode.from, lagsUntil(curve, without.to));
+  const samples = samplesFrom(episode.from, lagSamplesUntil(curve, without.to));
   const dashed: PlotLayer = {
     is: 'curve',
     samples,
@@ -110,23 +115,23 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
     opacity: 0.55,
     describe: tooltipFormatter(say.range.otherRun(say.story.chart.lag)),
   };
-  if (!isWorse(effectOn(experiment, 'lag', changefeed))) return [dashed];
+  if (!isWorse(effectOnMetric(experiment, 'lag', changefeed))) return [dashed];
   // The other run may end up to a pixel before the playhead.
-  const right = xOf(axis, without.to) + 1;
-  const base = samplesFrom(episode.from, own).filter(({ at }) => xOf(axis, at) <= right);
+  const right = xOfTime(axis, without.to) + 1;
+  const base = samplesFrom(episode.from, own).filter(({ at }) => xOfTime(axis, at) <= right);
   return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];
 }
 
 /** Marks the worst lag since the user's action, once the curve has recovered from it. */
 function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly Sample[]): PlotLayer[] {
   const { colours, state } = context;
-  const worstUs = worstLagOf(context);
+  const worstUs = highlightedWorstLagUs(context);
   if (worstUs === null) return [];
   const { box } = values;
   const from = state.episode?.from ?? 0;
   const sample = samples.reduce((a, b) => (a.at <= from || b.value > a.value ? b : a));
-  const y = yOf(values, sample.value);
-  if (y < yOf(values, must(samples.at(-1), 'the end of the curve').value) + 10) return [];
+  const y = yOfValue(values, sample.value);
+  if (y < yOfValue(values, must(samples.at(-1), 'the end of the curve').value) + 10) return [];
   const offset = { x: -8, y: Math.min(8, box.y + box.h - 8 - y) };
   const lettering = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
   return [
@@ -146,20 +151,22 @@ function figures(
   const { box } = values;
   const words = say.story.chart;
   const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
-  const us = context.lagUs ?? lagUsOf(frame, changefeed);
+  const us = context.lagUs ?? changefeedLagUs(frame, changefeed);
   if (us !== null && curve !== undefined && curve.checkpoint !== null) {
     const ageUs = lagAt(curve.checkpoint, now);
-    const end = { x: xOf(axis, now), y: yOf(values, ageUs) };
+    const end = { x: xOfTime(axis, now), y: yOfValue(values, ageUs) };
     const peakUs = curve.points.at(-1)?.us ?? 0;
     const isSteady = state.playing && curve.checkpoint.ageUs > (1 - SMALL_TEETH) * peakUs;
     const figureUs = isSteady ? Math.max(ageUs, peakUs) : ageUs;
-    const meaning = isStarting(deliveryOf(frame, changefeed)) ? say.story.stage.starting : words.behind;
+    const meaning = awaitsFirstCheckpoint(changefeedDeliveryOf(frame, changefeed))
+      ? say.story.stage.starting
+      : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },
       ...playheadValueShapes(
         context,
         axis,
-        within(yOf(values, figureUs)),
+        within(yOfValue(values, figureUs)),
         secondsWithTenths(us),
         meaning,
         colours.deep,
@@ -173,7 +180,7 @@ function figures(
     axis,
     within(box.y + box.h / 2),
     lost,
-    words[lossWord(frame.recovery)],
+    words[missingOrLostLabel(frame.recovery)],
     colours.accent,
   );
 }

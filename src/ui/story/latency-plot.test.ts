@@ -1,32 +1,36 @@
 import { describe, expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
-import { yOf } from '../chart/plot.ts';
+import { yOfValue } from '../chart/plot.ts';
 import {
   AXIS,
-  contextWith,
+  testPaintContext,
   formatSamplesInMs,
   journalWith,
   layersOf,
   MS,
   NO_EASING,
   textPositionsOf,
-  pointsOf,
+  testLagPoints,
   S,
-  seriesOf,
+  testSeries,
   outcomeWithWait,
-  writeAt,
+  testWriteRow,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { latenciesIn, latencyPlot } from './latency-plot.ts';
+import { medianAndSlowestLatency, latencyPlot } from './latency-plot.ts';
 
 const words = say.story.chart;
 
 /** Returns a test latency plot. With the default median of 3 ms, the scale ends at 6 ms, and the median is at y = 150. */
 function plotOf({ state, ...rest }: DeepPartial<PaintContext> = {}) {
-  return latencyPlot(contextWith({ state: { journal: journalWith(), ...state }, ...rest }), AXIS, NO_EASING);
+  return latencyPlot(
+    testPaintContext({ state: { journal: journalWith(), ...state }, ...rest }),
+    AXIS,
+    NO_EASING,
+  );
 }
 const notesOf = (parts?: DeepPartial<PaintContext>) => textPositionsOf(plotOf(parts).notes);
 const dotsOf = (parts: DeepPartial<PaintContext>, colour = 'accent') =>
@@ -51,11 +55,14 @@ function clicked(pair: DeepPartial<NonNullable<UiState['experiment']>['pair']> =
 
 describe('the scale', () => {
   test('counts the slowest write in view, and a write that still waits by its age', () => {
-    const slowest = pointsOf([500, 900], [2_000, 7], [3_000, 5]);
-    expect(latenciesIn(journalWith({ slowest }), S, 4 * S)).toEqual({ medianUs: 3 * MS, slowestUs: 7 * MS });
-    const writes = [writeAt(3_800, null)];
-    expect(latenciesIn(journalWith({ slowest, writes }), S, 4 * S).slowestUs).toBe(200 * MS);
-    expect(latenciesIn(null, S, 4 * S)).toEqual({ medianUs: null, slowestUs: 0 });
+    const slowest = testLagPoints([500, 900], [2_000, 7], [3_000, 5]);
+    expect(medianAndSlowestLatency(journalWith({ slowest }), S, 4 * S)).toEqual({
+      medianUs: 3 * MS,
+      slowestUs: 7 * MS,
+    });
+    const writes = [testWriteRow(3_800, null)];
+    expect(medianAndSlowestLatency(journalWith({ slowest, writes }), S, 4 * S).slowestUs).toBe(200 * MS);
+    expect(medianAndSlowestLatency(null, S, 4 * S)).toEqual({ medianUs: null, slowestUs: 0 });
   });
 
   test('is based on the median, unless there is none or it is that of an outage', () => {
@@ -80,7 +87,7 @@ describe('the figures', () => {
 
   test('have the age of a waiting write at its height, and keep the median inside the plot', () => {
     const plot = plotOf({ frame: { outcome: outcomeWithWait(1_000) } });
-    expect(textPositionsOf(plot.notes)['1.0 s']?.[1]).toBeCloseTo(yOf(plot, S), 0);
+    expect(textPositionsOf(plot.notes)['1.0 s']?.[1]).toBeCloseTo(yOfValue(plot, S), 0);
     expect(textPositionsOf(plot.notes)['3.0 ms']).toEqual([408, 221.4]);
   });
 
@@ -171,7 +178,7 @@ describe('a test write', () => {
   const name = say.story.verbs.names.split;
   const older = (tookMs: number, costs: DeepPartial<UiState['journal'] & object>['costs'] = []) => ({
     commands,
-    journal: journalWith({ writes: [writeAt(1_000, 3), writeAt(2_000, tookMs, 'old')], costs }),
+    journal: journalWith({ writes: [testWriteRow(1_000, 3), testWriteRow(2_000, tookMs, 'old')], costs }),
   });
 
   test('of an earlier action is named after it if it took over 1.5 times the median', () => {
@@ -226,7 +233,7 @@ describe('a single write', () => {
 });
 
 test('writes that are no longer kept are a band from their median to their 99th percentile', () => {
-  const series = seriesOf({ 'write-p50': [2, 3, 3, 3], 'write-p99': [4, 5, 5, 5] });
+  const series = testSeries({ 'write-p50': [2, 3, 3, 3], 'write-p99': [4, 5, 5, 5] });
   const bandsOf = (keptFrom: number) =>
     layersOf(plotOf({ state: { series, journal: journalWith({ keptFrom }) } }), 'area').map(
       ({ samples, base }) => [
@@ -239,7 +246,7 @@ test('writes that are no longer kept are a band from their median to their 99th 
 });
 
 test('RawKV CDC, and no other design, has its baseline’s median in grey on a wider clearing', () => {
-  const baseline = { series: seriesOf({ 'write-p50': [1, 2] }) };
+  const baseline = { series: testSeries({ 'write-p50': [1, 2] }) };
   const plotUnder = (design: 'rawkv-cdc' | 'ticdc') =>
     plotOf({ state: { comparison: { design, own: { frame: { at: 0 } }, baseline } } });
   const [, ...lines] = layersOf(plotUnder('rawkv-cdc'), 'line');

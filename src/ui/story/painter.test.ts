@@ -4,18 +4,18 @@ import { inflateRect, rect } from '../base/geometry.ts';
 import {
   AXIS,
   COLOURS,
-  contextWith,
+  testPaintContext,
   journalWith,
   LOWER_PLOT_BOX,
-  pointsOf,
-  recordingBrush,
+  testLagPoints,
+  recordingCanvas,
   S,
   fromPartial,
   UPPER_PLOT_BOX,
-  writeAt,
+  testWriteRow,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
-import type { Scene } from '../stage/scene.ts';
+import type { StageRenderState } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { StagePainter } from './painter.ts';
@@ -25,25 +25,27 @@ const HEADER = rect(0, 10, 80, 20);
 /** Paints the chart alone at 4 s. A write of 3 ms is at y = 150, and each millisecond is 33 px higher. */
 function painted(
   given: DeepPartial<UiState> = {},
-  parts: DeepPartial<Scene['layout']> = {},
+  parts: DeepPartial<StageRenderState['layout']> = {},
   painter = new StagePainter(),
   wallMs = 0,
 ) {
-  const { state, layout, narrative, changefeed, frame } = contextWith({
+  const { state, layout, narrative, changefeed, frame } = testPaintContext({
     state: { cursor: 4 * S, heldWindow: AXIS.window, journal: journalWith(), ...given },
     layout: { hasPresent: false, header: HEADER, bands: [], tide: null, ...parts },
   });
-  const { ctx, calls } = recordingBrush();
+  const { ctx, calls } = recordingCanvas();
   painter.paint(ctx, { ...state, frame }, COLOURS, fromPartial({ layout, narrative, changefeed }), wallMs);
   return { painter, words: calls.flatMap(({ name, args }) => (name === 'fillText' ? [args[0]] : [])) };
 }
 const lagging = (ms: number) => ({
-  journal: journalWith({ lags: [{ changefeed: 'cf-1', points: pointsOf([2_000, ms]), checkpoint: null }] }),
+  journal: journalWith({
+    lags: [{ changefeed: 'cf-1', points: testLagPoints([2_000, ms]), checkpoint: null }],
+  }),
 });
 
 test('the layout decides which plots are painted', () => {
   const { latency, lag } = say.story.chart;
-  const titlesOf = (layout: DeepPartial<Scene['layout']>) =>
+  const titlesOf = (layout: DeepPartial<StageRenderState['layout']>) =>
     painted({}, layout).words.filter((words) => words === latency || words === lag);
   expect([titlesOf({}), titlesOf({ lag: null })]).toEqual([[lag], []]);
   expect(titlesOf({ chart: 'rpo', panels: [LOWER_PLOT_BOX] })).toEqual([latency]);
@@ -55,7 +57,7 @@ test('the layout decides which plots are painted', () => {
 });
 
 test('the pointer finds the nearest write within 6 px, or on a phone within 12 px', () => {
-  const writes = [writeAt(1_997, 3, 'a'), writeAt(2_037, 3, 'b'), writeAt(4_500, 3, 'future')];
+  const writes = [testWriteRow(1_997, 3, 'a'), testWriteRow(2_037, 3, 'b'), testWriteRow(4_500, 3, 'future')];
   const state = { journal: journalWith({ writes }) };
   const { painter } = painted(state);
   expect([201, 203, 212].map((x) => painter.writeAt({ x, y: 150 })?.key)).toEqual(['a', 'b', undefined]);
@@ -65,7 +67,9 @@ test('the pointer finds the nearest write within 6 px, or on a phone within 12 p
 });
 
 test('a write is not found from outside its plot', () => {
-  const { painter } = painted({ journal: journalWith({ writes: [writeAt(1_994, 6), writeAt(3_000, 0)] }) });
+  const { painter } = painted({
+    journal: journalWith({ writes: [testWriteRow(1_994, 6), testWriteRow(3_000, 0)] }),
+  });
   const isFound = (x: number, y: number) => painter.writeAt({ x, y }) !== undefined;
   expect([isFound(200, 51), isFound(200, 49)]).toEqual([true, false]);
   expect([isFound(300, 249), isFound(300, 251)]).toEqual([true, false]);
@@ -73,8 +77,8 @@ test('a write is not found from outside its plot', () => {
 
 test('the readout is that of a write, or else of a line', () => {
   const journal = journalWith({
-    writes: [writeAt(1_997, 3, 'apple')],
-    slowest: pointsOf([2_000, 3], [2_500, 3]),
+    writes: [testWriteRow(1_997, 3, 'apple')],
+    slowest: testLagPoints([2_000, 3], [2_500, 3]),
   });
   const { painter } = painted({ journal });
   expect(painter.readoutAt({ x: 202, y: 152 })).toEqual({
@@ -91,7 +95,9 @@ test('the lag’s plot is deep enough for the worst lag, and until the first che
     painted(state).painter.readoutAt({ x: 200, y })?.y === y;
   expect([isAt(lagging(4_000), 460), isAt(lagging(750), 450)]).toEqual([true, true]);
   const checkpoint = { at: 4 * S, ageUs: 0, ts: TS_ZERO };
-  const journal = journalWith({ lags: [{ changefeed: 'cf-1', points: pointsOf([2_000, 500]), checkpoint }] });
+  const journal = journalWith({
+    lags: [{ changefeed: 'cf-1', points: testLagPoints([2_000, 500]), checkpoint }],
+  });
   expect(isAt({ journal }, 350)).toBe(true);
 });
 
@@ -108,7 +114,7 @@ test('a scale follows its goal smoothly only during play, and unless motion is r
 });
 
 test('a lesson can point at each part that has room, with a ring 7 px inside it', () => {
-  const partsOf = (layout: DeepPartial<Scene['layout']>) =>
+  const partsOf = (layout: DeepPartial<StageRenderState['layout']>) =>
     Object.fromEntries(painted({}, layout).painter.parts);
   expect(
     partsOf({

@@ -1,59 +1,59 @@
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Brush } from '../base/canvas.ts';
+import type { CanvasContext } from '../base/canvas.ts';
 import { clamp, contains, inflateRect } from '../base/geometry.ts';
 import type { UiState } from '../state/store.ts';
-import { rateAt } from '../narration/pace.ts';
+import { playbackRateAt } from '../narration/pace.ts';
 import type { Palette } from '../theme/palette.ts';
-import { pastShownUs, windowOf } from '../state/chart-window.ts';
+import { pastShownUs, chartWindowAt } from '../state/chart-window.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
-import { Arrows } from '../stage/arrows.ts';
-import { paintBins, paintHighlights } from '../stage/paint-cluster.ts';
+import { MessageArrowAnimator } from '../stage/arrows.ts';
+import { paintRegionBins, paintHighlights } from '../stage/paint-cluster.ts';
 import { paintMessages, type PaintedArrow } from '../stage/paint-messages.ts';
-import { ageOf, paintTide } from '../tide/paint-tide.ts';
-import { paintFollowedWrite, paintTraffic } from '../stage/paint-writes.ts';
+import { timestampAgeUs, paintTide } from '../tide/paint-tide.ts';
+import { paintFollowedWrite, paintWriteTraffic } from '../stage/paint-writes.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { Easing } from '../chart/easing.ts';
 import type { Ease } from '../chart/easing.ts';
-import { shapesOf } from '../chart/layout.ts';
+import { layOutChart } from '../chart/layout.ts';
 import { paintShapes } from '../chart/paint.ts';
-import { lagAxisDepthFor, depthScale } from '../chart/scales.ts';
+import { lagAxisMaxFor, downwardLagScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
 import { lagCurveOf } from '../stage/scene.ts';
-import type { PaintContext, Scene } from '../stage/scene.ts';
+import type { PaintContext, StageRenderState } from '../stage/scene.ts';
 import { columnResolvedTs } from '../stage/column-resolved-ts.ts';
-import { addedLayers, highestValueOf } from './added-curves.ts';
+import { optionalCurveLayers, highestValueOf } from './added-curves.ts';
 import { writeEndSample } from '../chart/latency.ts';
-import { costNotes } from './cost-notes.ts';
-import type { LagSpot } from './cost-notes.ts';
-import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
-import { fitLabels, labelBoxes, rangeButtonBoxes, separateNotes } from './chart-notes.ts';
+import { placeDisruptionLabels } from './cost-notes.ts';
+import type { LagSpikeHitArea } from './cost-notes.ts';
+import { changefeedLagCurves, lagPlot, worstLagIn } from './lag-plot.ts';
+import { fitLabels, labelBoxes, rangeButtonBoxes, separateOverlappingNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
-import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
+import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './parts.ts';
 import { viewAgePlots } from './view-age-plots.ts';
 import type { WriteRow } from '../../model/journal.ts';
-import type { LagId } from '../../model/waterfall.ts';
+import type { LagSampleRef } from '../../model/waterfall.ts';
 import type { Point } from '../base/geometry.ts';
-import { yOf } from '../chart/plot.ts';
-import { readoutAt, type Readout } from '../chart/readout.ts';
-import { rangeLayers } from '../chart/stage-notes.ts';
+import { yOfValue } from '../chart/plot.ts';
+import { chartTooltipAt, type ChartTooltip } from '../chart/readout.ts';
+import { selectedRangeLayers } from '../chart/stage-notes.ts';
 import { writeTooltipText } from './chart-readout.tsx';
-import { xOf } from '../chart/time-scale.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 
-export type ReadsModule = typeof import('../reads/part.ts');
-export type TxnModule = typeof import('../transactions/part.ts');
+export type ReadClientDrawingModule = typeof import('../reads/part.ts');
+export type TxnDrawingModule = typeof import('../transactions/part.ts');
 
 /** The lazily loaded drawing modules that only some runs need. */
 export interface LazyPaintModules {
-  readonly reads: ReadsModule | null;
-  readonly txns: TxnModule | null;
+  readonly reads: ReadClientDrawingModule | null;
+  readonly txns: TxnDrawingModule | null;
 }
 
 const USUAL_LAG_US = 1_200_000;
 const LINE_REACH_PX = 12;
 
 /** Returns how near, in pixels, a pointer must be to hit a dot or a line of the chart. */
-export function hitRadiusOf({ isStacked }: Scene['layout']): number {
+export function chartHitRadiusPx({ isStacked }: StageRenderState['layout']): number {
   return isStacked ? 12 : 6;
 }
 
@@ -74,16 +74,16 @@ export class StagePainter {
   } | null = null;
   /** The plots drawn in the last paint. */
   private chart: { readonly plots: readonly Plot[]; readonly axis: TimeAxis } | null = null;
-  private lagSpots: readonly LagSpot[] = [];
-  private readonly arrows = new Arrows();
+  private lagSpots: readonly LagSpikeHitArea[] = [];
+  private readonly arrows = new MessageArrowAnimator();
   private readonly easing = new Easing();
   private lastMs: number | null = null;
 
   paint(
-    ctx: Brush,
+    ctx: CanvasContext,
     state: UiState,
     colours: Palette,
-    scene: Scene,
+    scene: StageRenderState,
     wallMs: number,
     { reads, txns }: LazyPaintModules = { reads: null, txns: null },
   ): void {
@@ -104,13 +104,13 @@ export class StagePainter {
       state,
       frame,
       now,
-      rate: rateAt(
+      rate: playbackRateAt(
         state.pace.filter(({ rate }) => rate > 0),
         now,
         state.rate,
       ),
     };
-    const window = state.heldWindow ?? windowOf(state, now, ease('past', pastShownUs(state, now)));
+    const window = state.heldWindow ?? chartWindowAt(state, now, ease('past', pastShownUs(state, now)));
     this.window = window;
     const { layout } = scene;
     const shown = layout.showsReads ? reads : null;
@@ -119,11 +119,11 @@ export class StagePainter {
 
     this.messages = [];
     if (layout.hasPresent) {
-      paintBins(context);
-      shown?.paintSafeTide(context, depthUs, ease);
+      paintRegionBins(context);
+      shown?.paintSafeTsTide(context, depthUs, ease);
       const followedY = shown === null ? this.paintTide(context, depthUs, ease, txns) : null;
       if (!scene.hidden.has('cluster')) {
-        paintTraffic(context);
+        paintWriteTraffic(context);
         paintHighlights(context);
       }
       this.messages = paintMessages(context, this.arrows.update(context));
@@ -134,9 +134,14 @@ export class StagePainter {
     }
     if (layout.hasChart)
       this.lagSpots = paintChart(context, window, (axis) => {
-        const plots = (shown?.readPlots ?? writePlots)(context, axis, depthScale(depthUs, goalUs), ease);
+        const plots = (shown?.readLatencyAndAgePlots ?? writePlots)(
+          context,
+          axis,
+          downwardLagScale(depthUs, goalUs),
+          ease,
+        );
         const plot = shown === null ? plots.find(({ box }) => box === layout.latency) : undefined;
-        const reachPx = hitRadiusOf(layout);
+        const reachPx = chartHitRadiusPx(layout);
         this.dots =
           plot === undefined ? null : { writes: state.journal?.writes ?? [], now, reachPx, plot, axis };
         this.chart = { plots, axis };
@@ -151,7 +156,7 @@ export class StagePainter {
     if (y < plot.box.y || y > plot.box.y + plot.box.h) return undefined;
     const distanceOf = (write: WriteRow) => {
       const { at, value } = writeEndSample(write, now);
-      return Math.hypot(xOf(axis, at) - x, yOf(plot, value) - y);
+      return Math.hypot(xOfTime(axis, at) - x, yOfValue(plot, value) - y);
     };
     return writes
       .filter((write) => write.at <= now && distanceOf(write) <= reachPx)
@@ -159,16 +164,20 @@ export class StagePainter {
   }
 
   /** Returns the tooltip for a point of the stage: of a write's dot, or else of a line; null if neither is near. */
-  readoutAt(point: Point): Readout | null {
+  readoutAt(point: Point): ChartTooltip | null {
     const [write, { dots, chart }] = [this.writeAt(point), this];
     if (write === undefined || dots === null)
-      return chart && readoutAt(chart.plots, chart.axis, point, LINE_REACH_PX);
+      return chart && chartTooltipAt(chart.plots, chart.axis, point, LINE_REACH_PX);
     const { at, value } = writeEndSample(write, dots.now);
-    return { x: xOf(dots.axis, at), y: yOf(dots.plot, value), words: writeTooltipText(write, dots.now) };
+    return {
+      x: xOfTime(dots.axis, at),
+      y: yOfValue(dots.plot, value),
+      words: writeTooltipText(write, dots.now),
+    };
   }
 
   /** The spike of lag whose peak or label is at a point of the stage. */
-  peakAt(point: Point): LagId | undefined {
+  peakAt(point: Point): LagSampleRef | undefined {
     return this.lagSpots.find(({ box }) => contains(box, point))?.lag;
   }
 
@@ -177,21 +186,21 @@ export class StagePainter {
     context: PaintContext,
     depthUs: number,
     ease: Ease,
-    txns: TxnModule | null,
+    txns: TxnDrawingModule | null,
   ): number | null {
     const { layout, axis, frame, narrative } = context;
     const { tide } = layout;
     if (tide === null) return null;
     const waters = axis.columns.map((column) => {
       const ts = columnResolvedTs(frame, column.regions);
-      const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, ageOf(ts, context), 70);
+      const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, timestampAgeUs(ts, context), 70);
       return { column, ts, ageUs };
     });
     const checkpointY = paintTide(context, tide, waters, depthUs);
     txns?.paintLocksOnTide(context, tide, waters, depthUs, checkpointY);
     return narrative.followed === null
       ? null
-      : tide.y + clamp(ageOf(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;
+      : tide.y + clamp(timestampAgeUs(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;
   }
 }
 
@@ -201,7 +210,7 @@ export class StagePainter {
  */
 function partsOf({
   layout: { header, bands, tide, hasChart, isStacked, panels, latency, lag: lagPlotBox, chart: kind },
-}: Scene): PaintContext['parts'] {
+}: StageRenderState): PaintContext['parts'] {
   const [top, last] = [header.y + header.h, bands.at(-1)?.box];
   const zones = last === undefined ? null : inflateRect({ ...header, y: top, h: last.y + last.h - top }, 4);
   // When the chart is below the cluster diagram, its title and labels are inside its edges.
@@ -216,14 +225,14 @@ function partsOf({
 
 /** Returns the range of the lag axis that fits the worst visible lag. */
 function depthOfLag(context: PaintContext, { from }: TimeWindow): number {
-  const curve = lagCurveOf(curvesOf(context), context.changefeed);
+  const curve = lagCurveOf(changefeedLagCurves(context), context.changefeed);
   const worstUs = Math.max(
     worstLagIn(curve, from, context.now),
-    highestValueOf(addedLayers(context, 'lag', from)),
+    highestValueOf(optionalCurveLayers(context, 'lag', from)),
   );
   // Until the first checkpoint, the lag axis has at least its default range.
   const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
-  return lagAxisDepthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
+  return lagAxisMaxFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
 }
 
 function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
@@ -239,26 +248,29 @@ function paintChart(
   context: PaintContext,
   window: TimeWindow,
   plotsOn: (axis: TimeAxis) => Plot[],
-): LagSpot[] {
+): LagSpikeHitArea[] {
   const { layout, colours, state, now, unit } = context;
   const axis: TimeAxis = {
     box: layout.timeline,
     window,
     tickPx: Math.max(52, 60 * unit),
     filledTo: state.newest,
-    coveredPx: hasSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : 0,
+    coveredPx: isTradeOffSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : 0,
   };
-  const { plots, boxes } = separateNotes(context, layout, plotsOn(axis));
+  const { plots, boxes } = separateOverlappingNotes(context, layout, plotsOn(axis));
   const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
-  const costs = costNotes(context, axis, placed, [
+  const costs = placeDisruptionLabels(context, axis, placed, [
     ...boxes,
     ...rangeButtonBoxes(context),
     ...placed.flatMap((plot) => labelBoxes(context, plot, axis)),
   ]);
   const avoids = [...boxes, ...costs.boxes];
   const cursor = { at: now, colour: colours.ink, width: 1.3, avoids };
-  const shaded = placed.map((plot) => ({ ...plot, layers: [...rangeLayers(context), ...plot.layers] }));
-  paintShapes(context, shapesOf({ plots: shaded, axis, cursor }, colours));
+  const shaded = placed.map((plot) => ({
+    ...plot,
+    layers: [...selectedRangeLayers(context), ...plot.layers],
+  }));
+  paintShapes(context, layOutChart({ plots: shaded, axis, cursor }, colours));
   paintShapes(context, costs.shapes);
   return costs.spots;
 }

@@ -4,7 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { testFrame } from '../base/testing.ts';
 import { fromPartial } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
-import type { Composition } from '../state/composition.ts';
+import type { StoryViewComposition } from '../state/composition.ts';
 import { INITIAL_UI_STATE } from '../state/store.ts';
 import type { UiState } from '../state/store.ts';
 import { stagePartsOf, visibleRun } from './parts.ts';
@@ -13,7 +13,7 @@ const SCENARIO = fromPartial<ScenarioDoc>({ cluster: { captures: [{}, {}] }, wor
 const FRAME = testFrame();
 
 function partsOf(
-  composed: DeepPartial<Composition> = {},
+  composed: DeepPartial<StoryViewComposition> = {},
   state: DeepPartial<UiState> = {},
   frame: Frame | null = FRAME,
 ) {

@@ -1,31 +1,31 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { samePlain } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/same.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { Rect } from '../base/geometry.ts';
-import { rangeName } from '../narration/range-table.ts';
+import { formatTimeRange } from '../narration/range-table.ts';
 import type { RangeTableOptions } from '../narration/range-table.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
 import { usePage, useUi } from '../state/context.ts';
-import { selectRange, zoomTo } from '../state/range.ts';
+import { selectRange, zoomChartTo } from '../state/range.ts';
 import { say } from '../strings/index.ts';
-import { FiguresTable } from '../widgets/figures-table.tsx';
+import { RangeMetricsTable } from '../widgets/figures-table.tsx';
 
 /** The buttons of a selected or zoomed range, at the right of `box`. */
 export function RangeButtons({ box }: { box: Rect }) {
   const { controller } = usePage();
   const { range, zoom } = useUi((state) => ({ range: state.range, zoom: state.zoom }));
   const words = say.range;
-  const zoomed = range === null || samePlain(range, zoom) ? null : range;
+  const zoomed = range === null || isDeepEqual(range, zoom) ? null : range;
   return (
     <div className="range-buttons" style={rectStyle(box)}>
       {zoom !== null && zoomed !== null && (
-        <button type="button" className="btn" onClick={() => void zoomTo(controller, null)}>
+        <button type="button" className="btn" onClick={() => void zoomChartTo(controller, null)}>
           {words.zoomOut}
         </button>
       )}
       {/* One button zooms in and then out, so that it keeps the focus. */}
-      <button type="button" className="btn" onClick={() => void zoomTo(controller, zoomed)}>
+      <button type="button" className="btn" onClick={() => void zoomChartTo(controller, zoomed)}>
         {zoomed === null ? words.zoomOut : words.zoomIn}
       </button>
       {range !== null && (
@@ -61,12 +61,12 @@ export function SelectedRangeTable({ range, ...topic }: RangeTableOptions & { ra
       {table !== null &&
         (table.selected.from === table.selected.to ? (
           <button type="button" className="btn" onClick={() => void controller.seek(range.to)}>
-            {say.range.ahead(rangeName(range))}
+            {say.range.ahead(formatTimeRange(range))}
           </button>
         ) : (
-          <FiguresTable
+          <RangeMetricsTable
             corner={columns.length > 1 ? say.range.heads : say.range.selected}
-            columns={columns.map((figures) => ({ head: rangeName(figures), figures }))}
+            columns={columns.map((figures) => ({ head: formatTimeRange(figures), figures }))}
             {...topic}
           />
         ))}

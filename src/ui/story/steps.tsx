@@ -4,7 +4,7 @@ import { firstTrue } from '../base/first-true.ts';
 import { formatStepTime } from '../narration/step-time.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
-import type { Step } from '../narration/evidence.ts';
+import type { ProtocolStep } from '../narration/evidence.ts';
 import { stripMarkup } from '../narration/markup.ts';
 import { writtenCaptions } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
@@ -14,7 +14,7 @@ import { say } from '../strings/index.ts';
 const CAPTIONS_MAX = 9;
 
 /** Under the sentence: the protocol's steps with their times, or a dot for each caption so far. Each is a button that seeks. */
-export function Steps({ state, narrative }: { state: UiState; narrative: Narrative }) {
+export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrative: Narrative }) {
   const { controller } = usePage();
   const { scenario, marks, cursor, tracedFrom } = state;
   const { steps, stepsFrom } = narrative;
@@ -43,11 +43,11 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
       </nav>
     );
   }
-  const isDone = ({ at }: Step) => at !== null && at <= cursor;
+  const isDone = ({ at }: ProtocolStep) => at !== null && at <= cursor;
   const newest = steps.findLastIndex((step) => isDone(step) || step.isObstacle === true);
   const isOver = steps.every(isDone) && cursor > (state.experiment?.closedAt ?? Infinity);
   const current = steps[Math.max(0, newest)];
-  const labelOf = (step: Step) => (
+  const labelOf = (step: ProtocolStep) => (
     <span>
       {step.words} {isDone(step) && <b>{formatStepTime(step, steps, stepsFrom)}</b>}
     </span>
@@ -76,7 +76,7 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
 }
 
 /** Buttons that jump to the previous and next sentence, as the arrow keys do. A run that was playing continues from there. */
-export const BackAndNext = memo(function BackAndNext() {
+export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
   const { controller } = usePage();
   // A search for the next sentence takes several seeks, so a second click waits for it.
   const going = useRef(Promise.resolve());

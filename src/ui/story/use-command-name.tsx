@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
-import { fractionOfWindow, xOf } from '../chart/time-scale.ts';
+import { fractionOfWindow, xOfTime } from '../chart/time-scale.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import type { UiState } from '../state/store.ts';
-import { useFlags } from '../transport/use-flags.ts';
+import { useTimelineFlags } from '../transport/use-flags.ts';
 
 /**
  * Shows a command's name only while its line in the chart is pointed at, because a permanent name would seem to explain what lies below it.
@@ -12,7 +12,7 @@ import { useFlags } from '../transport/use-flags.ts';
  */
 export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, window: TimeWindow) {
   const [pointed, point] = useState<SimTime | 'newest' | null>(null);
-  const shown = useFlags(marks, commands, null).filter(
+  const shown = useTimelineFlags(marks, commands, null).filter(
     ({ at, command }) => command !== null && window.from <= at && at <= cursor,
   );
   const at = pointed === 'newest' ? shown.at(-1)?.at : pointed;
@@ -27,7 +27,7 @@ export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, 
   return {
     point,
     lineAt(x: number, reachPx: number): SimTime | null {
-      const distanceOf = (flag: { at: SimTime }) => Math.abs(xOf({ box, window }, flag.at) - x);
+      const distanceOf = (flag: { at: SimTime }) => Math.abs(xOfTime({ box, window }, flag.at) - x);
       return (
         shown.filter((flag) => distanceOf(flag) <= reachPx).sort((a, b) => distanceOf(a) - distanceOf(b))[0]
           ?.at ?? null

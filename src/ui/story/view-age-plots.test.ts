@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import {
   AXIS,
-  contextWith,
+  testPaintContext,
   formatSamplesInMs,
   layersOf,
   LOWER_PLOT_BOX,
   NO_EASING,
   textPositionsOf,
   S,
-  seriesOf,
+  testSeries,
   fromPartial,
   textsOf,
   UPPER_PLOT_BOX,
@@ -33,7 +33,7 @@ const slowed = (...views: string[]) => ({
 
 function plotsOf(streams: StreamRow[], state: DeepPartial<UiState> = {}, isStacked = false) {
   const layout = { panels: [UPPER_PLOT_BOX, LOWER_PLOT_BOX], isStacked };
-  return viewAgePlots(contextWith({ frame: { streams }, state, layout }), AXIS, NO_EASING);
+  return viewAgePlots(testPaintContext({ frame: { streams }, state, layout }), AXIS, NO_EASING);
 }
 /** Returns the texts of the first plot's notes, after the title and the legend. */
 const figuresOf = (stream: StreamRow, state?: DeepPartial<UiState>) =>
@@ -73,7 +73,7 @@ test('a single cluster has its baseline in grey below it, and until then an empt
   const own = [cluster('x', 'view', 1)];
   const baseline = {
     frame: { streams: [cluster('x', 'global', 2)] },
-    series: seriesOf({ 'age:x/a': [700] }),
+    series: testSeries({ 'age:x/a': [700] }),
   };
   const [, below] = plotsOf(own, { comparison: { own: { frame: { at: 0 } }, baseline } });
   const curves = layersOf({ layers: below?.layers ?? [] }, 'curve');
@@ -84,7 +84,7 @@ test('a single cluster has its baseline in grey below it, and until then an empt
 });
 
 test('a curve is the age of the oldest view at each moment', () => {
-  const series = seriesOf({ 'age:x/a': [NaN, 300, 900], 'age:x/b': [100, 500, 200] });
+  const series = testSeries({ 'age:x/a': [NaN, 300, 900], 'age:x/b': [100, 500, 200] });
   const layers = plotsOf([cluster('x', 'view', 1, 2)], { series }).flatMap((plot) => plot.layers);
   expect(formatSamplesInMs(layersOf({ layers }, 'curve')[0]?.samples)).toBe(
     '0:100 1000:500 2000:900 4000:2000',

@@ -6,7 +6,7 @@ import type { Plot, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
-import { markLayers } from '../chart/stage-notes.ts';
+import { eventMarkLayers } from '../chart/stage-notes.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { currentComparison } from '../state/baseline.ts';
 import { seconds, sentenceCase, secondsWithTenths } from '../strings/format.ts';
@@ -44,7 +44,11 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease):
     const values = valueAxisFor(context, box, curves.flat(), AGES, (name, goal) =>
       ease(`${name} ${i}`, goal),
     );
-    const plot = { ...values, hasPanel: true, layers: [...markLayers(context, axis), ...curveLayers(own)] };
+    const plot = {
+      ...values,
+      hasPanel: true,
+      layers: [...eventMarkLayers(context, axis), ...curveLayers(own)],
+    };
     if (cluster === undefined) return plot;
     const { id, params } = cluster.stream;
     const name = differInScope ? sentenceCase(say.designs.sides[params.scope].short) : id;

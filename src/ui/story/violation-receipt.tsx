@@ -3,8 +3,13 @@ import type { TraceKind } from '../../model/trace.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import type { Receipt } from '../causes/receipt-data.ts';
-import { ReceiptMark } from '../causes/receipt-mark.tsx';
-import { receiptQueryOf, receiptKindsFor, receiptOf, receiptTopicOf } from '../causes/receipt.ts';
+import { ReceiptView } from '../causes/receipt-mark.tsx';
+import {
+  receiptQueryForViolation,
+  receiptTraceKindsFor,
+  evaluateReceiptQuery,
+  receiptTypeForViolation,
+} from '../causes/receipt.ts';
 import { usePage, useUi } from '../state/context.ts';
 
 const RECORDS = 8_000;
@@ -35,7 +40,7 @@ export function ViolationReceipt({ failed }: { failed: string }) {
   return (
     receipt !== null && (
       <div className="story-receipt">
-        <ReceiptMark receipt={receipt} />
+        <ReceiptView receipt={receipt} />
       </div>
     )
   );
@@ -45,9 +50,9 @@ async function newestReceipt(engine: Pick<EngineCalls, 'trace'>, frame: Frame): 
   const recordsOf = async (before: number, kinds: readonly TraceKind[]) =>
     (await engine.trace({ before, limit: RECORDS, kinds, region: null, process: null, text: '' })).records;
   for (const { at, event } of (await recordsOf(frame.at, ['check.violated'])).toReversed()) {
-    if (event.kind !== 'check.violated' || !TOPICS.has(receiptTopicOf(event.says))) continue;
-    const records = await recordsOf(at, receiptKindsFor(event.says));
-    const receipt = receiptOf(receiptQueryOf(event.says, at, records), frame, records);
+    if (event.kind !== 'check.violated' || !TOPICS.has(receiptTypeForViolation(event.says))) continue;
+    const records = await recordsOf(at, receiptTraceKindsFor(event.says));
+    const receipt = evaluateReceiptQuery(receiptQueryForViolation(event.says, at, records), frame, records);
     // The trace may have dropped the write by now.
     return receipt?.form === 'value' && receipt.holds === false && receipt.told.value !== null
       ? receipt

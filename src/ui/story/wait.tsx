@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { SimTime } from '../../model/time.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
@@ -9,14 +9,14 @@ import { say, translateStory } from '../strings/index.ts';
 const NOTICED_MS = 300;
 
 /** A loading message that replaces the story's sentence: a run is being opened, or a seek or an edit takes long. */
-export interface Wait {
+export interface LoadingState {
   readonly kind: 'opening' | 'seeking';
   readonly words: string;
   /** The simulated time to reach; null if there is no progress to show. */
   readonly to: SimTime | null;
 }
 
-export function useWait(): Wait | null {
+export function useLoadingState(): LoadingState | null {
   const { opening, isStarting, seekTo, working } = useUi((state) => ({
     opening: state.opening,
     isStarting: state.phase === 'loading',
@@ -53,7 +53,7 @@ function useLasting(holds: boolean): boolean {
 }
 
 /** The progress bar shown while a run is opened or a seek is computed. It replaces the steps under the sentence, so it covers nothing. */
-export function Progress({ wait: { kind, to } }: { wait: Wait }) {
+export function LoadingProgressBar({ wait: { kind, to } }: { wait: LoadingState }) {
   const { controller } = usePage();
   const at = useUi((state) => state.pendingSeek?.at ?? 0);
   const words = say.waiting;
@@ -61,7 +61,7 @@ export function Progress({ wait: { kind, to } }: { wait: Wait }) {
     return <div className="story-progress" data-working={kind === 'seeking' ? '' : undefined} />;
   return (
     <div className="story-progress">
-      <progress value={at / Math.max(1, to)} aria-label={words.progress(formatMoment(to))} />
+      <progress value={at / Math.max(1, to)} aria-label={words.progress(formatTimeToMs(to))} />
       <span>
         <b>{secondsWithTenths(at)}</b> {words.of(secondsWithTenths(to))}
       </span>

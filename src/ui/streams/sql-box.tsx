@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { SqlAnswer, StreamRow } from '../../model/streaming/rows.ts';
 import { parseSql } from '../../model/streaming/sql.ts';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { SqlError } from '../../model/words/streaming.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { say, tell } from '../strings/index.ts';
@@ -75,7 +75,7 @@ function Answer({ at, ok, says, columns, rows }: SqlAnswer) {
         </p>
       )}
       <p className={ok ? 'text-ink-2' : 'text-bad'}>
-        <span className="num">{formatMoment(at)}</span> · {tell(says)}
+        <span className="num">{formatTimeToMs(at)}</span> · {tell(says)}
       </p>
     </>
   );

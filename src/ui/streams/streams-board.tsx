@@ -1,5 +1,5 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { viewOf } from '../base/refs.ts';
+import { viewOfRef } from '../base/refs.ts';
 import { shownDesign } from '../state/composition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -22,7 +22,7 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
   }));
   if (streams === undefined) return null;
   if (streams.length === 0) return <p className="m-auto text-ink-2">{say.streams.none}</p>;
-  const chosen = viewOf(selection, { streams });
+  const chosen = viewOfRef(selection, { streams });
   const wasAsked = streams.some(({ answer, running }) => answer !== null || running !== '');
   return (
     <div

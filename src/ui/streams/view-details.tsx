@@ -4,7 +4,7 @@ import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { formatDuration } from '../../model/time.ts';
 import { viewDelayChain } from '../base/cause-text.ts';
-import { isSlow, SLOW_VIEW_ROW_US } from '../narration/design-verbs/views.ts';
+import { isSlowView, SLOW_VIEW_ROW_US } from '../narration/design-verbs/views.ts';
 import { say, tell } from '../strings/index.ts';
 import { ACTION_FOR_HEALTH } from './cluster-header.tsx';
 import { usePerformAction } from './use-perform-action.ts';
@@ -54,10 +54,10 @@ export function ViewDetails({
         {!hasVerbs && (
           <>
             {offer(say.streams.query, { do: 'sql', text: `SELECT * FROM ${name}`, ...where }, true)}
-            {offer(isSlow(view) ? say.streams.quick : say.streams.slow, {
+            {offer(isSlowView(view) ? say.streams.quick : say.streams.slow, {
               do: 'slowView',
               view: name,
-              rowUs: isSlow(view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US,
+              rowUs: isSlowView(view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US,
               ...where,
             })}
             {offer(

@@ -1,5 +1,5 @@
-import type { CardKind } from '../../model/fork.ts';
-import type { MarkEvent, StateEvents, StateId } from '../../model/history.ts';
+import type { CardEventKind } from '../../model/fork.ts';
+import type { RaceMarkEvent, RaceStateEvents, RaceStateId } from '../../model/history.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
@@ -31,7 +31,7 @@ export interface ForkFormatters {
 
 /** For each kind of event card in "Why it broke", a function that returns its sentence without the full stop. */
 export type EventCardStrings = {
-  readonly [Kind in CardKind]: (event: EventOf<Kind>, names: ForkFormatters) => string;
+  readonly [Kind in CardEventKind]: (event: EventOf<Kind>, names: ForkFormatters) => string;
 };
 
 /** Formatters for the label of a bar in the history diagram. Here `who` is the process of the bar's lane. */
@@ -42,10 +42,12 @@ export interface BarFormatters extends ForkFormatters {
 }
 
 export interface HistoryStrings {
-  readonly bars: { readonly [State in StateId]: (event: StateEvents[State], names: BarFormatters) => string };
+  readonly bars: {
+    readonly [State in RaceStateId]: (event: RaceStateEvents[State], names: BarFormatters) => string;
+  };
   /** Labels for the marks in the history diagram, by kind of event. An event without a label is drawn as a dot. */
   readonly marks: {
-    readonly [Kind in MarkEvent['kind']]?: (event: EventOf<Kind>, names: ForkFormatters) => string;
+    readonly [Kind in RaceMarkEvent['kind']]?: (event: EventOf<Kind>, names: ForkFormatters) => string;
   };
   /** Labels for the arrows in the history diagram, by the kind of a message or the type of a Raft message. */
   readonly messages: Readonly<Record<string, string>>;
@@ -56,7 +58,7 @@ export interface HistoryStrings {
     replicates(key: string): string;
   };
   /** For each state, the label of a bar that ends early in the run that has the rule on. */
-  readonly ends: { readonly [State in StateId]?: string };
+  readonly ends: { readonly [State in RaceStateId]?: string };
   readonly noAnswer: string;
   readonly withRule: string;
 }

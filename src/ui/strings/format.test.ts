@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { composeTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import {
-  age,
+  formatAge,
   bytes,
   bytesPerS,
-  count,
-  decimal,
+  formatCount,
+  formatDecimal,
   fingerprint,
   firstSentence,
   ms,
-  offset,
+  formatClockOffset,
   sentenceCase,
   shortTs,
-  tickMs,
+  formatAxisTickMs,
 } from './format.ts';
 
 describe('format', () => {
@@ -25,12 +25,12 @@ describe('format', () => {
   });
 
   it('groups digits without asking the locale', () => {
-    expect([decimal(-1_234.56, 1), decimal(0.5, 3), decimal(22_784, 0)]).toEqual([
+    expect([formatDecimal(-1_234.56, 1), formatDecimal(0.5, 3), formatDecimal(22_784, 0)]).toEqual([
       '-1,234.6',
       '0.500',
       '22,784',
     ]);
-    expect([count(0), count(999), count(48_212), count(1_234_567)]).toEqual([
+    expect([formatCount(0), formatCount(999), formatCount(48_212), formatCount(1_234_567)]).toEqual([
       '0',
       '999',
       '48,212',
@@ -40,8 +40,17 @@ describe('format', () => {
 
   it('writes times in the unit that reads best', () => {
     expect([ms(0.85), ms(12.3), ms(2_410)]).toEqual(['850 µs', '12.3 ms', '2.41 s']);
-    expect([age(240), age(2_440), age(12_300), age(600_000)]).toEqual(['240 ms', '2.4 s', '12 s', '10 min']);
-    expect([tickMs(0.1), tickMs(100), tickMs(10_000)]).toEqual(['100 µs', '100 ms', '10 s']);
+    expect([formatAge(240), formatAge(2_440), formatAge(12_300), formatAge(600_000)]).toEqual([
+      '240 ms',
+      '2.4 s',
+      '12 s',
+      '10 min',
+    ]);
+    expect([formatAxisTickMs(0.1), formatAxisTickMs(100), formatAxisTickMs(10_000)]).toEqual([
+      '100 µs',
+      '100 ms',
+      '10 s',
+    ]);
   });
 
   it('writes timestamps, offsets, sizes and fingerprints', () => {
@@ -50,7 +59,11 @@ describe('format', () => {
       '∞',
       '12\u2009480 · 7',
     ]);
-    expect([offset(38_000), offset(-500), offset(0)]).toEqual(['+38.0 ms', '−500 µs', '±0']);
+    expect([formatClockOffset(38_000), formatClockOffset(-500), formatClockOffset(0)]).toEqual([
+      '+38.0 ms',
+      '−500 µs',
+      '±0',
+    ]);
     expect([bytes(999), bytesPerS(12_400), bytes(3_100_000)]).toEqual(['999 B', '12.4 kB/s', '3.1 MB']);
     expect(fingerprint('0123456789abcdef')).toBe('01234567 89abcdef');
     expect(sentenceCase('split here')).toBe('Split here');

@@ -4,12 +4,12 @@ import { formatTs, TS_ZERO, withShortTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** Formats a whole number as `48,212`. It ignores the locale, so that every page and exported image looks the same. */
-export function count(value: number): string {
-  return decimal(Math.round(value), 0);
+export function formatCount(value: number): string {
+  return formatDecimal(Math.round(value), 0);
 }
 
 /** Formats a number with thousands separators and fixed decimals: `48,212.5`. */
-export function decimal(value: number, decimals: number): string {
+export function formatDecimal(value: number, decimals: number): string {
   const [whole = '', rest] = value.toFixed(decimals).split('.');
   const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ',');
   return rest === undefined ? grouped : `${grouped}.${rest}`;
@@ -21,7 +21,7 @@ export function ms(value: number): string {
 }
 
 /** Formats an age or lag with at most three digits: `240 ms`, `2.5 s`, `12 s`. */
-export function age(valueMs: number): string {
+export function formatAge(valueMs: number): string {
   if (valueMs < 1_000) return `${Math.round(valueMs)} ms`;
   if (valueMs < 10_000) return `${(valueMs / 1_000).toFixed(1)} s`;
   if (valueMs < 120_000) return `${Math.round(valueMs / 1_000)} s`;
@@ -65,7 +65,7 @@ export function bytesPerS(value: number): string {
 
 /** Formats US dollars without the currency sign: `0.42`, `1,284`. */
 export function usd(value: number): string {
-  return decimal(value, value < 10 ? 2 : 0);
+  return formatDecimal(value, value < 10 ? 2 : 0);
 }
 
 export function bytes(value: number): string {
@@ -89,7 +89,7 @@ export function shortTs(ts: Ts): string {
 }
 
 /** Formats a clock offset with its sign: `+38 ms`. */
-export function offset(us: number): string {
+export function formatClockOffset(us: number): string {
   if (us > 0) return `+${formatDuration(us)}`;
   return us < 0 ? `−${formatDuration(-us)}` : '±0';
 }
@@ -100,7 +100,7 @@ export function fingerprint(hex: string): string {
 }
 
 /** Formats milliseconds as the tick label of an axis or gauge: `1 ms`, `100 ms`, `10 s`. */
-export function tickMs(value: number): string {
+export function formatAxisTickMs(value: number): string {
   if (value < 1) return `${Math.round(value * 1_000)} µs`;
   if (value < 1_000) return `${trim(value)} ms`;
   if (value < 60_000) return `${trim(value / 1_000)} s`;
@@ -136,7 +136,7 @@ export function formatRoundTrip(us: number): string {
  * Shortens a stored value for display. A workload's value (key, number and dots) becomes just its number. Any other value loses its padding
  * of four or more dots, unless only the padding distinguishes it from one of `others`.
  */
-export function withoutPadding(value: string, others: readonly (string | null)[] = []): string {
+export function valueWithoutPadding(value: string, others: readonly (string | null)[] = []): string {
   const number = /^[^=]*t\d{3,}k\d{4,}=(\d+)(?:\.|…?$)/.exec(value)?.[1];
   if (number !== undefined) return `#${number}`;
   const bare = (text: string) => text.replace(/\.{4,}…?$/, '');

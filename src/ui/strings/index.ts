@@ -3,8 +3,8 @@ import type { TraceEvent, TraceKind } from '../../model/trace.ts';
 import { withShortTs } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { englishLines } from '../../model/words/log/index.ts';
-import { lineOf } from '../../model/words/log/lines.ts';
-import type { LinesFor } from '../../model/words/log/lines.ts';
+import { formatLogLine } from '../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../model/words/log/lines.ts';
 import { isStatement, formatStatement, formatCauseChain } from '../../model/words/statement.ts';
 import type { MessageTexts } from '../../model/words/statement.ts';
 import { browserStorage } from '../storage/storage.ts';
@@ -35,7 +35,7 @@ export const say: Strings = { ...en };
 
 /** The current language's formatters for the engine's statements, and for the lines of its log. */
 let vocabulary: MessageTexts = engineEn;
-let lines: LinesFor<TraceKind> = englishLines;
+let lines: LogLinesFor<TraceKind> = englishLines;
 
 /**
  * One language's translations of the texts whose English is defined next to the code: rules, checks and stories by id, search keywords, and
@@ -70,7 +70,7 @@ export function tell(told: string | Statement | readonly Statement[]): string {
 
 /** Formats a trace event as a line of the log, in the page's language. */
 export function eventLogText(event: TraceEvent): string {
-  return withShortTs(lineOf(withTypedQuoted(event), lines, vocabulary));
+  return withShortTs(formatLogLine(withTypedQuoted(event), lines, vocabulary));
 }
 
 /** Quotes a key or value that looks like a server's name, such as `store-2`, so that the page does not rewrite it as a display name. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { accountsAt } from './accounts.ts';
+import { accountsPictureAt } from './accounts.ts';
 
 const ts = (value: number) => value as Ts;
 const of = { store: 1, cluster: 'upstream', region: 1, index: 1, term: 1, version: 1, request: 1 } as const;
@@ -18,7 +18,7 @@ test('whoever moves money between two accounts does not know the sum of all', ()
     read(1, ['t1_r0', 't1_r1'], ['balance=40 note=', 'balance=60 note=']),
     read(2, ['t1_r0', 't1_r1', 't1_r2'], ['balance=40 note=', 'balance=60 note=', 'balance=100 note=']),
   ];
-  const picture = accountsAt(records, 3);
+  const picture = accountsPictureAt(records, 3);
   expect(picture.sum).toBe(200);
   expect(picture.reads.map(({ sum }) => sum)).toEqual([200]);
 });
@@ -55,12 +55,14 @@ test.each([
         sourceTs: ts(0),
       }),
     ];
-    expect(accountsAt(records, 11).accounts.map(({ balance, pending }) => [balance, pending])).toEqual([
-      [100, -3],
-      [100, 3],
-    ]);
-    expect(accountsAt(records, 12).accounts.map(({ balance }) => balance)).toEqual([97, 103]);
-    expect(accountsAt(records, 12).sum).toBe(200);
+    expect(accountsPictureAt(records, 11).accounts.map(({ balance, pending }) => [balance, pending])).toEqual(
+      [
+        [100, -3],
+        [100, 3],
+      ],
+    );
+    expect(accountsPictureAt(records, 12).accounts.map(({ balance }) => balance)).toEqual([97, 103]);
+    expect(accountsPictureAt(records, 12).sum).toBe(200);
   },
 );
 
@@ -88,6 +90,6 @@ test('after a disaster the accounts are those of the second cluster, torn as the
       says: ['do.disaster'],
     }),
   ];
-  expect(accountsAt(records, 4)).toMatchObject({ cluster: 'upstream', sum: 200 });
-  expect(accountsAt(records, 5)).toMatchObject({ cluster: 'recovery', sum: 197 });
+  expect(accountsPictureAt(records, 4)).toMatchObject({ cluster: 'upstream', sum: 200 });
+  expect(accountsPictureAt(records, 5)).toMatchObject({ cluster: 'recovery', sum: 197 });
 });

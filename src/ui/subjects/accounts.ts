@@ -17,7 +17,7 @@ export interface AccountRow {
 }
 
 /** A client's read of all accounts, with their sum. */
-export interface SumRead {
+export interface BalanceSumRead {
   readonly at: SimTime;
   readonly client: string;
   readonly sum: number;
@@ -28,7 +28,7 @@ export interface AccountsPicture {
   readonly accounts: readonly AccountRow[];
   /** The sum of all accounts that a reader would get now. */
   readonly sum: number;
-  readonly reads: readonly SumRead[];
+  readonly reads: readonly BalanceSumRead[];
   /** The cluster whose accounts are shown: the downstream one after a disaster or a switchover. */
   readonly cluster: ClusterName;
 }
@@ -72,14 +72,14 @@ function isCommitted({ startTs, primary, asyncCommit }: Lock, { committed }: Led
 }
 
 /** The accounts of the bank as a reader would find them at `at`: a lock counts once its transaction is committed. */
-export function accountsAt(
+export function accountsPictureAt(
   records: readonly TraceRecord[],
   at: SimTime,
   isDownstream = false,
 ): AccountsPicture {
   const ledger: Ledger = { held: new Map(), locks: new Map(), committed: new Map() };
   const { held, locks } = ledger;
-  const reads: SumRead[] = [];
+  const reads: BalanceSumRead[] = [];
   const cluster =
     isDownstream || records.some((record) => record.at <= at && leavesUpstream(record))
       ? 'recovery'
@@ -94,7 +94,7 @@ export function accountsAt(
         if (cluster === 'upstream' && !held.has(key))
           held.set(key, { ts: event.startTs, value: values[i] ?? null });
       });
-      reads.push(...sumReadOf(record));
+      reads.push(...balanceSumReadOf(record));
       continue;
     }
     if ('cluster' in event && event.cluster === cluster) enter(ledger, event);
@@ -121,7 +121,7 @@ export function accountsAt(
 }
 
 /** Where downstream's accounts come from: for each span its capture, the index of its first account, and how many it has. */
-export function accountSourcesOf(frame: Frame, accounts: readonly AccountRow[]) {
+export function accountSpansByCapture(frame: Frame, accounts: readonly AccountRow[]) {
   const before = (boundary: string) =>
     accounts.filter(({ key }) => encodeRawKey(key) < encodeRawKey(boundary)).length;
   const spans = frame.captures
@@ -149,8 +149,8 @@ export function rollbackRecordsAt(records: readonly TraceRecord[], now: SimTime)
   return [...marked];
 }
 
-/** Returns the record as a `SumRead` if it is a read of several accounts and nothing else; otherwise an empty array. */
-export function sumReadOf({ at, event }: TraceRecord): SumRead[] {
+/** Returns the record as a `BalanceSumRead` if it is a read of several accounts and nothing else; otherwise an empty array. */
+export function balanceSumReadOf({ at, event }: TraceRecord): BalanceSumRead[] {
   if (event.kind !== 'txn.read' || event.keys.length < 2) return [];
   const balances = new Map<string, number>();
   for (const [i, key] of event.keys.entries()) {
@@ -175,13 +175,16 @@ export function accountNumber(key: string): string {
 }
 
 /** The timestamps that a recovery could roll back to (the syncpoint) and forward to (the redo log's resolved ts). */
-export interface RecoveryPoints {
+export interface RecoveryTargetTimestamps {
   syncpoint?: Ts;
   redo?: Ts;
 }
 
-export function recoveryPointsAt(records: readonly TraceRecord[], now: SimTime): RecoveryPoints {
-  const points: RecoveryPoints = {};
+export function recoveryTargetTimestampsAt(
+  records: readonly TraceRecord[],
+  now: SimTime,
+): RecoveryTargetTimestamps {
+  const points: RecoveryTargetTimestamps = {};
   for (const { at, event } of records) {
     if (at > now) break;
     if (event.kind === 'syncpoint.written') points.syncpoint = event.primaryTs;

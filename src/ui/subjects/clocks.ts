@@ -18,7 +18,7 @@ const JUMP_MIN = 500 * LOGICAL_PER_TICK;
 const CACHED_MAX = 1_500 * LOGICAL_PER_TICK;
 
 /** The clock of a process that hands out timestamps: a member of PD, or a store. */
-export interface Clock {
+export interface TimestampClock {
   readonly process: ProcessId;
   readonly health: ProcessHealth;
   /** True if this process stamps the key's writes, or is PD's leader. */
@@ -41,7 +41,7 @@ export interface Clock {
 }
 
 export interface ClocksPicture {
-  readonly clocks: readonly Clock[];
+  readonly clocks: readonly TimestampClock[];
   /** The key whose versions are shown; null if the picture is about PD's grants instead. */
   readonly key: string | null;
   /** The highest timestamp used so far, by the key's versions or by PD's grants. */
@@ -52,7 +52,11 @@ export interface ClocksPicture {
   readonly read: { readonly value: string | null } | null;
 }
 
-export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: string | null): ClocksPicture {
+export function clocksPictureAt(
+  frame: Frame,
+  records: readonly TraceRecord[],
+  key: string | null,
+): ClocksPicture {
   const story = key === null ? null : keyHistoryAt(records, key, frame.at);
   const written = story?.versions.toSorted((a, b) => a.at - b.at) ?? [];
   const { granted, jumps } = grantsIn(records, frame);
@@ -104,7 +108,7 @@ export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: str
   };
 }
 
-function tagOf(peer: PeerRow | undefined): Pick<Clock, 'tag'> {
+function tagOf(peer: PeerRow | undefined): Pick<TimestampClock, 'tag'> {
   if (peer?.maxTs === undefined) return {};
   return { tag: { store: peer.store, region: peer.region, ts: peer.maxTs, from: peer.maxTsFrom ?? 'log' } };
 }

@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 
 /** Counts the keys that a counter workload has put, and how many of them were put more than once and then read back with their last value. */
-export function counterAt(
+export function counterWorkloadTallyAt(
   records: readonly TraceRecord[],
   now: SimTime,
 ): { readonly holding: number; readonly keys: number } {

@@ -13,7 +13,7 @@ const PARTITIONS_MAX = 4;
 export type MessageColumnState = 'without' | 'with' | 'early' | 'null';
 
 /** One table's messages in each partition of a topic, before and after an ADD COLUMN. */
-export interface Partitions {
+export interface PartitionsAroundDdl {
   readonly table: string;
   /** The added column's name; null before the first ADD COLUMN. */
   readonly column: string | null;
@@ -28,22 +28,22 @@ export interface Partitions {
  * Returns the partitions' messages around the first ADD COLUMN that a message got wrong, or else around the newest one that rows have
  * followed.
  */
-export function partitionsOf(
+export function partitionsAroundAddColumn(
   count: number,
   jobs: readonly CommittedDdlJob[],
   usual: { readonly id: number; readonly name: string },
   events: readonly TraceEvent[],
-): Partitions {
+): PartitionsAroundDdl {
   const added = jobs.filter(({ op }) => op === 'addColumn');
   const all = added.map((job) => around(job, job.after ?? usual, count, events));
   const wrong = all.find(({ tapes }) =>
-    tapes.some(({ before, after }) => [...before, ...after].some(isWrongMessage)),
+    tapes.some(({ before, after }) => [...before, ...after].some(hasWrongColumnState)),
   );
   const arrived = all.findLast(({ tapes }) => tapes.some(({ after }) => after.length > 0));
   return wrong ?? arrived ?? all.at(-1) ?? around(null, usual, count, events);
 }
 
-export function isWrongMessage(message: MessageColumnState): boolean {
+export function hasWrongColumnState(message: MessageColumnState): boolean {
   return message === 'early' || message === 'null';
 }
 
@@ -52,7 +52,7 @@ function around(
   table: { readonly id: number; readonly name: string },
   count: number,
   events: readonly TraceEvent[],
-): Partitions {
+): PartitionsAroundDdl {
   const column = job?.column ?? null;
   const tapes = Array.from({ length: Math.min(count, PARTITIONS_MAX) }, () => ({
     before: [] as MessageColumnState[],

@@ -1,26 +1,26 @@
 import { hash32 } from '../../base/hash.ts';
 import {
-  ACCOUNTS_ONLY,
+  ACCOUNTS_ONLY_HISTORY,
   isGlobalBarrier,
   jobThatEndedTable,
-  nameOfJob,
+  ddlVerbAndTable,
   tableAt,
   ddlVerbOf,
 } from '../../model/catalogue.ts';
 import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedRow, Frame, ProcessHealth, SqlTableRow, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { isJobKey, parseRecordKey, tableOfKey } from '../../model/record-key.ts';
+import { isDdlJobKey, parseRecordKey, tableOfKey } from '../../model/record-key.ts';
 import { filterAccepts } from '../../model/table-filter.ts';
 import type { TableFilter } from '../../model/table-filter.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { pdNowMs } from '../base/timestamps.ts';
-import { partitionsOf } from './gate-partitions.ts';
-import type { Partitions } from './gate-partitions.ts';
-import { hasId, isDropped, tableHistories } from './table-histories.ts';
+import { partitionsAroundAddColumn } from './gate-partitions.ts';
+import type { PartitionsAroundDdl } from './gate-partitions.ts';
+import { tableEverHadId, isTableDropped, tableHistories } from './table-histories.ts';
 import type { TableHistory } from './table-histories.ts';
 import { chosenChangefeed } from '../base/lookup.ts';
 
@@ -37,7 +37,7 @@ const LOCK_US = 300_000;
  * target. `open`: the target has it. `skipped` and `twice` are violations. `refused`: a recovery cannot go back across it. `replayed`: redo
  * apply has executed it.
  */
-export interface DdlGate {
+export interface DdlBarrier {
   readonly verb: string;
   readonly column: string;
   readonly ageMs: number;
@@ -72,15 +72,15 @@ export interface TableLane {
   readonly lost: number;
 }
 
-export interface DdlGateData {
+export interface DdlBarrierPicture {
   readonly lanes: readonly TableLane[];
-  readonly gates: readonly DdlGate[];
+  readonly gates: readonly DdlBarrier[];
   readonly checkpointMs: number | null;
   /** The DDL job table: the age of its resolved ts, and whether a lock holds that ts back. */
   readonly jobs: { readonly resolvedMs: number | null; readonly isLocked: boolean };
   readonly target: Pick<TargetRow, 'process' | 'kind'> | null;
   /** The topic's partitions if the target is a message broker; otherwise null. */
-  readonly partitions: Partitions | null;
+  readonly partitions: PartitionsAroundDdl | null;
   readonly isPaused: boolean;
   readonly hasFailed?: true;
   readonly captures: readonly {
@@ -103,14 +103,14 @@ interface Known {
 }
 
 /** The tables of a changefeed, and the schema changes on their way through it. */
-export function ddlGatesAt(
+export function ddlBarrierPictureAt(
   frame: Frame,
   records: readonly TraceRecord[],
   chosen: string | null,
-): DdlGateData {
+): DdlBarrierPicture {
   const changefeed = chosenChangefeed(frame, chosen);
   const target = frame.targets.find((row) => changefeed === undefined || row.changefeed === changefeed.id);
-  const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY;
+  const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY_HISTORY;
   const events = records.flatMap(({ at, event }) =>
     at <= frame.at && (!('changefeed' in event) || event.changefeed === changefeed?.id) ? [event] : [],
   );
@@ -128,24 +128,26 @@ export function ddlGatesAt(
   const known = { frame, changefeed, target, catalogue, filter, events, checkpoint, ageOf };
   const lastChange = ({ jobs }: TableHistory) => jobs.at(-1)?.ts ?? 0;
   const present = tableHistories(catalogue).filter(
-    (line) => !isDropped(line) || lastChange(line) >= checkpoint,
+    (line) => !isTableDropped(line) || lastChange(line) >= checkpoint,
   );
   const lastChanged = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
   const lines = present.filter((line) => lastChanged.includes(line));
   const gates = lines.flatMap(({ jobs }, lane) => jobs.flatMap((job) => gateOf(job, lane, known) ?? []));
   const locks = frame.regions.flatMap(({ cluster, inFlight }) => (cluster === 'upstream' ? inFlight : []));
-  const usual = lines.find(({ table }) => table.id !== ACCOUNTS.id)?.table ?? ACCOUNTS;
+  const usual = lines.find(({ table }) => table.id !== ACCOUNTS_TABLE.id)?.table ?? ACCOUNTS_TABLE;
   return {
     lanes: lines.map((line) => laneOf(line, known)),
     gates: gates.toSorted((a, b) => b.ageMs - a.ageMs).slice(-GATES_MAX),
     checkpointMs: checkpoint === TS_ZERO ? null : ageOf(checkpoint),
     jobs: {
       resolvedMs: changefeed?.ddl === undefined ? null : ageOf(changefeed.ddl.resolvedTs),
-      isLocked: locks.some(({ key, sinceUs }) => isJobKey(key) && sinceUs > LOCK_US),
+      isLocked: locks.some(({ key, sinceUs }) => isDdlJobKey(key) && sinceUs > LOCK_US),
     },
     target: target === undefined ? null : { process: target.process, kind: target.kind },
     partitions:
-      target?.kind === 'broker' ? partitionsOf(target.parts.length, catalogue.jobs, usual, events) : null,
+      target?.kind === 'broker'
+        ? partitionsAroundAddColumn(target.parts.length, catalogue.jobs, usual, events)
+        : null,
     isPaused: changefeed?.state === 'stopped',
     ...(changefeed?.state === 'failed' ? { hasFailed: true } : {}),
     captures: frame.captures.map(({ process, health, owner }) => ({
@@ -167,14 +169,14 @@ function gateOf(
   job: CommittedDdlJob,
   lane: number,
   { changefeed, filter, events, checkpoint, ageOf }: Known,
-): DdlGate | null {
+): DdlBarrier | null {
   if (![job.before, job.after].some((table) => table !== null && filterAccepts(filter, table.name)))
     return null;
   const arrivals = events.flatMap((event) =>
     event.kind === 'ddl.applied' && event.version === job.version && event.error === null ? [event] : [],
   ).length;
   const runningUs = changefeed?.ddl?.pending.find(({ ts }) => ts === job.ts)?.runningUs ?? null;
-  let is: DdlGate['is'] = runningUs === null ? 'closed' : 'running';
+  let is: DdlBarrier['is'] = runningUs === null ? 'closed' : 'running';
   if (arrivals > 1 && isViolated(events, 'ddl-once')) is = 'twice';
   else if (arrivals > 0) is = 'open';
   else if (checkpoint > job.ts) is = isViolated(events, 'ddl-complete') ? 'skipped' : 'open';
@@ -194,7 +196,7 @@ function inRecovery(job: CommittedDdlJob, events: readonly TraceEvent[]): 'refus
   if (newest === undefined) return null;
   if (newest.kind === 'recovery.refused') {
     const [, verb, table] = newest.reason;
-    return [verb, table].join() === nameOfJob(job).join() ? 'refused' : null;
+    return [verb, table].join() === ddlVerbAndTable(job).join() ? 'refused' : null;
   }
   return events.slice(at).some((event) => event.kind === 'ddl.applied' && event.version === job.version)
     ? 'replayed'
@@ -206,7 +208,7 @@ function laneOf(line: TableHistory, known: Known): TableLane {
   const { id, name, columns, indexes = [] } = line.table;
   const pulled = frame.captures
     .flatMap(({ health, spans }) => (health === 'down' ? [] : spans))
-    .filter((row) => row.changefeed === changefeed?.id && hasId(line, tableOfKey(row.startWords)))
+    .filter((row) => row.changefeed === changefeed?.id && tableEverHadId(line, tableOfKey(row.startWords)))
     .flatMap(({ resolvedTs, tableState }) => (tableState === 'Replicating' ? [ageOf(resolvedTs)] : []));
   const resolvedMs = pulled.length === 0 ? null : Math.max(...pulled);
   const { pending, early, lost } = changesOf(line, known);
@@ -225,7 +227,9 @@ function laneOf(line: TableHistory, known: Known): TableLane {
   return {
     name,
     ...(filterAccepts(known.filter, name) ? {} : { isLeftOut: true }),
-    upstream: isDropped(line) ? null : { name, columns: columns.map((each) => each.name), indexes, rows },
+    upstream: isTableDropped(line)
+      ? null
+      : { name, columns: columns.map((each) => each.name), indexes, rows },
     ...{ downstream, resolvedMs, dots, early: early.length, lost: lost.length },
     waiting: pending.filter(({ ts }) => ageOf(ts) >= (resolvedMs ?? 0)).length,
   };
@@ -255,7 +259,7 @@ function changesOf(line: TableHistory, { frame, catalogue, filter, events, check
     else if (event.kind === 'txn.commit-proposed') {
       const { key, ts, cluster, sourceTs } = event;
       const id = tableOfKey(key);
-      if (!hasId(line, id)) continue;
+      if (!tableEverHadId(line, id)) continue;
       if (cluster !== 'upstream') arrived.add(`${key} ${sourceTs}`);
       // A row that was committed after its table's end is dropped by the mounter.
       else if (ts <= (jobThatEndedTable(catalogue, id)?.ts ?? Infinity) && isChosen(id, ts))
@@ -263,7 +267,7 @@ function changesOf(line: TableHistory, { frame, catalogue, filter, events, check
     }
     for (const { key, ts } of deliveredBy(event)) {
       arrived.add(`${key} ${ts}`);
-      if (isOutOfOrder && ts > (ahead[0]?.ts ?? Infinity) && hasId(line, tableOfKey(key)))
+      if (isOutOfOrder && ts > (ahead[0]?.ts ?? Infinity) && tableEverHadId(line, tableOfKey(key)))
         early.push({ key, ts });
     }
   }

@@ -34,20 +34,20 @@ export interface DownstreamCommit {
 }
 
 /** The drawn items of a longer list, before and after the syncpoint, and how many are left out. */
-export interface Truncated<T> {
+export interface ItemsAroundSyncpoint<T> {
   readonly before: readonly T[];
   readonly after: readonly T[];
   readonly hidden: number;
 }
 
 /** Upstream's transactions and downstream's commits, on both sides of the newest syncpoint. */
-export interface Histories {
+export interface CommitHistoriesPicture {
   /** The last rows of the TSO map, which pairs each syncpoint's upstream and downstream timestamps. */
   readonly pairs: readonly Pair[];
   /** The timestamp of the next syncpoint, once upstream has passed it; otherwise null. */
   readonly dueTs: Ts | null;
-  readonly txns: Truncated<UpstreamTxn>;
-  readonly commits: Truncated<DownstreamCommit>;
+  readonly txns: ItemsAroundSyncpoint<UpstreamTxn>;
+  readonly commits: ItemsAroundSyncpoint<DownstreamCommit>;
   readonly counts: Readonly<Record<UpstreamTxn['state'], number>>;
   /** The number of rows that are on one side of the syncpoint upstream, and on the other side downstream. */
   readonly crossing: number;
@@ -66,11 +66,11 @@ const TXNS_MAX = 24;
 const COMMITS_MAX = 4;
 const NO_PAIR: Pair = { primaryTs: TS_ZERO, secondaryTs: TS_ZERO };
 
-export function historiesAt(
+export function commitHistoriesPictureAt(
   { intervalUs, bank }: HistoriesSubject,
   frame: Frame,
   records: readonly TraceRecord[],
-): Histories {
+): CommitHistoriesPicture {
   const events = records.flatMap(({ at, event }) => (at <= frame.at ? event : []));
   const { undo, recovery } = frame;
   const isLost = recovery !== null && recovery.way !== 'switchover';
@@ -217,7 +217,10 @@ function commitsOf(rows: readonly Row[], accounts: number | undefined) {
  * Counts whole, torn and missing transactions. The recovery report is preferred, since it knows which were acknowledged; pass null while a
  * tool writes, when the report is outdated.
  */
-function countsOf(txns: readonly UpstreamTxn[], report: RecoveryReport | null): Histories['counts'] {
+function countsOf(
+  txns: readonly UpstreamTxn[],
+  report: RecoveryReport | null,
+): CommitHistoriesPicture['counts'] {
   const count = (wanted: UpstreamTxn['state']) => txns.filter(({ state }) => state === wanted).length;
   return {
     whole: count('whole'),
@@ -231,7 +234,7 @@ function foldCommits(
   commits: readonly DownstreamCommit[],
   { secondaryTs }: Pair,
   undo: UndoRow | null,
-): Truncated<DownstreamCommit> {
+): ItemsAroundSyncpoint<DownstreamCommit> {
   const later = commits.filter(({ ts }) => ts > secondaryTs);
   const inverted =
     undo?.mode === 'reverse' ? later.filter(({ ts }) => undo.inverses.some((each) => each.ts === ts)) : [];
@@ -247,8 +250,8 @@ function foldCommits(
 function foldTxns(
   earlier: readonly UpstreamTxn[],
   later: readonly UpstreamTxn[],
-  commits: Truncated<DownstreamCommit>,
-): Truncated<UpstreamTxn> {
+  commits: ItemsAroundSyncpoint<DownstreamCommit>,
+): ItemsAroundSyncpoint<UpstreamTxn> {
   const drawn = new Set<Ts | null>([...commits.before, ...commits.after].map(({ ts }) => ts));
   const rankOf = ({ state, arrivals }: UpstreamTxn) =>
     2 * Number(state === 'torn') + Number(arrivals.some((at) => drawn.has(at)));

@@ -1,4 +1,4 @@
-import type { ImportedCounts } from '../../model/imported-counts.ts';
+import type { ImportedRegionCounts } from '../../model/imported-counts.ts';
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
@@ -13,13 +13,13 @@ import { say } from '../strings/index.ts';
  * Returns the total number of steps in an imported cluster's change: from the plan, or else the replicas that the leaving stores held. 0 if
  * nothing is to change.
  */
-export function plannedStepCount(scenario: ScenarioDoc, { leaving }: ImportedCounts): number {
+export function plannedStepCount(scenario: ScenarioDoc, { leaving }: ImportedRegionCounts): number {
   const { rehearsal, cluster } = scenario;
   if (rehearsal === undefined) return leaving.reduce((sum, { had }) => sum + had, 0);
   return rehearsesRestart(scenario) ? cluster.stores.length : rehearsal.replicas + rehearsal.dropped;
 }
 
-export function realRegionCount(scenario: ScenarioDoc, regions: ImportedCounts['stopped']): number {
+export function realRegionCount(scenario: ScenarioDoc, regions: ImportedRegionCounts['stopped']): number {
   return regions.reduce((sum, { id }) => sum + realRegionCountOf(scenario, id), 0);
 }
 

@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** A write that was acknowledged to its client. A null `value` is a delete. */
-export interface Version {
+export interface AckedKeyVersion {
   readonly request: number;
   readonly at: SimTime;
   readonly ts: Ts;
@@ -21,13 +21,13 @@ export interface ReadResult {
 /** A key's acknowledged versions in the order of their timestamps, and what reads got, oldest first. */
 export interface KeyHistory {
   readonly key: string;
-  readonly versions: readonly Version[];
+  readonly versions: readonly AckedKeyVersion[];
   readonly reads: readonly ReadResult[];
 }
 
 export function keyHistoryAt(records: readonly TraceRecord[], key: string, at: SimTime): KeyHistory {
   const asked = new Map<number, { readonly at: SimTime; readonly value: string | null }>();
-  const versions: Version[] = [];
+  const versions: AckedKeyVersion[] = [];
   const reads: ReadResult[] = [];
   for (const record of records) {
     const { event } = record;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { logAt } from './log.ts';
+import { raftLogPictureAt } from './log.ts';
 
 const appended = (store: number, from: number, ...terms: number[]): TraceEvent => ({
   ...{ kind: 'raft.appended', region: 1, store, from, terms, digests: terms },
@@ -33,7 +33,7 @@ const acked = (request: number): TraceEvent => ({
 
 function logOf(events: readonly TraceEvent[], line: number | null = null) {
   const records = events.map((event, n): TraceRecord => ({ n, at: n, by: '', item: n, cause: 0, event }));
-  return logAt(records, 1, events.length, line);
+  return raftLogPictureAt(records, 1, events.length, line);
 }
 
 /** A store's slots in order: `7m` is term 7 in memory, `7d` on disk, and `~6` a lost entry of term 6. */

@@ -2,21 +2,21 @@ import type { PeerRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { regionChangeOf, replicasAt } from './replicas.ts';
-import type { Entry, Replica, AckedWrite } from './replicas.ts';
+import { regionChangeOf, replicaLogsAt } from './replicas.ts';
+import type { ReplicaLogEntry, ReplicaLog, AckedWrite } from './replicas.ts';
 
 const INDEXES_MAX = 6;
 
 /** One index of one store's Raft log: its entry, and any entry that was lost there. */
 export interface LogSlot {
   readonly index: number;
-  readonly entry: Entry | null;
-  readonly lost: Entry | null;
+  readonly entry: ReplicaLogEntry | null;
+  readonly lost: ReplicaLogEntry | null;
 }
 
 export interface LogRow {
   readonly store: StoreId;
-  readonly role: Replica['role'];
+  readonly role: ReplicaLog['role'];
   /** Set if the store has just relayed entries within its zone. */
   readonly isAgent?: true;
   readonly last: number;
@@ -40,14 +40,14 @@ export interface LogPicture {
  * Builds the Raft log picture of a Region at `at`. `line` is the index of the entry that matters; it fixes the indexes, so that two runs
  * show the same ones. `peers` say which stores apply late, and which relay.
  */
-export function logAt(
+export function raftLogPictureAt(
   records: readonly TraceRecord[],
   region: RegionId,
   at: SimTime,
   line: number | null = null,
   peers: readonly PeerRow[] = [],
 ): LogPicture {
-  const { replicas, told } = replicasAt(records, region, at);
+  const { replicas, told } = replicaLogsAt(records, region, at);
   const all = [...replicas.values()];
   const known = all.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
   const [oldest, newest] = [Math.min(...known), Math.max(0, ...known)];
@@ -86,7 +86,7 @@ function around(index: number): number[] {
  */
 function withChanges(
   indexes: readonly number[],
-  replicas: readonly Replica[],
+  replicas: readonly ReplicaLog[],
   late: readonly PeerRow[],
 ): number[] {
   const changes = replicas
@@ -101,14 +101,14 @@ function withChanges(
 }
 
 /** Returns the log indexes worth showing: the first at which the stores differ, with its neighbours, and then the newest ones. */
-function telling(replicas: readonly Replica[], oldest: number, newest: number): number[] {
+function telling(replicas: readonly ReplicaLog[], oldest: number, newest: number): number[] {
   const last = Array.from({ length: INDEXES_MAX }, (_, back) => newest - back);
   for (let index = oldest; index <= newest; index++)
     if (differs(replicas, index)) return [index, index - 1, index + 1, ...last, ...around(index)];
   return last;
 }
 
-function differs(replicas: readonly Replica[], index: number): boolean {
+function differs(replicas: readonly ReplicaLog[], index: number): boolean {
   // A store is assumed to have the entries that are older than its first record, or than its snapshot.
   const states = replicas.flatMap(({ entries, lost, last }) => {
     const entry = entries.get(index);
@@ -128,6 +128,6 @@ export function ackedWithoutMajority({ told, rows }: LogPicture): AckedWrite | u
   });
 }
 
-export function isUnapplied({ appliedTo = Infinity, commit }: LogRow, index: number): boolean {
+export function isEntryUnapplied({ appliedTo = Infinity, commit }: LogRow, index: number): boolean {
   return index > appliedTo && index <= commit;
 }

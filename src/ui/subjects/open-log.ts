@@ -7,7 +7,7 @@ import type { QuorumRoundRow } from '../../model/waits.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 
 /** The Region whose cells in the cluster diagram are expanded into its Raft log, and the trace records that the log is drawn from. */
-export interface OpenLog {
+export interface ExpandedRaftLog {
   readonly region: RegionId;
   /** When there was last a reason to show this log. */
   readonly wantedAt: SimTime;

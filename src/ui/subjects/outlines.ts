@@ -40,7 +40,7 @@ export interface OutlinedLock {
   readonly isMany: boolean;
 }
 
-export function clusterAt(frame: Frame): ClusterPicture {
+export function clusterPictureAt(frame: Frame): ClusterPicture {
   const regions = upstreamRegions(frame.regions).slice(0, REGIONS_MAX);
   const named = new Set<unknown>(frame.faults.flatMap(({ says }) => says.slice(1, 2)));
   return {
@@ -101,7 +101,7 @@ export function tideAt(frame: Frame): TidePicture {
   const nowMs = pdNowMs(frame, frame.at);
   const ageOf = (ts: Ts) => (isRealTs(ts) ? Math.max(0, Math.round(nowMs - physicalMs(ts))) : null);
   return {
-    ...clusterAt(frame),
+    ...clusterPictureAt(frame),
     columns: upstreamRegions(frame.regions)
       .slice(0, REGIONS_MAX)
       .map(({ id, resolvedTs, inFlightTotal }) => ({
@@ -124,7 +124,7 @@ export interface ViewsPicture {
   }[];
 }
 
-export function viewsAt({ streams }: Frame): ViewsPicture {
+export function viewsPictureAt({ streams }: Frame): ViewsPicture {
   return {
     clusters: streams.map(({ id, views }) => ({
       id,

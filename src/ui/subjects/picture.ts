@@ -1,26 +1,31 @@
 import type { Frame } from '../../model/frame.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { accountsAt, recoveryPointsAt, rollbackRecordsAt, accountSourcesOf } from './accounts.ts';
-import { clocksAt } from './clocks.ts';
-import { counterAt } from './copies.ts';
-import { ddlGatesAt } from './gate.ts';
-import { historiesAt } from './histories.ts';
-import { logAt } from './log.ts';
-import { clusterAt, tideAt, viewsAt } from './outlines.ts';
-import { relayAt } from './relay.ts';
-import { sinkAt } from './sink.ts';
-import { spansAt } from './spans.ts';
+import {
+  accountsPictureAt,
+  recoveryTargetTimestampsAt,
+  rollbackRecordsAt,
+  accountSpansByCapture,
+} from './accounts.ts';
+import { clocksPictureAt } from './clocks.ts';
+import { counterWorkloadTallyAt } from './copies.ts';
+import { ddlBarrierPictureAt } from './gate.ts';
+import { commitHistoriesPictureAt } from './histories.ts';
+import { raftLogPictureAt } from './log.ts';
+import { clusterPictureAt, tideAt, viewsPictureAt } from './outlines.ts';
+import { replicationRoutePictureAt } from './relay.ts';
+import { sinkPictureAt } from './sink.ts';
+import { spansPictureAt } from './spans.ts';
 import type { Subject } from './subject.ts';
 
 /** Everything that a story's picture shows at one moment, as plain data. */
-export type Picture = ReturnType<typeof pictureOf>;
-export type PictureOf<Is extends Picture['is']> = Extract<Picture, { is: Is }>;
+export type PictureData = ReturnType<typeof pictureDataAt>;
+export type PictureDataOfKind<Is extends PictureData['is']> = Extract<PictureData, { is: Is }>;
 
 /**
  * Returns the data of a story's picture at a frame. `records` are of the kinds in `traceKindsFor(subject)`, and may reach beyond the frame.
  * Without a `changefeed`, the first is drawn.
  */
-export function pictureOf(
+export function pictureDataAt(
   subject: Subject,
   frame: Frame,
   records: readonly TraceRecord[],
@@ -31,44 +36,44 @@ export function pictureOf(
     case 'accounts': {
       // Use the time of the last record: nothing changes between two records, and a reader's answer stays shown until the next record.
       const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
-      const { reads, ...accounts } = accountsAt(records, upTo, subject.isDownstream);
+      const { reads, ...accounts } = accountsPictureAt(records, upTo, subject.isDownstream);
       const rolledBack = accounts.cluster === 'upstream' ? rollbackRecordsAt(records, at) : [];
       return {
         is: subject.is,
         ...accounts,
         ...(rolledBack.length > 0 && { rolledBack }),
-        ...(subject.isDownstream && { source: accountSourcesOf(frame, accounts.accounts) }),
+        ...(subject.isDownstream && { source: accountSpansByCapture(frame, accounts.accounts) }),
         right: reads[0]?.sum ?? null,
-        points: recoveryPointsAt(records, upTo),
+        points: recoveryTargetTimestampsAt(records, upTo),
       };
     }
     case 'log':
-      return { is: subject.is, ...logAt(records, subject.region, at, subject.line, frame.peers) };
+      return { is: subject.is, ...raftLogPictureAt(records, subject.region, at, subject.line, frame.peers) };
     case 'clocks':
-      return { is: subject.is, ...clocksAt(frame, records, subject.key) };
+      return { is: subject.is, ...clocksPictureAt(frame, records, subject.key) };
     case 'sink':
-      return { is: subject.is, ...sinkAt(frame, records, changefeed) };
+      return { is: subject.is, ...sinkPictureAt(frame, records, changefeed) };
     case 'gate':
-      return { is: subject.is, ...ddlGatesAt(frame, records, changefeed) };
+      return { is: subject.is, ...ddlBarrierPictureAt(frame, records, changefeed) };
     case 'spans':
-      return { is: subject.is, ...spansAt(frame, changefeed, records) };
+      return { is: subject.is, ...spansPictureAt(frame, changefeed, records) };
     case 'relay':
-      return { is: subject.is, ...relayAt(frame) };
+      return { is: subject.is, ...replicationRoutePictureAt(frame) };
     case 'alerts':
       return { is: subject.is, gauges: frame.alertGauges };
     case 'copies':
       return {
         is: subject.is,
         keys: frame.downstream,
-        ...(subject.isCounted && { counter: counterAt(records, at) }),
+        ...(subject.isCounted && { counter: counterWorkloadTallyAt(records, at) }),
       };
     case 'histories':
-      return { is: subject.is, ...historiesAt(subject, frame, records) };
+      return { is: subject.is, ...commitHistoriesPictureAt(subject, frame, records) };
     case 'cluster':
-      return { is: subject.is, ...clusterAt(frame) };
+      return { is: subject.is, ...clusterPictureAt(frame) };
     case 'tide':
       return { is: subject.is, ...tideAt(frame) };
     case 'views':
-      return { is: subject.is, ...viewsAt(frame) };
+      return { is: subject.is, ...viewsPictureAt(frame) };
   }
 }

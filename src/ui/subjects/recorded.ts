@@ -7,7 +7,7 @@ import text from './recorded.json?raw';
  * Prerecorded measurements for the design cards and the trade-off plots, so that they appear at once. `tests/figures/recording.ts` records
  * them.
  */
-export interface Recording {
+export interface RecordedResults {
   /** The headline value of each design, and of its baseline. */
   readonly cards: Readonly<Record<DesignId, Readonly<Record<'own' | 'baseline', number>>>>;
   /** The prerecorded results of each story's trade-off plot. `of` is a hash of the plot's scenarios and its story's golden run. */
@@ -16,4 +16,4 @@ export interface Recording {
   >;
 }
 
-export const RECORDING = JSON.parse(text) as Recording;
+export const RECORDED_RESULTS = JSON.parse(text) as RecordedResults;

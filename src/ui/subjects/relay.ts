@@ -1,28 +1,28 @@
 import type { ZoneRow, Frame, ProcessHealth, ReplicationRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { storeZones, upstreamRegions } from '../base/lookup.ts';
+import { zonesWithStores, upstreamRegions } from '../base/lookup.ts';
 
 /** A log stream smaller than this fraction of the largest is hidden, as a leftover of the last second's traffic. */
 const SHARE_MIN = 0.04;
 
-export interface RelayStore {
+export interface ReplicationRouteStore {
   readonly id: StoreId;
   readonly health: ProcessHealth;
   readonly role: 'leader' | 'relay' | 'follower' | 'learner' | 'empty';
 }
 
 /** The route that the first Region's Raft entries take between stores and zones. */
-export interface RelayPicture {
+export interface ReplicationRoutePicture {
   readonly region: RegionId;
   /** The zones with their stores, the leader's zone first. */
-  readonly zones: readonly { readonly zone: ZoneRow; readonly stores: readonly RelayStore[] }[];
+  readonly zones: readonly { readonly zone: ZoneRow; readonly stores: readonly ReplicationRouteStore[] }[];
   readonly copies: readonly (ReplicationRow['copies'][number] & { readonly isPaid: boolean })[];
   readonly usdPerMonth: number | null;
   readonly state: 'led' | 'noMajority' | 'noLeader';
 }
 
-export function relayAt(frame: Frame): RelayPicture {
+export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture {
   const [region] = upstreamRegions(frame.regions);
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const zoneOf = (store: StoreId | undefined) => stores.find(({ id }) => id === store)?.az;
@@ -46,7 +46,7 @@ export function relayAt(frame: Frame): RelayPicture {
   const relays = (id: StoreId) =>
     frame.peers.some((peer) => peer.store === id && peer.region === region?.id && peer.note === 'relaying');
   const copies = recent.filter(({ from, to, isPaid }) => (!isPaid && relays(from)) || !isReplaced(from, to));
-  const roleOf = (store: StoreId): RelayStore['role'] => {
+  const roleOf = (store: StoreId): ReplicationRouteStore['role'] => {
     const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
     if (leads(store)) return 'leader';
     if (peer === undefined) return 'empty';
@@ -59,7 +59,7 @@ export function relayAt(frame: Frame): RelayPicture {
   };
   // Without a leader the zones keep their places.
   const home = zoneOf(region?.leader) ?? zoneOf(all.toSorted((a, b) => b.bytesPerS - a.bytesPerS)[0]?.from);
-  const zones = storeZones(frame)
+  const zones = zonesWithStores(frame)
     .toSorted((a, b) => Number(b.id === home) - Number(a.id === home))
     .map((zone) => ({
       zone,

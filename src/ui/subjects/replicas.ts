@@ -6,34 +6,34 @@ import type { EventOf, RaftRole, TraceEvent, TraceRecord } from '../../model/tra
 import { storeIdOf } from '../base/server-name.ts';
 
 /** A client's write. `value` is null for a delete. */
-export interface Write {
+export interface KeyWrite {
   readonly key: string;
   readonly value: string | null;
 }
 
-export interface Entry {
+export interface ReplicaLogEntry {
   readonly index: number;
   readonly term: number;
   readonly kind: EntryKind;
   /** The first write in the entry; null if the entry has none, or the records begin after its proposal. */
-  readonly write: Write | null;
+  readonly write: KeyWrite | null;
   readonly appendedAt: SimTime;
   /** When the entry reached the disk; null while it is only in memory. */
   readonly onDiskAt: SimTime | null;
 }
 
 /** One store's log of a Region, as far back as the records go. */
-export interface Replica {
+export interface ReplicaLog {
   role: RaftRole | 'down';
   last: number;
   commit: number;
-  readonly entries: Map<number, Entry>;
+  readonly entries: Map<number, ReplicaLogEntry>;
   /** By index, the newest entry that was overwritten or did not survive a crash. */
-  readonly lost: Map<number, Entry>;
+  readonly lost: Map<number, ReplicaLogEntry>;
 }
 
 /** A write that was acknowledged to its client, with the index and term of its log entry. */
-export interface AckedWrite extends Write {
+export interface AckedWrite extends KeyWrite {
   readonly index: number;
   readonly term: number;
   readonly at: SimTime;
@@ -43,14 +43,14 @@ export interface AckedWrite extends Write {
 type Proposal = EventOf<'raw.proposed' | 'txn.prewrite-proposed' | 'txn.commit-proposed'>;
 
 /** Replays a Region's trace records up to `at`, and returns each store's log and the acknowledged writes. */
-export function replicasAt(records: readonly TraceRecord[], region: RegionId, at: SimTime) {
+export function replicaLogsAt(records: readonly TraceRecord[], region: RegionId, at: SimTime) {
   const past = records.filter((record) => record.at <= at);
   const proposals = past.flatMap(({ event }) =>
     isProposal(event) && event.region === region ? [event] : [],
   );
   // Reverse the proposals, so that the first write of a batch represents its log entry.
   const writes = new Map(proposals.toReversed().map((each) => [`${each.index}/${each.term}`, each]));
-  const replicas = new Map<StoreId, Replica>();
+  const replicas = new Map<StoreId, ReplicaLog>();
   for (const record of past) {
     const { event } = record;
     if (event.kind === 'process.crashed' || event.kind === 'process.started') {
@@ -72,7 +72,7 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
 }
 
 /** Returns the change that an entry makes to its Region's range or peers; undefined for other entries. */
-export function regionChangeOf(entry: Entry | null | undefined) {
+export function regionChangeOf(entry: ReplicaLogEntry | null | undefined) {
   return REGION_CHANGES.find((change) => change === entry?.kind);
 }
 
@@ -84,18 +84,18 @@ function isProposal(event: TraceEvent): event is Proposal {
   );
 }
 
-function emptyReplica(): Replica {
+function emptyReplica(): ReplicaLog {
   return { role: 'follower', last: 0, commit: 0, entries: new Map(), lost: new Map() };
 }
 
 /** Applies a crash or a restart to a replica. A crash loses the entries that were only in memory. */
-function notePower(replica: Replica, isOn: boolean): void {
+function notePower(replica: ReplicaLog, isOn: boolean): void {
   replica.role = isOn ? 'follower' : 'down';
   const unsaved = [...replica.entries.values()].find(({ onDiskAt }) => onDiskAt === null);
   if (!isOn && unsaved !== undefined) truncate(replica, unsaved.index);
 }
 
-function truncate(replica: Replica, from: number): void {
+function truncate(replica: ReplicaLog, from: number): void {
   for (let index = from; index <= replica.last; index++) {
     const entry = replica.entries.get(index);
     if (entry !== undefined) replica.lost.set(index, entry);
@@ -105,7 +105,7 @@ function truncate(replica: Replica, from: number): void {
 }
 
 function append(
-  replica: Replica,
+  replica: ReplicaLog,
   { from, terms, kinds }: EventOf<'raft.appended'>,
   at: SimTime,
   writes: ReadonlyMap<string, Proposal>,
@@ -123,7 +123,7 @@ function append(
   replica.last = from + terms.length - 1;
 }
 
-function note(replica: Replica, { at, event }: TraceRecord): void {
+function note(replica: ReplicaLog, { at, event }: TraceRecord): void {
   switch (event.kind) {
     case 'raft.persisted':
       for (let index = event.index; ; index--) {

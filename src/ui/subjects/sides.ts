@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import type { SeriesWindow } from '../../model/series.ts';
-import type { StreamSummary, Summary } from '../../model/summary.ts';
+import type { StreamSummary, RunRangeSummary } from '../../model/summary.ts';
 import { hasRedoLog } from '../../scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
@@ -11,7 +11,7 @@ export interface MeasuredRun {
   /** The run's scenario, with the commands that the run has now. */
   readonly scenario: ScenarioDoc;
   readonly frame: Frame;
-  readonly summary: Summary;
+  readonly summary: RunRangeSummary;
 }
 
 /** A design's run and its baseline run, measured over the same time range. */
@@ -22,7 +22,7 @@ export interface DesignComparison {
 }
 
 /** Identifies one side of a design's comparison by what sets it apart. The UI strings have a name for each. */
-export type SideId =
+export type ComparisonSideId =
   | 'with-cdc'
   | 'without-cdc'
   | 'failures'
@@ -42,20 +42,22 @@ export type SideId =
 /** One side of a design's comparison, which is one column of its table. */
 export interface ComparisonSide extends MeasuredRun {
   /** What sets this side apart; null for a streaming cluster that differs from another only by its id. */
-  readonly id: SideId | null;
+  readonly id: ComparisonSideId | null;
   readonly stream: StreamSummary | null;
   readonly figures: FigureValues;
   readonly isBaseline: boolean;
 }
 
 /** Returns the sides of a comparison: the run first, then its baseline. Each streaming cluster is a side of its own. */
-export function sidesOf({ design, own, baseline }: DesignComparison): ComparisonSide[] {
+export function comparisonSidesOf({ design, own, baseline }: DesignComparison): ComparisonSide[] {
   const runs = [
     { ...own, isBaseline: false },
     ...(baseline === null ? [] : [{ ...baseline, isBaseline: true }]),
   ];
   if (design !== 'partial-checkpoints') {
-    const ids = runs.map((run) => sideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline));
+    const ids = runs.map((run) =>
+      comparisonSideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline),
+    );
     // Say that the baseline also lacks the run's redo log, which may have held the sink back. That is obvious only when the run's side is
     // named `redo`.
     if (ids[1] === 'undo' && ids[0] !== 'redo' && hasRedoLog(own.scenario)) ids[1] = 'undo-alone';
@@ -69,12 +71,12 @@ export function sidesOf({ design, own, baseline }: DesignComparison): Comparison
 }
 
 /** Returns the id of a run's side in a design's comparison. `way` is the run's recovery method. */
-export function sideIdOf(
+export function comparisonSideIdOf(
   design: Exclude<DesignId, 'partial-checkpoints'>,
   scenario: ScenarioDoc,
   way: string | null | undefined,
   isBaseline: boolean,
-): SideId {
+): ComparisonSideId {
   switch (design) {
     case 'rawkv-cdc':
       return isBaseline ? 'without-cdc' : 'with-cdc';
@@ -88,7 +90,7 @@ export function sideIdOf(
 }
 
 /** The recovery method that was used, else the best that is prepared. */
-function methodOf(scenario: ScenarioDoc, way: string | null | undefined): SideId {
+function methodOf(scenario: ScenarioDoc, way: string | null | undefined): ComparisonSideId {
   if (way === 'undo' || way === 'redo' || way === 'flashback') return way;
   if (hasRedoLog(scenario)) return 'redo';
   return scenario.cluster.changefeeds.some((each) => each.syncpointIntervalUs !== undefined)
@@ -97,6 +99,6 @@ function methodOf(scenario: ScenarioDoc, way: string | null | undefined): SideId
 }
 
 /** True if a command has slowed or failed a materialized view; the remaining views are then called "the others". */
-export function hasTroubledView(sides: readonly ComparisonSide[]): boolean {
+export function hasSlowedOrFailedView(sides: readonly ComparisonSide[]): boolean {
   return sides.some(({ stream }) => stream?.views.some(({ isTroubled }) => isTroubled) === true);
 }

@@ -1,7 +1,7 @@
 import type { Frame, ProcessHealth, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
-import { lagUsOf } from '../base/lookup.ts';
+import { changefeedLagUs } from '../base/lookup.ts';
 import { accountNumber } from './accounts.ts';
 
 /** The number of arrived items kept on either side of the point at which a replay of duplicates began. */
@@ -52,7 +52,11 @@ export interface SinkPicture {
 }
 
 /** Returns the sink picture's data for as many targets as fit, including the chosen changefeed's. */
-export function sinkAt(frame: Frame, records: readonly TraceRecord[], chosen: string | null): SinkPicture {
+export function sinkPictureAt(
+  frame: Frame,
+  records: readonly TraceRecord[],
+  chosen: string | null,
+): SinkPicture {
   const end = Math.max(TAPES_MAX, frame.targets.findIndex(({ changefeed }) => changefeed === chosen) + 1);
   return {
     senders: frame.captures.map(({ process, health, spans, sorterDepth, sinkInFlight }) => ({
@@ -71,7 +75,7 @@ export function sinkAt(frame: Frame, records: readonly TraceRecord[], chosen: st
       return {
         ...{ process, kind, health, balances },
         tapes: tapesOf(own, partitions.length === 0 ? [null] : partitions),
-        lagUs: lagUsOf(frame, changefeed),
+        lagUs: changefeedLagUs(frame, changefeed),
         backwards: reader?.backwards ?? 0,
       };
     }),

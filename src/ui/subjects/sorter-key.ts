@@ -2,10 +2,10 @@ import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { rangeContains, rangesOverlap } from '../../model/region.ts';
 import { regionsById } from '../base/lookup.ts';
-import { processOf, regionOf } from '../base/refs.ts';
+import { processOfRef, regionOfRef } from '../base/refs.ts';
 
 /** A user key of the span whose sorter is shown: that of the selected capture or Region, else the `shown` one, else the slowest. */
-export function sorterKeyOf(
+export function keyOfSorterToShow(
   frame: Frame,
   changefeed: string,
   selection: EntityRef | null,
@@ -19,10 +19,10 @@ export function sorterKeyOf(
     .flatMap(({ process, spans: own }) => own.map((span) => ({ ...span, ...rangeOf(span), process })))
     .filter((span) => span.changefeed === changefeed)
     .sort((a, b) => a.resolvedTs - b.resolvedTs);
-  const region = regionsById(frame.regions).get(regionOf(selection) ?? 0);
+  const region = regionsById(frame.regions).get(regionOfRef(selection) ?? 0);
   const chosen = spans.filter((span) =>
     region === undefined
-      ? span.process === processOf(selection, frame)
+      ? span.process === processOfRef(selection, frame)
       : rangesOverlap(span, rangeOf(region)),
   );
   // The owner still knows the span of a dead capture.
@@ -34,5 +34,5 @@ export function sorterKeyOf(
 }
 
 export function hasSorter({ captures, changefeeds }: Frame, ref: EntityRef): boolean {
-  return changefeeds.length > 0 && captures.some(({ process }) => process === processOf(ref, null));
+  return changefeeds.length > 0 && captures.some(({ process }) => process === processOfRef(ref, null));
 }

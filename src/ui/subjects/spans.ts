@@ -6,7 +6,7 @@ import { recordKey, tableOfKey } from '../../model/record-key.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { chosenChangefeed, deliveryOf } from '../base/lookup.ts';
+import { chosenChangefeed, changefeedDeliveryOf } from '../base/lookup.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 
 /**
@@ -59,7 +59,7 @@ const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], SpanHoldState>> = {
  * Returns which capture has which span of a changefeed. The captures' own state is used too, because nobody else knows while there is no
  * owner.
  */
-export function spansAt(
+export function spansPictureAt(
   frame: Frame,
   chosen: string | null = null,
   records: readonly TraceRecord[] = [],
@@ -79,7 +79,7 @@ export function spansAt(
           [...spans.values()].some(({ startWords }) => tableOfKey(startWords) === id) ? [] : spanOfTable(id),
         );
   const nowMs = pdNowMs(frame, frame.at);
-  const changefeedWaits = (deliveryOf(frame, changefeed)?.cause ?? null) !== null;
+  const changefeedWaits = (changefeedDeliveryOf(frame, changefeed)?.cause ?? null) !== null;
   const refused = fencedAt(records, frame.at).filter((sent) => sent.changefeed === changefeed);
   const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
     const known = row?.spans.find((each) => each.span === span);
@@ -158,6 +158,6 @@ function spanOfTable(id: number) {
   return { span: `[${startWords}, ${endWords})`, startWords, endWords };
 }
 
-export function canWrite(holding: SpanHoldState | null): boolean {
+export function mayWriteSpan(holding: SpanHoldState | null): boolean {
   return holding === 'writes' || holding === 'stops';
 }

@@ -34,7 +34,12 @@ export function fetchSubjectRecords(
   if (subject.is === 'histories') return apart(ask, before, traceKindsFor(subject));
   // The schema change picture needs message contents, to show which messages of a topic have a new column.
   const asking: TraceFetcher = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
-  return fetchRecords(asking, before, traceKindsFor(subject), subject.is === 'log' ? subject.region : null);
+  return fetchTraceRecords(
+    asking,
+    before,
+    traceKindsFor(subject),
+    subject.is === 'log' ? subject.region : null,
+  );
 }
 
 /** Fetches trace records, with a separate query for the first kind, so that it does not crowd out the rare kinds. */
@@ -44,13 +49,13 @@ async function apart(
   kinds: readonly TraceKind[],
 ): Promise<readonly TraceRecord[]> {
   const both = await Promise.all(
-    [kinds.slice(0, 1), kinds.slice(1)].map((some) => fetchRecords(ask, before, some, null)),
+    [kinds.slice(0, 1), kinds.slice(1)].map((some) => fetchTraceRecords(ask, before, some, null)),
   );
   return both.flat().sort((a, b) => a.n - b.n);
 }
 
 /** Fetches the trace records of these kinds, in order, limited to one Region if `region` is given. */
-export async function fetchRecords(
+export async function fetchTraceRecords(
   ask: TraceFetcher,
   before: SimTime,
   kinds: readonly TraceKind[],

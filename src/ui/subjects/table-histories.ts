@@ -27,10 +27,10 @@ export function tableHistories({ initial, jobs }: Catalogue): readonly TableHist
   return lines;
 }
 
-export function hasId({ definitions }: TableHistory, id: number): boolean {
+export function tableEverHadId({ definitions }: TableHistory, id: number): boolean {
   return definitions.some((table) => table.id === id);
 }
 
-export function isDropped({ jobs }: TableHistory): boolean {
+export function isTableDropped({ jobs }: TableHistory): boolean {
   return jobs.at(-1)?.after === null;
 }

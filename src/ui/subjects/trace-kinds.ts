@@ -7,7 +7,7 @@ export const MERGE_TRACE_KINDS = ['region.merge-committed', 'region.merge-rolled
 const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.flushed'];
 
 /** By story id, the kinds of trace record from which `story-answers.ts` computes a story's result. */
-export const ENDING_TRACE_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
+export const STORY_RESULT_TRACE_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
   'h9-cas-order': CLIENT_TRACE_KINDS,
   'one-batch-twice': CLIENT_TRACE_KINDS,
   'ckpt-query-epoch': ['stream.read'],

@@ -11,7 +11,7 @@ import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /** The number of colours that distinguish transactions. The first is the accent colour. */
-export const TXN_COLOURS = 4;
+export const TXN_COLOUR_COUNT = 4;
 /** The most workload transactions that are drawn; only the oldest that block others are chosen. */
 const BLOCKING_MAX = 3;
 /** The minimum age of a lock that is drawn, except in stories about transactions: a younger lock would only flicker. */
@@ -50,7 +50,9 @@ export function txnNamesOf(commands: readonly Action[], main: string | null): st
 }
 
 export function colourOfTxn(name: string | null, names: readonly string[], nth = 0): number {
-  return (name !== null && names.includes(name) ? names.indexOf(name) : names.length + nth) % TXN_COLOURS;
+  return (
+    (name !== null && names.includes(name) ? names.indexOf(name) : names.length + nth) % TXN_COLOUR_COUNT
+  );
 }
 
 /** Returns the transactions to draw: the followed one, the named ones, and those that block or are blocked. */

@@ -4,13 +4,13 @@ import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
 import { roundRect } from '../base/canvas.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { deliveryOf } from '../base/lookup.ts';
-import { drawDot, stroke, widthOf, drawText, type TextStyle } from '../base/pen.ts';
-import type { CauseLine } from '../causes/line.ts';
+import { changefeedDeliveryOf } from '../base/lookup.ts';
+import { drawDot, stroke, penTextWidth, drawText, type TextStyle } from '../base/pen.ts';
+import type { RootCauseLine } from '../causes/line.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
-import type { Column } from '../stage/key-axis.ts';
+import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import { pdMemberBoxes } from '../stage/layout.ts';
-import type { StoreLine } from '../stage/layout.ts';
+import type { StoreRowLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
@@ -18,7 +18,7 @@ import { say } from '../strings/index.ts';
 export const TIMESTAMP_STRIP_PX = 108;
 
 interface Start {
-  readonly column: Column;
+  readonly column: KeyAxisColumn;
   readonly y: number;
 }
 
@@ -30,7 +30,7 @@ export function paintCauseLine(
   context: PaintContext,
   tide: Rect,
   starts: readonly Start[],
-  hold: CauseLine,
+  hold: RootCauseLine,
   taken: Rect[],
 ): void {
   const colour = context.colours.accent;
@@ -95,7 +95,7 @@ function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
   }
   const { kind, cluster } = frame.processes.find(({ id }) => id === process) ?? {};
   if (kind === 'client') return [{ x, y: layout.client.y + layout.client.h }];
-  const target = deliveryOf(frame, changefeed)?.target;
+  const target = changefeedDeliveryOf(frame, changefeed)?.target;
   const isTarget =
     target === DOWNSTREAM_TARGET
       ? cluster === 'recovery' && (kind === 'store' || kind === 'pd')
@@ -103,12 +103,20 @@ function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
   return isTarget && layout.target !== null ? [{ x, y: layout.target.y }] : [];
 }
 
-function storeLine({ layout }: PaintContext, isMeant: (store: StoreRow) => boolean): StoreLine | undefined {
+function storeLine(
+  { layout }: PaintContext,
+  isMeant: (store: StoreRow) => boolean,
+): StoreRowLayout | undefined {
   return layout.bands.flatMap(({ lines }) => lines).find(({ stores }) => stores.some(isMeant));
 }
 
 /** Paints a branch of the cause line to the lock of another Region on the same store. It runs below the cells, so that it crosses no text. */
-function paintLockLeg(context: PaintContext, { lock }: CauseLine, line: StoreLine, from: number): void {
+function paintLockLeg(
+  context: PaintContext,
+  { lock }: RootCauseLine,
+  line: StoreRowLayout,
+  from: number,
+): void {
   const column = context.axis.columnOf(lock?.region ?? 0);
   if (column === undefined || (column.x <= from && from <= column.x + column.w)) return;
   const bottom = line.cellY + line.cellH;
@@ -146,9 +154,9 @@ function tagOf(
 ): Tag | null {
   const { colours, unit } = context;
   const lettering = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
-  const words = names.find((each) => widthOf(context, each, lettering) + 12 <= within.w);
+  const words = names.find((each) => penTextWidth(context, each, lettering) + 12 <= within.w);
   if (words === undefined) return null;
-  const [w, h] = [Math.min(within.w, widthOf(context, words, lettering) + 16), Math.max(17, 20 * unit)];
+  const [w, h] = [Math.min(within.w, penTextWidth(context, words, lettering) + 16), Math.max(17, 20 * unit)];
   const left = Math.max(within.x, Math.min(at.x - w / 2, within.x + within.w - w));
   return { words, lettering, box: rect(left, at.y - h / 2, w, h) };
 }

@@ -4,14 +4,14 @@ import type { RegionId } from '../../model/ids.ts';
 import { lagAt } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { deliveryOf, regionsById } from '../base/lookup.ts';
+import { changefeedDeliveryOf, regionsById } from '../base/lookup.ts';
 import { briefDuration, shortTs } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { isRealTs, pdNowMs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
-import type { Column } from '../stage/key-axis.ts';
-import { gutterOf } from '../stage/layout.ts';
+import type { KeyAxisColumn } from '../stage/key-axis.ts';
+import { columnGapFor } from '../stage/layout.ts';
 import {
   drawDot,
   withOpacity,
@@ -19,13 +19,13 @@ import {
   drawPill,
   stroke,
   tracePath,
-  widthOf,
+  penTextWidth,
   drawText,
 } from '../base/pen.ts';
-import { lagCurveOf, spanExtentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
+import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { paintCauseLine, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
-import { causeLineOf } from '../causes/line.ts';
+import { lineToRootCause } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 
@@ -35,12 +35,12 @@ export const CAUSE_LINES_MAX = 2;
 
 /** One column's resolved ts, drawn as a water level. `ageUs` is eased, so that the level rises instead of jumping. */
 export interface ResolvedTsColumn {
-  readonly column: Column;
+  readonly column: KeyAxisColumn;
   readonly ts: Ts;
   readonly ageUs: number;
 }
 
-export function ageOf(ts: Ts, { frame, now }: PaintContext): number {
+export function timestampAgeUs(ts: Ts, { frame, now }: PaintContext): number {
   return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
 }
 
@@ -115,7 +115,7 @@ function paintLines(
   // A cause line ends at a server, so there is none while the cluster is hidden.
   if (context.hidden.has('cluster')) return;
   const { frame, changefeed } = context;
-  const cause = deliveryOf(frame, changefeed)?.cause ?? null;
+  const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
   // A committing transaction needs no cause line: its locks are drawn on the resolved-ts level, with its name.
   const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
   if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
@@ -131,7 +131,7 @@ function paintLines(
   const column = columnOfCause(cause, context);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
   // Omit the line's label if locks are drawn, since their labels take its place. The target's bar names the same cause.
-  const hold = causeLineOf(frame, cause);
+  const hold = lineToRootCause(frame, cause);
   paintCauseLine(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
 }
 
@@ -139,7 +139,7 @@ function paintLines(
  * Returns the column at which a cause's line starts: that of the Region in the cause's chain, or else the last column that ends within the
  * cause's span.
  */
-function columnOfCause(cause: Cause, context: PaintContext): Column | undefined {
+function columnOfCause(cause: Cause, context: PaintContext): KeyAxisColumn | undefined {
   const { frame, changefeed, axis } = context;
   const id = innermostChainLink(cause, 'via.span')?.[1];
   const span = frame.changefeeds
@@ -184,7 +184,7 @@ function paintWorstLag(
   const { frame, changefeed } = context;
   // Skip the mark while the lag has a current cause, whose label takes the same place. The chart shows the peak too.
   if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
-  const worstUs = worstLagOf(context);
+  const worstUs = highlightedWorstLagUs(context);
   if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
   horizontalLine(context, box.x, box.x + box.w, yOf(worstUs), { colour: context.colours.accent, width: 1.6 });
   drawPill(context, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
@@ -199,7 +199,7 @@ export function paintResolvedTsColumn(
   isStuck: boolean,
 ): void {
   const { ctx, colours, state, now } = context;
-  const gutter = column.isBin ? 0 : gutterOf(column.w);
+  const gutter = column.isBin ? 0 : columnGapFor(column.w);
   const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
   if (ts === TS_ZERO) {
     ctx.fillStyle = colours.shade;
@@ -278,14 +278,19 @@ function paintHolders(
   if (region === undefined) return;
   const [left, right] = [column.x + 5, column.x + column.w - 5];
   if (isRealTs(region.maxTs) && region.maxTs > ts)
-    horizontalLine(context, left, right, yOf(ageOf(region.maxTs, context)), {
+    horizontalLine(context, left, right, yOf(timestampAgeUs(region.maxTs, context)), {
       colour: colours.ink2,
       dashes: [1.5, 3],
     });
   ctx.fillStyle = colours.ink;
   for (const held of region.inFlight)
     if (isRealTs(held.ts))
-      ctx.fillRect(clamp(xOfWrite(held, axis), left, right) - 2.5, yOf(ageOf(held.ts, context)) - 2.5, 5, 5);
+      ctx.fillRect(
+        clamp(xOfWrite(held, axis), left, right) - 2.5,
+        yOf(timestampAgeUs(held.ts, context)) - 2.5,
+        5,
+        5,
+      );
 }
 
 /** Labels a stuck resolved ts with its age. Returns the label's box, or null if there is no room. */
@@ -302,11 +307,11 @@ function nameStuck(
     align: 'center',
   } as const;
   const words = [say.story.stage.stuck(ageUs), briefDuration(ageUs)].find(
-    (each) => widthOf(context, each, lettering) < column.w - 2,
+    (each) => penTextWidth(context, each, lettering) < column.w - 2,
   );
   if (words === undefined || y < box.y + 20) return null;
   // Write dots pile up above a stuck resolved ts, so the label gets a solid background.
-  const w = widthOf(context, words, lettering) + 4;
+  const w = penTextWidth(context, words, lettering) + 4;
   context.ctx.fillStyle = context.colours.paper;
   const h = 16 * Math.max(1, context.unit);
   const ground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
@@ -346,7 +351,9 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
       bottom,
       bottomY,
       words.checkpoint,
-      isCompleteToCheckpoint(frame.outcome, deliveryOf(frame, changefeed)) ? words.checkpointMeans : '',
+      isCompleteToCheckpoint(frame.outcome, changefeedDeliveryOf(frame, changefeed))
+        ? words.checkpointMeans
+        : '',
       colours.deep,
     ],
   ] as const) {
@@ -359,7 +366,7 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
     else if (blockH > 2 * lineH)
       drawText(context, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (mark === null || isCompact) continue;
-    const from = left + widthOf(context, name, lettering) + 10;
+    const from = left + penTextWidth(context, name, lettering) + 10;
     withOpacity(context, 0.55, () =>
       stroke(
         context,

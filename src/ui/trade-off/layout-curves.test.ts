@@ -7,8 +7,13 @@ import { nameOfPoint, planVary } from '../../scenario/trade-off/plan.ts';
 import { rect } from '../base/geometry.ts';
 import { lineSegmentsOf } from '../chart/samples.ts';
 import { stripMarkup } from '../narration/markup.ts';
-import { nameOfLine, noteOnTradeOff, describeTradeOff, type TradeOffCurves } from '../narration/trade-off.ts';
-import { RECORDING } from '../subjects/recorded.ts';
+import {
+  plotLineName,
+  noteOnTradeOff,
+  describeTradeOff,
+  type TradeOffCurves,
+} from '../narration/trade-off.ts';
+import { RECORDED_RESULTS } from '../subjects/recorded.ts';
 import type { Palette } from '../theme/palette.ts';
 import { layoutCurves } from './layout-curves.ts';
 
@@ -16,7 +21,7 @@ function curvesOf(id: DialId, name: string): TradeOffCurves {
   const plan = orThrow(planVary(must(libraryDoc(id), 'a story'), [], { over: [] }));
   return {
     plan,
-    answers: RECORDING.dials[id].answers,
+    answers: RECORDED_RESULTS.dials[id].answers,
     chosen: must(
       plan.points.find((each) => nameOfPoint(each) === name),
       'a point',
@@ -81,7 +86,7 @@ test.each(DIAL_IDS)('the labels of %s keep the vertical order of their points', 
   const cases = plan.figures.flatMap((id) => PLOTS.map((box) => ({ id, box })));
   for (const chosen of plan.points.filter(({ line }) => line === 'own'))
     for (const { id, box } of cases) {
-      const curves = { plan, answers: RECORDING.dials[dial].answers, chosen };
+      const curves = { plan, answers: RECORDED_RESULTS.dials[dial].answers, chosen };
       const { marks, shapes } = layoutCurves(curves, id, box, 24, {} as Palette);
       const texts = shapes.filter((shape) => shape.is === 'text');
       // A label consists of two texts: a value, followed by the name of its line.
@@ -89,7 +94,7 @@ test.each(DIAL_IDS)('the labels of %s keep the vertical order of their points', 
       const heights = marks
         .filter(({ point, result }) => point.value === chosen.value && result?.status === 'ok')
         .sort((a, b) => a.y - b.y)
-        .map(({ point }) => Math.round(must(figureBefore(nameOfLine(plan, point)), 'a label').y));
+        .map(({ point }) => Math.round(must(figureBefore(plotLineName(plan, point)), 'a label').y));
       expect(heights, `${id} at ${nameOfPoint(chosen)}, ${box.w} px`).toEqual(
         heights.toSorted((a, b) => a - b),
       );

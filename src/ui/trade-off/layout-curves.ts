@@ -1,25 +1,25 @@
 import { FIGURES } from '../../model/figure-table.ts';
-import { isLowerBound, type PlottedId, type CurveKind } from '../../model/trade-off.ts';
+import { isFigureLowerBound, type PlottedFigureId, type CurveKind } from '../../model/trade-off.ts';
 import { centre, type Point, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
-import { plotShapes, yOf } from '../chart/plot.ts';
+import { plotShapes, yOfValue } from '../chart/plot.ts';
 import { linearScale, logScale, type Scale } from '../chart/scales.ts';
-import { text, vertical, type Shape } from '../chart/shapes.ts';
-import { roundUp } from '../chart/ticks.ts';
-import { xOf } from '../chart/time-scale.ts';
+import { text, verticalLineShape, type Shape } from '../chart/shapes.ts';
+import { roundUpToNiceNumber } from '../chart/ticks.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 import {
   formatPlottedValue,
-  nameOfLine,
-  formatPointFigure,
+  plotLineName,
+  formatPointMetric,
   shownPoints,
   type TradeOffCurves,
   type ShownPoint,
 } from '../narration/trade-off.ts';
-import { tickMs } from '../strings/format.ts';
+import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import { placeLabels } from './place-labels.ts';
+import { placePointLabels } from './place-labels.ts';
 
 /** One run's point in a trade-off plot, with its pixel position. */
 export interface PointMark extends ShownPoint, Point {
@@ -33,7 +33,7 @@ const ROW_PX = 17;
 /** Lays out the plot of one metric over the values of a setting. The x axis uses the values' indexes, so they are evenly spaced. */
 export function layoutCurves(
   curves: TradeOffCurves,
-  id: PlottedId,
+  id: PlottedFigureId,
   box: Rect,
   titlePx: number,
   colours: Palette,
@@ -70,18 +70,18 @@ export function layoutCurves(
   };
   const marks = all.map((each): PointMark => ({
     ...each,
-    x: xOf(axis, each.at),
+    x: xOfTime(axis, each.at),
     y:
       each.value === null
         ? box.y + titlePx + 12 + rows.indexOf(each.point.line) * ROW_PX
-        : yOf(plot, each.value),
+        : yOfValue(plot, each.value),
   }));
-  const x = xOf(axis, plan.values.indexOf(chosen.value));
+  const x = xOfTime(axis, plan.values.indexOf(chosen.value));
   const area = { ...box, y: box.y + titlePx, h: box.h - titlePx };
   const isEmpty = values.length === 0 && all.some(({ result }) => result?.status === 'ok');
   const shapes = [
     ...plotShapes(plot, axis, colours),
-    vertical(x, area.y, box.y + box.h, { colour: colours.ink, width: 1.3 }),
+    verticalLineShape(x, area.y, box.y + box.h, { colour: colours.ink, width: 1.3 }),
     ...(isEmpty
       ? [
           text(say.tradeOff.notMeasured, box.x + box.w / 2, area.y + area.h * 0.7, {
@@ -104,8 +104,8 @@ export function colourOfLine(line: CurveKind, { deep, ink3, s4 }: Palette): stri
  * Returns the value to plot for a run, or null if it has none or only a lower bound. A lower bound could lie below the finished runs, and
  * look like the best result.
  */
-function placeOf({ result }: ShownPoint, id: PlottedId): number | null {
-  return result === null || isLowerBound(id, result.status) ? null : result.figures[id];
+function placeOf({ result }: ShownPoint, id: PlottedFigureId): number | null {
+  return result === null || isFigureLowerBound(id, result.status) ? null : result.figures[id];
 }
 
 /** Returns a linear scale from zero, or a logarithmic scale if the values are positive and span more than a factor of ten. */
@@ -118,7 +118,7 @@ function scaleFor(values: readonly number[], isCount: boolean): Scale {
   }
   const [low, high] = [least / 1.8, most * 1.15];
   const ticks = (steps: readonly number[], from = low): number[] => {
-    const tick = roundUp(from, steps);
+    const tick = roundUpToNiceNumber(from, steps);
     return tick > high ? [] : [tick, ...ticks(steps, tick * 1.01)];
   };
   return {
@@ -127,12 +127,12 @@ function scaleFor(values: readonly number[], isCount: boolean): Scale {
   };
 }
 
-function tickWords(id: PlottedId, value: number): string {
+function tickWords(id: PlottedFigureId, value: number): string {
   // Shorten the tick labels: neither `50,000` nor `500 ms` would fit beside the plot.
   if (value >= 1_000 && FIGURES[id].unit === 'count') return `${value / 1_000}k`;
   if (value >= 100 && FIGURES[id].unit === 'ms') return `${value / 1_000} s`;
   return value > 0 && FIGURES[id].unit === 'ms'
-    ? tickMs(Number(value.toPrecision(6)))
+    ? formatAxisTickMs(Number(value.toPrecision(6)))
     : formatPlottedValue(id, value).replace(/\.0(?=\s)/, '');
 }
 
@@ -151,15 +151,15 @@ function between(own: readonly Sample[], other: readonly Sample[], colours: Pale
 /** Returns the labels of the points at the setting's chosen value. Each has the metric's value and the name of its line. */
 function labelsOf(
   { plan, chosen }: TradeOffCurves,
-  id: PlottedId,
+  id: PlottedFigureId,
   marks: readonly PointMark[],
   area: Rect,
   colours: Palette,
 ): Shape[] {
   const labels = marks.flatMap(({ point, result, x, y }) => {
     if (point.value !== chosen.value || result === null) return [];
-    const figure = result.figures[id] === null ? '' : formatPointFigure(id, result);
-    const name = say.tradeOff.statuses[result.status] || (figure && nameOfLine(plan, point));
+    const figure = result.figures[id] === null ? '' : formatPointMetric(id, result);
+    const name = say.tradeOff.statuses[result.status] || (figure && plotLineName(plan, point));
     const size = area.h > 190 && point.line !== 'hlc' ? 19 : 14;
     const figureW = textWidth(figure, { px: size, weight: 700 }) + 5;
     const colour = result.status === 'ok' ? colourOfLine(point.line, colours) : colours.warn;
@@ -180,7 +180,7 @@ function labelsOf(
       marks.slice(i + 1).find(({ point }) => point.line === mark.point.line),
     ),
   );
-  return placeLabels(labels, { dots: marks, curves }, area).flatMap(({ label, box }) => {
+  return placePointLabels(labels, { dots: marks, curves }, area).flatMap(({ label, box }) => {
     const { figure, figureW, name, size, colour } = label;
     const { y } = centre(box);
     return [

@@ -26,7 +26,7 @@ const COSTS = { curve: 20, dot: 80, overlap: 2_000, order: 10_000 };
  * Places labels near their points, in the points' vertical order, avoiding dots, curves and each other. A plot has at most three labels, so
  * every combination is tried.
  */
-export function placeLabels<L extends Label>(
+export function placePointLabels<L extends Label>(
   labels: readonly L[],
   obstacles: Obstacles,
   area: Rect,

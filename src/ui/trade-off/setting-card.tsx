@@ -1,22 +1,22 @@
 import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
 import { US_PER_S } from '../../model/time.ts';
-import { PLOTTED_IDS } from '../../model/trade-off.ts';
-import { headlessEndOf, isContinuation } from '../../scenario/document/continuation.ts';
+import { PLOTTED_FIGURE_IDS } from '../../model/trade-off.ts';
+import { headlessEndTime, isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import {
-  fieldsOf,
+  variableFieldsOf,
   fieldText,
-  likelyField,
+  suggestFieldToVary,
   proposedValues,
   searchFields,
-  type Field,
+  type VariableField,
 } from '../../scenario/trade-off/fields.ts';
-import { lengthOfRuns, defaultFigures } from '../../scenario/trade-off/plan.ts';
+import { longestRunUs, defaultFigures } from '../../scenario/trade-off/plan.ts';
 import { varyCsv, varyReport } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { saveFile } from '../base/file.ts';
-import { PHONE_PX } from '../base/geometry.ts';
+import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import {
   nameOfField,
   nameOfSetting,
@@ -25,7 +25,7 @@ import {
 } from '../narration/trade-off.ts';
 import { usePage } from '../state/context.ts';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
-import type { TradeOff } from '../state/trade-off.ts';
+import type { TradeOffState } from '../state/trade-off.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { CardAnchorProps } from '../widgets/card-button.tsx';
@@ -37,12 +37,12 @@ import { FloatingCard } from '../widgets/floating-card.tsx';
  */
 const AFTER_SCRIPT_US = 15 * US_PER_S;
 
-function requestFor(scenario: ScenarioDoc, field: Field): VaryRequest {
+function requestFor(scenario: ScenarioDoc, field: VariableField): VaryRequest {
   const until = Math.ceil((scenario.commands.at(-1)?.at ?? 0) / US_PER_S) * US_PER_S + AFTER_SCRIPT_US;
   const isLong =
     !scenario.stopWhenDrained &&
-    until < headlessEndOf(scenario, null) &&
-    !scenario.commands.some(isContinuation);
+    until < headlessEndTime(scenario, null) &&
+    !scenario.commands.some(isContinueRun);
   return { over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`], ...(isLong && { until }) };
 }
 
@@ -51,12 +51,12 @@ export function SettingCard({
   tradeOff,
   runner,
   ...place
-}: CardAnchorProps & { tradeOff: TradeOff; runner: TradeOffRunner }) {
+}: CardAnchorProps & { tradeOff: TradeOffState; runner: TradeOffRunner }) {
   const { scenario } = runner;
   const words = say.tradeOff.card;
-  const fields = useMemo(() => fieldsOf(scenario), [scenario]);
+  const fields = useMemo(() => variableFieldsOf(scenario), [scenario]);
   const [request, setRequest] = useState(
-    () => tradeOff.plan?.request ?? requestFor(scenario, likelyField(scenario, fields)),
+    () => tradeOff.plan?.request ?? requestFor(scenario, suggestFieldToVary(scenario, fields)),
   );
   const plan = useMemo(() => runner.plan(request), [runner, request]);
   const [, path = '', values = ''] = /^(.*?)=(.*)$/s.exec(request.over[0] ?? '') ?? [];
@@ -66,7 +66,7 @@ export function SettingCard({
     <FloatingCard
       {...place}
       label={say.tradeOff.chooseTitle}
-      side={window.innerWidth > PHONE_PX ? 'left' : 'bottom'}
+      side={window.innerWidth > PHONE_BREAKPOINT_PX ? 'left' : 'bottom'}
       align="start"
       className="setting-card"
     >
@@ -111,7 +111,7 @@ export function SettingCard({
                 setRequest({ ...request, figures: [...figures].with(i, target.value).join() })
               }
             >
-              {PLOTTED_IDS.map((id) => (
+              {PLOTTED_FIGURE_IDS.map((id) => (
                 <option key={id} value={id}>
                   {say.tradeOff.figures[id]}
                 </option>
@@ -129,7 +129,7 @@ export function SettingCard({
           <button type="submit" className="btn btn-ink" disabled={!plan.ok}>
             {words.run}
           </button>
-          <small>{plan.ok && words.cost(plan.value.runs.length, seconds(lengthOfRuns(plan.value)))}</small>
+          <small>{plan.ok && words.cost(plan.value.runs.length, seconds(longestRunUs(plan.value)))}</small>
           <SaveCsv {...tradeOff} />
         </footer>
       </form>
@@ -137,7 +137,7 @@ export function SettingCard({
   );
 }
 
-function SaveCsv({ plan, answers }: TradeOff) {
+function SaveCsv({ plan, answers }: TradeOffState) {
   const page = usePage();
   if (plan === null) return null;
   const save = async () => {
@@ -163,9 +163,9 @@ function FieldSearch({
   shown,
   onChoose,
 }: {
-  fields: readonly Field[];
+  fields: readonly VariableField[];
   shown: string;
-  onChoose: (field: Field) => void;
+  onChoose: (field: VariableField) => void;
 }) {
   const [query, setQuery] = useState<string | null>(null);
   const words = say.tradeOff.card;

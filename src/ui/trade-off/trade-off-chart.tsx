@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
-import type { PlottedId, PointStatus } from '../../model/trade-off.ts';
-import { timersOf } from '../../scenario/document/timers.ts';
+import type { PlottedFigureId, PointStatus } from '../../model/trade-off.ts';
+import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { nameOfPoint } from '../../scenario/trade-off/plan.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import { keepFocus } from '../base/keep-focus.ts';
@@ -10,17 +10,17 @@ import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import {
   chosenPoints,
-  nameOfLine,
+  plotLineName,
   nameOfSetting,
   noteOnTradeOff,
-  formatPointFigure,
+  formatPointMetric,
   describePointStatus,
   formatSettingValue,
   type TradeOffCurves,
 } from '../narration/trade-off.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
-import type { TradeOff } from '../state/trade-off.ts';
+import type { TradeOffState } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { colourOfLine, layoutCurves } from './layout-curves.ts';
@@ -43,7 +43,7 @@ export function TradeOffChart({
   runner,
   box,
 }: {
-  tradeOff: TradeOff;
+  tradeOff: TradeOffState;
   runner: TradeOffRunner;
   box: Rect;
 }) {
@@ -100,7 +100,13 @@ const GLYPHS: Partial<Record<PointStatus, string>> = {
   unfinished: 'M0-6 6 5H-6z',
 };
 
-function Figure({ curves, runner, id, box, titlePx }: Shown & { id: PlottedId; box: Rect; titlePx: number }) {
+function Figure({
+  curves,
+  runner,
+  id,
+  box,
+  titlePx,
+}: Shown & { id: PlottedFigureId; box: Rect; titlePx: number }) {
   const colours = useColours();
   const { plan, chosen } = curves;
   const { marks, shapes } = layoutCurves(curves, id, box, titlePx, colours);
@@ -110,9 +116,9 @@ function Figure({ curves, runner, id, box, titlePx }: Shown & { id: PlottedId; b
       {marks.toReversed().map(({ point, result, value, x, y }) => {
         const name = [
           formatSettingValue(plan, point.value),
-          nameOfLine(plan, point),
+          plotLineName(plan, point),
           say.tradeOff.figures[id],
-          formatPointFigure(id, result),
+          formatPointMetric(id, result),
           result && describePointStatus(result),
         ]
           .filter(Boolean)
@@ -201,11 +207,11 @@ function Table({ curves, runner }: Shown) {
     <table className="stage-table">
       <thead>
         <tr>
-          <th scope="col">{say.tradeOff.head(timersOf(chosen.run).timers !== 'real')}</th>
+          <th scope="col">{say.tradeOff.head(timersInUseOf(chosen.run).timers !== 'real')}</th>
           {columns.map(({ point }) => (
             <th key={point.line} scope="col">
               <button type="button" aria-pressed={point === chosen} onClick={() => void runner.stage(point)}>
-                {nameOfLine(plan, point) || formatSettingValue(plan, point.value)}
+                {plotLineName(plan, point) || formatSettingValue(plan, point.value)}
               </button>
             </th>
           ))}
@@ -217,7 +223,7 @@ function Table({ curves, runner }: Shown) {
             <th scope="row">{say.tradeOff.figures[id]}</th>
             {columns.map(({ point, result }) => (
               <td key={point.line} data-status={result?.status}>
-                {formatPointFigure(id, result)}
+                {formatPointMetric(id, result)}
               </td>
             ))}
           </tr>
@@ -231,7 +237,7 @@ function Table({ curves, runner }: Shown) {
  * The note below the story's sentence: how to read the trade-off chart, how far its runs have progressed, or which of its points are
  * unreliable.
  */
-export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { tradeOff: TradeOff }) {
+export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { tradeOff: TradeOffState }) {
   if (plan === null || chosen === null || runner === null) return null;
   const { words, warns, offer } = noteOnTradeOff({ plan, answers, chosen });
   const accept = () => {

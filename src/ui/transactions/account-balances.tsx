@@ -2,10 +2,10 @@ import { useMemo } from 'react';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
-import { pictureOf } from '../subjects/picture.ts';
+import { pictureDataAt } from '../subjects/picture.ts';
 
 /** Shows each bank account's balance below its key's position, and the sum of the balances. */
 export function AccountBalances({
@@ -14,8 +14,8 @@ export function AccountBalances({
   state: { subjectRecords: records },
   axis,
   layout,
-}: RowProps & { box: Rect }) {
-  const picture = useMemo(() => pictureOf({ is: 'accounts' }, frame, records), [frame, records]);
+}: StageRowProps & { box: Rect }) {
+  const picture = useMemo(() => pictureDataAt({ is: 'accounts' }, frame, records), [frame, records]);
   if (picture.is !== 'accounts' || picture.accounts.length === 0) return null;
   const { accounts, sum, right, cluster } = picture;
   const words = say.breaking;

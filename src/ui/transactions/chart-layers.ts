@@ -1,15 +1,15 @@
 import { txnHasId } from '../../model/txn-timeline.ts';
-import { LONG_HOLD_US } from '../../model/txn-timeline-reader.ts';
+import { LONG_RESOLVED_TS_HOLD_US } from '../../model/txn-timeline-reader.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { text } from '../chart/shapes.ts';
-import { xOf } from '../chart/time-scale.ts';
+import { xOfTime } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { briefDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
 import { txnColour } from './padlock.ts';
 import type { Rect } from '../base/geometry.ts';
-import { widthOf } from '../base/pen.ts';
+import { penTextWidth } from '../base/pen.ts';
 
 /**
  * Adds to the charts a shaded band for each period in which prewritten locks held the resolved ts back, and a dot for the followed
@@ -21,7 +21,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
   const holds = txns.lives.flatMap((life) => {
     const [from, to] = [life.hold?.from ?? now, Math.min(now, life.hold?.to ?? now)];
     const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
-    return to - from >= LONG_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
+    return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
   });
   // Skip overlapping holds of unnamed transactions: a dead client leaves several at once, and their shading would add up.
   const apart = holds.filter(
@@ -38,7 +38,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
   // The last hold's label goes at the bottom of the latency plot or, for an unnamed transaction, at the top of the lag plot.
   const last = apart.at(-1);
   const noteIn = (box: Rect, words: string, y: number) => {
-    const x = xOf(axis, last?.to ?? 0) - 4;
+    const x = xOfTime(axis, last?.to ?? 0) - 4;
     const lettering = {
       colour: last?.colour ?? '',
       weight: 600,
@@ -46,7 +46,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
       align: 'right',
       halo: colours.panel,
     } as const;
-    return layout.isCompact || x - widthOf(context, words, lettering) < box.x
+    return layout.isCompact || x - penTextWidth(context, words, lettering) < box.x
       ? []
       : [text(words, x, y, lettering)];
   };
@@ -76,9 +76,10 @@ function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
   const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
   const lettering = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
-  const room = xOf(axis, sample.at) - axis.box.x - 10;
+  const room = xOfTime(axis, sample.at) - axis.box.x - 10;
   const full = say.txn.state.of(titleOfTxn(life), briefDuration(busyUs));
-  const words = [full, briefDuration(busyUs)].find((each) => widthOf(context, each, lettering) < room) ?? '';
+  const words =
+    [full, briefDuration(busyUs)].find((each) => penTextWidth(context, each, lettering) < room) ?? '';
   return layout.isCompact
     ? [dot]
     : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...lettering }];

@@ -5,7 +5,7 @@ import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
-import type { Column, KeyAxis } from '../stage/key-axis.ts';
+import type { KeyAxisColumn, KeyAxis } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
@@ -33,7 +33,7 @@ export interface LockMark {
 }
 
 /** Returns a key's x within its Region's cells, at least `inset` pixels from their ends. */
-export function xInColumn(key: string, column: Column, axis: KeyAxis, inset: number): number {
+export function xInColumn(key: string, column: KeyAxisColumn, axis: KeyAxis, inset: number): number {
   const { x, w } = cellExtentOf(column);
   const margin = Math.min(inset, w / 2);
   return clamp(x + ((axis.xOfRow(key) - column.x) * w) / column.w, x + margin, x + w - margin);

@@ -25,7 +25,7 @@ export interface TxnPill {
 }
 
 /** Places each transaction's label (pill) in the client's row, as near to its locks as the other labels allow. */
-export function layoutPills(
+export function layoutTxnPills(
   drawn: readonly DrawnTxn[],
   marks: readonly LockMark[],
   { client, unit }: StageLayout,

@@ -1,6 +1,6 @@
 import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
@@ -9,7 +9,7 @@ import type { LockMark } from './layout-locks.ts';
 import type { TxnPill } from './layout-pills.ts';
 import { txnLabelWidth } from './text.ts';
 
-export interface WaitArrow {
+export interface LockWaitArrow {
   readonly txn: DrawnTxn;
   readonly isDeadlock: boolean;
   readonly path: string;
@@ -21,16 +21,16 @@ export interface WaitArrow {
   readonly label: Rect | null;
 }
 
-type Stage = Pick<RowProps, 'axis' | 'layout'>;
+type Stage = Pick<StageRowProps, 'axis' | 'layout'>;
 
 /** Returns an arrow for each transaction that waits for a lock. A label that would cover a padlock or another label is left out. */
-export function layoutWaits(
+export function layoutLockWaitArrows(
   pills: readonly TxnPill[],
   drawn: readonly DrawnTxn[],
   marks: readonly LockMark[],
   stage: Stage,
-): WaitArrow[] {
-  const placed: WaitArrow[] = [];
+): LockWaitArrow[] {
+  const placed: LockWaitArrow[] = [];
   const padlocks = marks.flatMap(({ x, y, radius }) =>
     x === null ? [] : inflateRect(rect(x, y, 0, 0), radius),
   );
@@ -54,7 +54,7 @@ function arrowOf(
   drawn: readonly DrawnTxn[],
   marks: readonly LockMark[],
   { axis, layout }: Stage,
-): WaitArrow | null {
+): LockWaitArrow | null {
   const { wait } = txn;
   const holder = drawn.find(({ startTs }) => startTs === wait?.holderTs);
   const goal = wait === undefined || holder === undefined ? null : pointOfLock(wait.key, holder, marks, axis);

@@ -1,28 +1,28 @@
 import { centre, clamp, rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import type { TxnScene } from '../stage/scene.ts';
+import type { TxnRenderState } from '../stage/scene.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import { LockIcon } from './lock-icon.tsx';
 import { layoutLocks } from './layout-locks.ts';
 import type { LockMark } from './layout-locks.ts';
-import { layoutPills } from './layout-pills.ts';
+import { layoutTxnPills } from './layout-pills.ts';
 import type { TxnPill } from './layout-pills.ts';
-import { layoutWaits } from './layout-waits.ts';
-import type { WaitArrow } from './layout-waits.ts';
+import { layoutLockWaitArrows } from './layout-waits.ts';
+import type { LockWaitArrow } from './layout-waits.ts';
 import { countPrewritten, rowName } from './text.ts';
 
 /** A transaction with more locks than this gets a connecting line only to its primary lock. */
 const THREADS_MAX = 4;
 
 /** Draws the locks in their replicas' cells, a label for each transaction in the client's row, and an arrow for each lock wait. */
-export function LockMarks({ txns: { drawn }, ...props }: RowProps & { txns: TxnScene }) {
+export function LockMarks({ txns: { drawn }, ...props }: StageRowProps & { txns: TxnRenderState }) {
   const { layout, axis, frame, state, lit } = props;
   if (drawn.length === 0 || layout.bands.length === 0) return null;
   const marks = layoutLocks(drawn, frame, layout, axis);
-  const pills = layoutPills(drawn, marks, layout, axis, state.cursor);
+  const pills = layoutTxnPills(drawn, marks, layout, axis, state.cursor);
   return (
     <>
       <svg className="txn-lines" aria-hidden="true">
@@ -31,7 +31,7 @@ export function LockMarks({ txns: { drawn }, ...props }: RowProps & { txns: TxnS
             <path className="txn-thread" d={threadsOf(pill, marks, layout.header.y + layout.header.h)} />
           </g>
         ))}
-        {layoutWaits(pills, drawn, marks, props).map((arrow) => (
+        {layoutLockWaitArrows(pills, drawn, marks, props).map((arrow) => (
           <Wait key={arrow.txn.startTs} {...arrow} />
         ))}
       </svg>
@@ -121,7 +121,7 @@ function threadsOf({ txn, box }: TxnPill, marks: readonly LockMark[], bendY: num
     .join('');
 }
 
-function Wait({ txn, isDeadlock, path, tip, angle, words, label }: WaitArrow) {
+function Wait({ txn, isDeadlock, path, tip, angle, words, label }: LockWaitArrow) {
   return (
     <g className={`txn-wait txn-${txn.colour}`} data-wait={isDeadlock ? 'deadlock' : ''}>
       <path d={path} className="txn-halo" />

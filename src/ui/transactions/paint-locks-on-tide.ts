@@ -2,16 +2,16 @@ import type { LockRow } from '../../model/txn.ts';
 import { roundRect } from '../base/canvas.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { drawDot, stroke, widthOf, drawText } from '../base/pen.ts';
+import { drawDot, stroke, penTextWidth, drawText } from '../base/pen.ts';
 import type { TextStyle } from '../base/pen.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
-import { ageOf } from '../tide/paint-tide.ts';
+import { timestampAgeUs } from '../tide/paint-tide.ts';
 import type { ResolvedTsColumn } from '../tide/paint-tide.ts';
 import { xInColumn } from './layout-locks.ts';
-import { BODY, txnColour, SHACKLE } from './padlock.ts';
+import { PADLOCK_BODY_PATH, txnColour, PADLOCK_SHACKLE_PATH } from './padlock.ts';
 import { countPrewritten } from './text.ts';
 
 interface Tide {
@@ -61,7 +61,7 @@ function lyingOf(context: PaintContext, { leaderLocks, startTs }: DrawnTxn, tide
   return leaderLocks.flatMap((row) => {
     const water = waterOf(row, tide);
     if (row.kind !== 'prewritten' || water === undefined) return [];
-    const level = tide.yOf(Math.min(water.ageUs, ageOf(startTs, context)));
+    const level = tide.yOf(Math.min(water.ageUs, timestampAgeUs(startTs, context)));
     const x = xInColumn(row.firstKey, water.column, context.axis, tide.radius + 4);
     return [{ row, water, x, y: Math.max(tide.box.y + 2, level - 0.75 * tide.radius) }];
   });
@@ -93,8 +93,8 @@ function paintLocks(
     ctx.translate(x, y);
     ctx.scale(radius / 12, radius / 12);
     [ctx.fillStyle, ctx.strokeStyle, ctx.lineWidth] = [colour, colour, 1.5];
-    ctx.stroke(new Path2D(SHACKLE + BODY));
-    ctx.fill(new Path2D(BODY));
+    ctx.stroke(new Path2D(PADLOCK_SHACKLE_PATH + PADLOCK_BODY_PATH));
+    ctx.fill(new Path2D(PADLOCK_BODY_PATH));
     ctx.restore();
     taken.push(rect(x - radius, y - radius, 2 * radius, 2 * radius));
   }
@@ -111,7 +111,7 @@ function writeFree(
   const { box, taken } = tide;
   const h = (lettering.size ?? 13) * Math.max(0.85, context.unit) + 3;
   for (const words of choices) {
-    const w = widthOf(context, words, lettering) + 6;
+    const w = penTextWidth(context, words, lettering) + 6;
     const free = placesFor(w)
       .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
       .find(
@@ -201,7 +201,7 @@ function namePassed(
   const { column } = water;
   const lettering = { colour: context.colours.ink, weight: 500, align: 'center' } as const;
   const lines = say.txn.tide.passed(say.txn.quoted(name));
-  const w = Math.max(...lines.map((line) => widthOf(context, line, lettering)));
+  const w = Math.max(...lines.map((line) => penTextWidth(context, line, lettering)));
   // Place the note clear of the checkpoint's line and, if possible, of the writes above that line.
   const surfaceY = tide.yOf(water.ageUs);
   const lineY = Math.max(surfaceY, tide.checkpointY ?? 0);

@@ -2,4 +2,4 @@
 export { withTxnLayers } from './chart-layers.ts';
 export { paintLocksOnTide } from './paint-locks-on-tide.ts';
 export { txnSceneOf } from './scene.ts';
-export { lockLegendFor, TxnRows } from './txn-rows.tsx';
+export { lockLegendFor, TxnStageOverlays } from './txn-rows.tsx';

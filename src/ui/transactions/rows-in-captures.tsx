@@ -1,11 +1,11 @@
 import { txnHasId } from '../../model/txn-timeline.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { followedRowsInSpan, spansOf } from '../stage/capture-rows.tsx';
+import { followedRowsInSpan, drawnSpansOfCapture } from '../stage/capture-rows.tsx';
 import { spanExtentOf } from '../stage/scene.ts';
-import type { TxnScene } from '../stage/scene.ts';
+import type { TxnRenderState } from '../stage/scene.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';
 import { colourOfTxn } from '../subjects/transactions.ts';
 import { firstFittingText } from './text.ts';
@@ -13,13 +13,13 @@ import { firstFittingText } from './text.ts';
 const DOT_PX = 9;
 
 /** Draws the followed transaction's rows as dots in their captures' lanes. A dot is hollow while only the prewrite has arrived. */
-export function RowsInCaptures(props: RowProps & { txns: TxnScene }) {
+export function TxnRowsInCaptureLanes(props: StageRowProps & { txns: TxnRenderState }) {
   const { layout, frame, txns } = props;
   const life = txns.lives.find((each) => txnHasId(each, txns.followed));
   if (life === undefined || txns.carried.length === 0) return null;
   return layout.lanes.flatMap((lane, i) => {
     const capture = frame.captures[i];
-    return (capture === undefined ? [] : spansOf(props, capture)).map((own) => {
+    return (capture === undefined ? [] : drawnSpansOfCapture(props, capture)).map((own) => {
       const rows = followedRowsInSpan(props, own);
       if (rows.length === 0) return null;
       const isCommitted = rows.every((row) => row.isCommitted);
@@ -46,7 +46,7 @@ export function RowsInCaptures(props: RowProps & { txns: TxnScene }) {
 
 /** Returns the longest of `choices` that fits in a lane, with its box: between two rows' dots if possible, or else beside the dots. */
 function noteAmong(
-  rows: TxnScene['carried'],
+  rows: TxnRenderState['carried'],
   [from, to]: readonly [number, number],
   choices: readonly string[],
   lane: Rect,

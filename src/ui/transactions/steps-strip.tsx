@@ -1,9 +1,9 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TxnReplication, TxnTimeline } from '../../model/txn-timeline.ts';
 import { firstTrue } from '../base/first-true.ts';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
-import { databasesOf } from '../state/txn-strip.ts';
+import { sqlTargetsShownForTxn } from '../state/txn-strip.ts';
 import { briefDuration, shortTs } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { segmentsAfterCommit, segmentsUntilReply } from './segments.ts';
@@ -34,7 +34,7 @@ export function StepsStrip({
   life,
   frame,
   state: { cursor },
-}: Pick<RowProps, 'frame' | 'state'> & { life: TxnTimeline }) {
+}: Pick<StageRowProps, 'frame' | 'state'> & { life: TxnTimeline }) {
   const words = say.txn.strip;
   const { end } = life;
   const before = segmentsUntilReply(
@@ -118,8 +118,8 @@ function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: Sim
 export function DownstreamTxnTiles({
   life: { copies, rows },
   frame,
-}: Pick<RowProps, 'frame'> & { life: TxnTimeline }) {
-  return databasesOf(frame, rows).map(({ changefeed, process }) => {
+}: Pick<StageRowProps, 'frame'> & { life: TxnTimeline }) {
+  return sqlTargetsShownForTxn(frame, rows).map(({ changefeed, process }) => {
     const pieces: TxnReplication['pieces'] =
       copies.find((copy) => copy.changefeed === changefeed)?.pieces ?? [];
     const seen = Math.min(

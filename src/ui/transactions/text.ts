@@ -1,5 +1,5 @@
 import { isRowKey, tableOfKey } from '../../model/record-key.ts';
-import { ACCOUNTS } from '../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { LockRow, TxnPhase } from '../../model/txn.ts';
 import { shortKey } from '../base/short.ts';
@@ -12,7 +12,7 @@ import type { DrawnTxn } from '../subjects/transactions.ts';
 const FEW_ROWS = 8;
 
 export function rowName(key: string): string {
-  return isRowKey(key) && tableOfKey(key) === ACCOUNTS.id
+  return isRowKey(key) && tableOfKey(key) === ACCOUNTS_TABLE.id
     ? say.txn.account(accountNumber(key))
     : shortKey(key);
 }

@@ -5,9 +5,9 @@ import type { TxnTimeline } from '../../model/txn-timeline.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import type { TxnScene } from '../stage/scene.ts';
+import type { TxnRenderState } from '../stage/scene.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
@@ -28,7 +28,7 @@ interface Phase {
 }
 
 /** A timeline of the named transactions: when each held pessimistic locks, waited, held the resolved ts back, and reached the sink. */
-export function TimeLine({ box, txns, ...props }: RowProps & { box: Rect; txns: TxnScene }) {
+export function TimeLine({ box, txns, ...props }: StageRowProps & { box: Rect; txns: TxnRenderState }) {
   const {
     layout,
     state: { cursor: now },
@@ -172,7 +172,13 @@ function Row({
   layout,
   frame,
   state: { cursor: now },
-}: RowProps & { txns: TxnScene; life: TxnTimeline; box: Rect; left: number; xOf: (at: SimTime) => number }) {
+}: StageRowProps & {
+  txns: TxnRenderState;
+  life: TxnTimeline;
+  box: Rect;
+  left: number;
+  xOf: (at: SimTime) => number;
+}) {
   const { unit, isCompact } = layout;
   const words = say.txn.line;
   const isTall = box.h >= 50;

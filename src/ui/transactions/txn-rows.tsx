@@ -3,14 +3,14 @@ import { txnHasId } from '../../model/txn-timeline.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import type { Scene, TxnScene } from '../stage/scene.ts';
+import type { StageRenderState, TxnRenderState } from '../stage/scene.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
-import type { RowProps } from '../stage/stage-button.tsx';
+import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
 import { txnStripOf } from '../state/txn-strip.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
-import { RowsInCaptures } from './rows-in-captures.tsx';
+import { TxnRowsInCaptureLanes } from './rows-in-captures.tsx';
 import { LockLegend } from './lock-icon.tsx';
 import { AccountBalances } from './account-balances.tsx';
 import { LockMarks } from './lock-marks.tsx';
@@ -22,13 +22,13 @@ import './transactions.css';
 /** The height of the short lock legend, which is at the bottom of the strip on a phone, and below the chart in a short window. */
 const LEGEND_PX = 20;
 
-type Props = RowProps & { readonly txns: TxnScene };
+type Props = StageRowProps & { readonly txns: TxnRenderState };
 
 /**
  * Renders everything that the cluster's drawing shows about transactions, except what is painted on the resolved-ts view (tide) and the
  * chart.
  */
-export function TxnRows({ txns, ...rows }: RowProps) {
+export function TxnStageOverlays({ txns, ...rows }: StageRowProps) {
   if (txns === undefined || !rows.layout.hasPresent) return null;
   const props = { ...rows, txns };
   const { ledger, txnStrip, hasChart, hasLocks, isStacked, belowChart, lag } = props.layout;
@@ -36,7 +36,7 @@ export function TxnRows({ txns, ...rows }: RowProps) {
   return (
     <>
       <LockMarks {...props} />
-      <RowsInCaptures {...props} />
+      <TxnRowsInCaptureLanes {...props} />
       {ledger !== null && <AccountBalances {...props} box={ledger} />}
       {txnStrip !== null && <Strip {...props} box={txnStrip} />}
       {isLow && lag !== null && (
@@ -50,7 +50,7 @@ export function TxnRows({ txns, ...rows }: RowProps) {
 }
 
 /** Returns the legend of the lock icons, or null if no lock is or will be drawn. */
-export function lockLegendFor({ layout, txns }: Scene) {
+export function lockLegendFor({ layout, txns }: StageRenderState) {
   return layout.hasLocks || txns?.drawn.length !== 0 ? <LockLegend /> : null;
 }
 

@@ -1,6 +1,6 @@
-import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
+import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
 import { openHunt, showBrokenRule } from '../state/navigate.ts';
-import { isBroken, ruleToExplain, ruleToReturnTo } from '../state/rules.ts';
+import { runHasFindings, ruleToExplain, ruleRunWasOpenedFrom } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
@@ -12,15 +12,15 @@ export function BreakRuleButtons({ isWanted }: { isWanted: boolean }) {
   const { store } = usePage();
   const { rule, isOver, isBack, hasBroken } = useUi((state) => ({
     rule: ruleToExplain(state),
-    isBack: ruleToReturnTo(state) !== null,
-    hasBroken: isBroken(state),
+    isBack: ruleRunWasOpenedFrom(state) !== null,
+    hasBroken: runHasFindings(state),
     isOver: state.shown?.run !== 'running' || !state.commands.some(({ at }) => at > state.shownAt),
   }));
   if (rule === null || !(isWanted || isBack || hasBroken)) return null;
   const words = hasBroken ? say.breaking.why : say.breaking.offer;
   return (
     <>
-      {!isBack && !hasBroken && rule !== WHY_IT_BROKE && (
+      {!isBack && !hasBroken && rule !== EXPLAIN_ANY_VIOLATION && (
         <button
           type="button"
           className="btn"

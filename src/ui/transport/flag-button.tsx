@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { sameCommand } from '../../scenario/document/commands.ts';
 import type { Page } from '../state/page.ts';
 import { showClickEffect } from '../state/show-click-effect.ts';
@@ -105,7 +105,7 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
       if (pressedX.current === null) commit();
     },
   });
-  const at = formatMoment(flag.at);
+  const at = formatTimeToMs(flag.at);
   return (
     <button
       ref={button}

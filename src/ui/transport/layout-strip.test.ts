@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Flag } from '../state/timeline-flags.ts';
-import { stripEndTimeOf, layoutStripFlags, momentAt, stripXOf, stripAxis } from './layout-strip.ts';
+import { stripEndTimeOf, layoutStripFlags, timeAtStripX, stripXOf, stripAxis } from './layout-strip.ts';
 
 const axis = stripAxis(441, 10_000_000);
 const flag = (at: number, words: string): Flag => ({
@@ -14,9 +14,9 @@ const flag = (at: number, words: string): Flag => ({
 const measure = (words: string) => 6 * words.length;
 
 test('a moment and its place lead to each other, and stop at the ends', () => {
-  expect(momentAt(axis, stripXOf(axis, 2_500_000))).toBe(2_500_000);
+  expect(timeAtStripX(axis, stripXOf(axis, 2_500_000))).toBe(2_500_000);
   expect(stripXOf(axis, 99_000_000)).toBe(axis.track.x + axis.track.w);
-  expect([momentAt(axis, -50), momentAt(axis, 9_999)]).toEqual([0, 10_000_000]);
+  expect([timeAtStripX(axis, -50), timeAtStripX(axis, 9_999)]).toEqual([0, 10_000_000]);
 });
 
 test('the strip ends a little after the last command or the newest moment, and not after the run', () => {

@@ -52,7 +52,7 @@ export function stripXOf({ track, horizonUs }: StripAxis, at: SimTime): number {
   return track.x + clamp(at / Math.max(1, horizonUs), 0, 1) * track.w;
 }
 
-export function momentAt({ track, horizonUs }: StripAxis, x: number): SimTime {
+export function timeAtStripX({ track, horizonUs }: StripAxis, x: number): SimTime {
   return Math.round(clamp((x - track.x) / track.w, 0, 1) * horizonUs);
 }
 

@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import type { Brush } from '../base/canvas.ts';
+import type { CanvasContext } from '../base/canvas.ts';
 import { roundRect, strokeRound } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { markColour } from '../base/mark-colour.ts';
@@ -23,7 +23,7 @@ export interface StripTimes {
 
 /** Paints the timeline's track with its computed and its played part, a frame around the chart's time window, and the playhead. */
 export function paintTrack(
-  ctx: Brush,
+  ctx: CanvasContext,
   axis: StripAxis,
   { newest, cursor, window }: StripTimes,
   colours: Palette,
@@ -54,7 +54,12 @@ export function paintTrack(
 }
 
 /** Paints a flag for each command, hollow while it is still to come, and for each notable event that no command caused. */
-export function paintFlags(ctx: Brush, axis: StripAxis, flags: readonly StripFlag[], colours: Palette): void {
+export function paintFlags(
+  ctx: CanvasContext,
+  axis: StripAxis,
+  flags: readonly StripFlag[],
+  colours: Palette,
+): void {
   const { track, horizonUs } = axis;
   ctx.textBaseline = 'middle';
   ctx.fillStyle = colours.ink3;

@@ -1,31 +1,31 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
-import type { MarkRow } from '../../model/series.ts';
-import { formatMoment } from '../../model/time.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { interactiveEndOf } from '../../scenario/document/continuation.ts';
+import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import { textWidth } from '../base/text-width.ts';
-import { windowOf } from '../state/chart-window.ts';
+import { chartWindowAt } from '../state/chart-window.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import type { Paint } from '../widgets/canvas-layer.tsx';
+import type { CanvasPaintFunction } from '../widgets/canvas-layer.tsx';
 import { CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 import { FlagButton } from './flag-button.tsx';
-import { stripEndTimeOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './layout-strip.ts';
+import { stripEndTimeOf, layoutStripFlags, timeAtStripX, STRIP_H, stripAxis } from './layout-strip.ts';
 import type { StripAxis } from './layout-strip.ts';
 import type { StripTimes } from './paint-strip.ts';
 import { FLAG_FONT, paintFlags, paintTrack } from './paint-strip.ts';
-import { useFlags } from './use-flags.ts';
+import { useTimelineFlags } from './use-flags.ts';
 
-const NO_MARKS: readonly MarkRow[] = [];
+const NO_MARKS: readonly TimeAxisMark[] = [];
 
 /** Returns the run that the strip shows. While a run is being opened, that is its script, up to the moment at which it will open. */
 function runOf(state: UiState) {
   const { opening, pendingSeek, untilUs, newest, commands, marks } = state;
   if (opening === null) return { untilUs, newest, commands, marks };
   return {
-    untilUs: interactiveEndOf(opening.scenario),
+    untilUs: interactiveEndTime(opening.scenario),
     newest: Math.max(opening.to, pendingSeek?.to ?? 0),
     commands: opening.scenario.commands,
     marks: NO_MARKS,
@@ -37,7 +37,7 @@ function timesOf(state: UiState): StripTimes {
   if (opening !== null) return { newest: pendingSeek?.at ?? 0, cursor: opening.to, window: null };
   if (pendingSeek !== null)
     return { newest: Math.max(newest, pendingSeek.at), cursor: pendingSeek.to, window: null };
-  return { newest, cursor, window: heldWindow ?? windowOf(state, cursor) };
+  return { newest, cursor, window: heldWindow ?? chartWindowAt(state, cursor) };
 }
 
 const moving = (state: UiState) => [
@@ -51,7 +51,7 @@ const moving = (state: UiState) => [
 const still = () => [];
 
 /** The whole run as one line: the playhead, a frame around what the chart shows, and a flag to drag for each command. */
-export function RunStrip() {
+export function RunTimelineStrip() {
   const pane = useRef<HTMLDivElement>(null);
   /** The index of the command whose flag is the strip's only Tab stop. */
   const [stop, setStop] = useState(0);
@@ -73,21 +73,21 @@ export function RunStrip() {
   const { w } = useSize(pane);
   const horizonUs = heldUs ?? grownUs;
   const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
-  const all = useFlags(marks, commands, draft);
+  const all = useTimelineFlags(marks, commands, draft);
   const flags = useMemo(
     () => layoutStripFlags(axis, all, (words) => textWidth(words, FLAG_FONT) + 2),
     [axis, all],
   );
-  const paintStill = useCallback<Paint>(
+  const paintStill = useCallback<CanvasPaintFunction>(
     (ctx, _, colours) => paintFlags(ctx, axis, flags, colours),
     [axis, flags],
   );
-  const paintMoving = useCallback<Paint>(
+  const paintMoving = useCallback<CanvasPaintFunction>(
     (ctx, state, colours) => paintTrack(ctx, axis, timesOf(state), colours),
     [axis],
   );
   const momentUnder = (clientX: number) =>
-    momentAt(axis, clientX - (pane.current?.getBoundingClientRect().left ?? 0));
+    timeAtStripX(axis, clientX - (pane.current?.getBoundingClientRect().left ?? 0));
   const size = { w: horizonUs === 0 ? 0 : w, h: STRIP_H };
 
   const places = flags.flatMap(({ flag }) => flag.command ?? []).sort((a, b) => a - b);
@@ -157,7 +157,7 @@ function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: Sim
       step={1}
       value={Math.round(at / 1_000)}
       aria-label={say.timeline.label}
-      aria-valuetext={`${formatMoment(at)}, ${say.timeline.computed(formatMoment(newest))}`}
+      aria-valuetext={`${formatTimeToMs(at)}, ${say.timeline.computed(formatTimeToMs(newest))}`}
       onChange={(event) => void controller.seek(Number(event.target.value) * 1_000)}
       className="scrubber absolute"
       style={{

@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
-const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).UntilCard);
+const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).RunUntilCard);
 
 /** The "Run until" button, which asks for a condition to play up to. While the run plays towards that condition, the same button stops it. */
 export function RunUntil({ disabled }: { disabled: boolean }) {

@@ -1,27 +1,27 @@
 import { Pause, Play, RotateCcw } from 'lucide-react';
 import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
-import { formatMoment } from '../../model/time.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import { firstTrue } from '../base/first-true.ts';
-import { canContinue } from '../base/playable.ts';
+import { canContinueRun } from '../base/playable.ts';
 import { undoEpisode } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { RATE_MAX } from '../state/rates.ts';
+import { PLAYBACK_RATE_MAX } from '../state/rates.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
-import { rateAt } from '../narration/pace.ts';
+import { playbackRateAt } from '../narration/pace.ts';
 import { hasDock, showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { RunTimers } from '../widgets/run-timers.tsx';
-import { useHasOpened } from './use-has-opened.ts';
+import { TimerPresetButton } from '../widgets/run-timers.tsx';
+import { useHasFirstRunOpened } from './use-has-opened.ts';
 
 const BreakOffer = lazyWithPrefetch(async () => (await import('./break-rule-buttons.tsx')).BreakRuleButtons);
 
-const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, RATE_MAX];
+const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, PLAYBACK_RATE_MAX];
 
 /** The playback controls: play, time and speed. The choice of timers is shown here when the chart has no room for it. */
-export function Transport({ state, children }: { state: UiState; children: ReactNode }) {
+export function PlaybackControls({ state, children }: { state: UiState; children: ReactNode }) {
   const { controller } = usePage();
   const { playing, cursor, rate, pace, opening } = state;
   const achieved = useUi((now) => now.achievedRate);
@@ -31,7 +31,7 @@ export function Transport({ state, children }: { state: UiState; children: React
   const Icon = { play: Play, pause: Pause, again: RotateCcw }[action];
   const paced = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
 
-  const now = rateAt(paced, cursor, rate);
+  const now = playbackRateAt(paced, cursor, rate);
 
   const isBehind = playing && achieved !== null && achieved < 0.8 * now && now === rate;
   return (
@@ -51,12 +51,12 @@ export function Transport({ state, children }: { state: UiState; children: React
         data-behind={isBehind || undefined}
         title={isBehind ? say.timeline.achieved(words.at(achieved)) : undefined}
       >
-        <b className="num">{formatMoment(cursor)}</b>
+        <b className="num">{formatTimeToMs(cursor)}</b>
         <Speed rate={rate} now={now} own={state.scenario?.rate ?? rate} />
       </span>
       {children}
       <span className="story-switches">
-        <RunTimers />
+        <TimerPresetButton />
       </span>
     </div>
   );
@@ -104,9 +104,9 @@ export function MessageFlowButton({ state, narrative }: Sentence) {
 }
 
 /** Buttons for what the story's sentence describes: break its rule, skip its slow motion, replay it, or undo it. */
-export function SentenceButtons({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
+export function NarrationButtons({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
   const { controller } = usePage();
-  const hasOpened = useHasOpened();
+  const hasOpened = useHasFirstRunOpened();
   const { episode, frame, embed } = state;
   const words = say.story.transport;
   return (
@@ -128,7 +128,7 @@ export function SentenceButtons({ state, narrative, withFlow = true }: Sentence 
           {words.undo}
         </button>
       )}
-      {frame !== null && canContinue(frame) && (
+      {frame !== null && canContinueRun(frame) && (
         <button
           type="button"
           className="btn"

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import type { RunCondition, WatchedLag } from '../../model/condition.ts';
-import { regionOf } from '../base/refs.ts';
-import { LAGS } from '../../model/condition.ts';
+import { regionOfRef } from '../base/refs.ts';
+import { WATCHED_LAGS } from '../../model/condition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import type { CardAnchorProps } from '../widgets/card-button.tsx';
@@ -11,7 +11,7 @@ import { FloatingCard } from '../widgets/floating-card.tsx';
 type Kind = 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';
 
 /** A popup card that asks for the condition up to which the run should play. */
-export function UntilCard({ go, ...place }: CardAnchorProps & { go: (condition: RunCondition) => void }) {
+export function RunUntilCard({ go, ...place }: CardAnchorProps & { go: (condition: RunCondition) => void }) {
   return (
     <FloatingCard {...place} label={say.until.title} align="start" className="w-[300px] p-[12px]">
       <Ask go={go} />
@@ -20,7 +20,7 @@ export function UntilCard({ go, ...place }: CardAnchorProps & { go: (condition: 
 }
 
 function Ask({ go }: { go: (condition: RunCondition) => void }) {
-  const region = useUi((state) => regionOf(state.selection));
+  const region = useUi((state) => regionOfRef(state.selection));
   const [kind, setKind] = useState<Kind>(region === null ? 'leader' : 'region');
   const [lag, setLag] = useState<WatchedLag>('checkpoint');
   const [ms, setMs] = useState('1000');
@@ -61,10 +61,10 @@ function Ask({ go }: { go: (condition: RunCondition) => void }) {
           <select
             aria-label={say.until.which}
             value={lag}
-            onChange={(event) => setLag(LAGS.find((each) => each === event.target.value) ?? lag)}
+            onChange={(event) => setLag(WATCHED_LAGS.find((each) => each === event.target.value) ?? lag)}
             className="field min-w-0 flex-1"
           >
-            {LAGS.map((id) => (
+            {WATCHED_LAGS.map((id) => (
               <option key={id} value={id}>
                 {say.until.lags[id]}
               </option>

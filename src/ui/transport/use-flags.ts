@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { withDisplayNames } from '../../model/log.ts';
-import type { MarkRow } from '../../model/series.ts';
-import { isContinuation } from '../../scenario/document/continuation.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
+import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { withNodeNames } from '../base/cause-text.ts';
+import { replaceNodeIds } from '../base/cause-text.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { useUi } from '../state/context.ts';
@@ -16,8 +16,8 @@ import { useRealIds } from '../widgets/use-ids.ts';
  * Returns the flags that mark a run's commands and notable events, labelled with display names. The timeline and the chart both use it, so
  * they name a command alike.
  */
-export function useFlags(
-  marks: readonly MarkRow[],
+export function useTimelineFlags(
+  marks: readonly TimeAxisMark[],
   commands: readonly ScenarioCommand[],
   draft: DraggedCommand | null,
 ): Flag[] {
@@ -27,12 +27,12 @@ export function useFlags(
     () =>
       flagsOf({
         // A continued run keeps writing, so its “no writes in flight” mark no longer holds.
-        marks: commands.some(isContinuation) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
+        marks: commands.some(isContinueRun) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
         commands,
         draft,
         wordsOf: (command) => withZoneNames(commandLabel(command, commands), { azs: zones ?? [] }),
         refusedWords: say.timeline.refused,
-      }).map((flag) => ({ ...flag, words: withDisplayNames(withNodeNames(withIds(flag.words))) })),
+      }).map((flag) => ({ ...flag, words: withDisplayNames(replaceNodeIds(withIds(flag.words))) })),
     [marks, commands, draft, withIds, zones],
   );
 }

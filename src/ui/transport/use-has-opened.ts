@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useUi } from '../state/context.ts';
 
 /** True once a run has been shown. Code that is loaded only after that does not compete with the engine's start. */
-export function useHasOpened(): boolean {
+export function useHasFirstRunOpened(): boolean {
   const isOpen = useUi(({ phase, opening }) => phase !== 'loading' && opening === null);
   const [wasOpen, setWasOpen] = useState(isOpen);
   if (isOpen && !wasOpen) setWasOpen(true);

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { CHOICE_KEYS } from '../../scenario/link/choices.ts';
-import { expectedAnswerAt } from '../narration/episode.ts';
+import { expectedRecoveryTime } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
@@ -60,7 +60,7 @@ function withClick(state: UiState): NarrationInput {
   if (
     clicked === null ||
     scenario === null ||
-    (episode?.isMine === true && at < expectedAnswerAt(episode.commands, scenario))
+    (episode?.isMine === true && at < expectedRecoveryTime(episode.commands, scenario))
   )
     return state;
   const spec = { commands: [state.commands.length], horizonUs: 0 };

@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
-import { formatMoment } from '../../model/time.ts';
-import { durationOf } from '../../model/waterfall.ts';
+import { formatTimeToMs } from '../../model/time.ts';
+import { totalDurationOf } from '../../model/waterfall.ts';
 import type { LagRow, LagWaterfall } from '../../model/waterfall.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { briefDuration, sentenceCase } from '../strings/format.ts';
@@ -13,14 +13,14 @@ export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names
   const { lag, hindered } = waterfallStrings();
   const longest = rows
     .filter(({ cause }) => cause !== null)
-    .sort((a, b) => durationOf(b.bars) - durationOf(a.bars));
+    .sort((a, b) => totalDurationOf(b.bars) - totalDurationOf(a.bars));
   const told = [longest[0], longest.find(({ isFailure }) => isFailure)];
   const causes = rows.flatMap((row) =>
     row.cause !== null && told.includes(row)
-      ? hindered(briefDuration(durationOf(row.bars)), describeCause(row.cause.says, names))
+      ? hindered(briefDuration(totalDurationOf(row.bars)), describeCause(row.cause.says, names))
       : [],
   );
-  return lag.sentence(formatMoment(at + 1), lag.subjects[of](id), briefDuration(us), causes);
+  return lag.sentence(formatTimeToMs(at + 1), lag.subjects[of](id), briefDuration(us), causes);
 }
 
 export function lagRowName({ cause }: LagRow, names: Names): string {

@@ -2,15 +2,21 @@ import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import { withDisplayNames } from '../../model/log.ts';
-import { formatDuration, formatMoment } from '../../model/time.ts';
-import { durationOf } from '../../model/waterfall.ts';
+import { formatDuration, formatTimeToMs } from '../../model/time.ts';
+import { totalDurationOf } from '../../model/waterfall.ts';
 import type { LagRow, LagWaterfall, TimeInterval, Waterfall } from '../../model/waterfall.ts';
-import { lagOf } from '../base/refs.ts';
+import { lagOfRef } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { lagRowName, lagRowReason, lagSentence } from './lag-text.ts';
-import { rowName, rowReason, latencySentence, waitTotalsOf, waterfallStrings } from './write-text.ts';
+import {
+  waterfallRowName,
+  waterfallRowReason,
+  latencySentence,
+  waitTotalsOf,
+  waterfallStrings,
+} from './write-text.ts';
 import './waterfall.css';
 
 /** The inspector panel that breaks down the selected write's latency, or the selected lag, into a waterfall of steps and causes. */
@@ -18,7 +24,7 @@ export function WaterfallPanel() {
   const { waterfall, frame, isLag } = useUi((state) => ({
     waterfall: state.waterfall,
     frame: state.shown,
-    isLag: lagOf(state.selection) !== null,
+    isLag: lagOfRef(state.selection) !== null,
   }));
   if (waterfall === null || frame === null)
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
@@ -44,12 +50,12 @@ function OfWrite({ write, frame }: { write: Waterfall; frame: Frame }) {
       <ol aria-label={words.table}>
         {write.rows.map((row) => (
           <Row
-            key={rowName(row)}
+            key={waterfallRowName(row)}
             bars={row.bars}
             whole={{ from: write.at, to: write.to }}
-            reason={rowReason(row, write, frame)}
+            reason={waterfallRowReason(row, write, frame)}
           >
-            <b data-failed={row.error !== null || undefined}>{rowName(row)}</b>
+            <b data-failed={row.error !== null || undefined}>{waterfallRowName(row)}</b>
             {row.count > 1 && <b> ×{row.count}</b>}
             {row.stores.length > 0 && ` · ${withDisplayNames(row.stores.join(', '))}`}
           </Row>
@@ -59,7 +65,7 @@ function OfWrite({ write, frame }: { write: Waterfall; frame: Frame }) {
         {waitTotalsOf(write).map(({ is, us }) => (
           <Total key={is} is={is} name={words.waits[is].name} us={us} />
         ))}
-        <small>{words.began(write.request, formatMoment(write.at))}</small>
+        <small>{words.began(write.request, formatTimeToMs(write.at))}</small>
         {hasStartTs && (
           <button type="button" className="btn min-h-[24px]" onClick={() => void follow()}>
             {words.follow}
@@ -93,10 +99,10 @@ function OfLag({ lag, frame }: { lag: LagWaterfall; frame: Frame }) {
             key={is}
             is={is}
             name={words.lag.kinds[is]}
-            us={durationOf(lag.rows.flatMap((row) => (kindOf(row) === is ? row.bars : [])))}
+            us={totalDurationOf(lag.rows.flatMap((row) => (kindOf(row) === is ? row.bars : [])))}
           />
         ))}
-        {whole.from >= 0 && <small>{words.lag.began(formatMoment(whole.from))}</small>}
+        {whole.from >= 0 && <small>{words.lag.began(formatTimeToMs(whole.from))}</small>}
       </footer>
     </Panel>
   );
@@ -147,11 +153,11 @@ function Row({ bars, whole, reason, children }: RowProps) {
     <li>
       <button
         type="button"
-        title={waterfallStrings().seek(formatMoment(at))}
+        title={waterfallStrings().seek(formatTimeToMs(at))}
         onClick={() => void controller.seek(at)}
       >
         <span className="waterfall-step">{children}</span>
-        <span className="waterfall-time num">{formatDuration(durationOf(bars))}</span>
+        <span className="waterfall-time num">{formatDuration(totalDurationOf(bars))}</span>
         <span className="waterfall-track" aria-hidden="true">
           {bars.map(({ is, from, to }) => (
             <i

@@ -1,9 +1,9 @@
 import type { Frame } from '../../model/frame.ts';
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { formatDuration } from '../../model/time.ts';
-import { durationOf, WAIT_KINDS } from '../../model/waterfall.ts';
+import { totalDurationOf, WAIT_KINDS } from '../../model/waterfall.ts';
 import type { Waterfall, WaterfallRow } from '../../model/waterfall.ts';
-import { describeCause, withAccountNames } from '../base/cause-text.ts';
+import { describeCause, replaceAccountKeys } from '../base/cause-text.ts';
 import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
 import { briefDuration } from '../strings/format.ts';
 import { tell, lazyStrings } from '../strings/index.ts';
@@ -22,7 +22,7 @@ export const waterfallStrings = () => lazyStrings('waterfall', inEnglish);
 export function latencySentence(write: Waterfall, names: Names): string {
   const { op, key, at, to, ending, retries } = write;
   const words = waterfallStrings();
-  const subject = words.subject(op, key === '' ? null : withAccountNames(`“${key}”`));
+  const subject = words.subject(op, key === '' ? null : replaceAccountKeys(`“${key}”`));
   return words.sentence(
     subject,
     words.took[ending ?? 'waiting'](formatDuration(to - at)),
@@ -48,7 +48,7 @@ function reasonOf(write: Waterfall, names: Names): string | null {
     );
   if (error !== null) return describeCause(error, names);
   const lost = longest(
-    rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: durationOf(row.bars) })),
+    rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: totalDurationOf(row.bars) })),
   );
   if (lost !== undefined && lost.us >= TELLING_SHARE * us)
     return words.lost(formatDuration(lost.us), tell(lost.error));
@@ -60,14 +60,18 @@ function reasonOf(write: Waterfall, names: Names): string | null {
  * Describes a step's obstacle, or returns '' if the obstacle neither failed the step nor took a notable time. A slow disk, for example,
  * does not explain a step that took no time.
  */
-export function rowReason({ obstacle, error }: WaterfallRow, { at, to }: Waterfall, names: Names): string {
+export function waterfallRowReason(
+  { obstacle, error }: WaterfallRow,
+  { at, to }: Waterfall,
+  names: Names,
+): string {
   if (obstacle === null) return '';
   return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at)
     ? describeCause(obstacle.says, names)
     : '';
 }
 
-export function rowName({ phase, error, bars }: WaterfallRow): string {
+export function waterfallRowName({ phase, error, bars }: WaterfallRow): string {
   const words = waterfallStrings();
   if (error !== null)
     return words.failedWith(phase === null ? words.attempt : words.phases[phase], tell(error));
@@ -77,7 +81,7 @@ export function rowName({ phase, error, bars }: WaterfallRow): string {
 /** Returns the total time of each kind of wait that occurred in a write. */
 export function waitTotalsOf({ rows }: Waterfall) {
   const bars = rows.flatMap((row) => row.bars);
-  return WAIT_KINDS.map((is) => ({ is, us: durationOf(bars.filter((bar) => bar.is === is)) })).filter(
+  return WAIT_KINDS.map((is) => ({ is, us: totalDurationOf(bars.filter((bar) => bar.is === is)) })).filter(
     ({ us }) => us > 0,
   );
 }

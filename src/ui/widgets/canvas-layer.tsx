@@ -77,7 +77,12 @@ export function useSize(ref: RefObject<HTMLElement | null>): Size {
   return size;
 }
 
-export type Paint = (ctx: CanvasRenderingContext2D, state: UiState, colours: Palette, size: Size) => void;
+export type CanvasPaintFunction = (
+  ctx: CanvasRenderingContext2D,
+  state: UiState,
+  colours: Palette,
+  size: Size,
+) => void;
 
 /**
  * A canvas that repaints when a value returned by `depends` has changed. It subscribes to the store itself, so React does no work per
@@ -91,7 +96,7 @@ export function CanvasLayer({
   className,
 }: {
   size: Size;
-  paint: Paint;
+  paint: CanvasPaintFunction;
   depends: (state: UiState) => readonly unknown[];
 
   className?: string;

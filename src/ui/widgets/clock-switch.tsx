@@ -10,7 +10,7 @@ const GENERATIONS = ['batch-tso', 'hlc'] as const;
  * The switch between timestamps from PD and hybrid logical clocks. The run is rebuilt with the other design, and goes on from the same
  * moment.
  */
-export const ClockSwitch = memo(function ClockSwitch() {
+export const TimestampSourceSwitch = memo(function TimestampSourceSwitch() {
   const { controller } = usePage();
   const config = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.config);
   const words = say.story.clocks;

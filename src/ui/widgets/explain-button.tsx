@@ -1,16 +1,16 @@
-import type { PathId } from '../../scenario/library/paths.ts';
+import type { LearningPathId } from '../../scenario/library/paths.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isFinished, nextStep } from '../state/progress.ts';
-import { pathName } from '../state/title.ts';
+import { isLessonFinished, firstUnfinishedLesson } from '../state/progress.ts';
+import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
-import { PathLink } from './path-link.tsx';
+import { LessonPathLink } from './path-link.tsx';
 
 /** The first screen's yellow button, "Explain this screen". Once that lesson is finished, it offers the next unfinished one. */
 export function ExplainButton() {
   const page = usePage();
   const isReady = useUi(({ phase, opening }) => phase === 'ready' && opening === null);
-  const next = isFinished('explain') ? nextStep() : undefined;
-  if (next !== undefined) return <NextLesson path={next.design} />;
+  const next = isLessonFinished('explain') ? firstUnfinishedLesson() : undefined;
+  if (next !== undefined) return <NextLessonLink path={next.design} />;
   return (
     <button
       type="button"
@@ -25,10 +25,10 @@ export function ExplainButton() {
   );
 }
 
-export function NextLesson({ path }: { path: PathId }) {
+export function NextLessonLink({ path }: { path: LearningPathId }) {
   return (
-    <PathLink design={path} className="btn explain">
-      <span className="truncate">{say.course.next(pathName(path))}</span>
-    </PathLink>
+    <LessonPathLink design={path} className="btn explain">
+      <span className="truncate">{say.course.next(lessonPathName(path))}</span>
+    </LessonPathLink>
   );
 }

@@ -1,5 +1,5 @@
 import type { RangeFigures } from '../../model/range.ts';
-import { rangeNote, rangeRows } from '../narration/range-table.ts';
+import { timeRangeTableNote, timeRangeTableRows } from '../narration/range-table.ts';
 import type { RangeTableOptions } from '../narration/range-table.ts';
 import { say } from '../strings/index.ts';
 
@@ -10,9 +10,9 @@ interface Props extends RangeTableOptions {
 }
 
 /** The table of a time range's metrics, used below the chart, in the chart's card, and in Compare. */
-export function FiguresTable({ corner, columns, ...topic }: Props) {
+export function RangeMetricsTable({ corner, columns, ...topic }: Props) {
   const figures = columns.map((column) => column.figures);
-  const note = rangeNote(figures);
+  const note = timeRangeTableNote(figures);
   return (
     <table className="stage-table" data-range="" aria-label={say.range.table}>
       <thead>
@@ -26,7 +26,7 @@ export function FiguresTable({ corner, columns, ...topic }: Props) {
         </tr>
       </thead>
       <tbody>
-        {rangeRows(figures, topic).map(({ name, cells }) => (
+        {timeRangeTableRows(figures, topic).map(({ name, cells }) => (
           <tr key={name}>
             <th scope="row">{name}</th>
             {cells.map((cell, i) => (

@@ -1,4 +1,4 @@
-import { RELEASE } from '../../model/release.ts';
+import { RELEASE_NAME } from '../../model/release.ts';
 import type { RankedItem } from '../base/fitting.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -6,11 +6,11 @@ import { fingerprint } from '../strings/format.ts';
 import { LANGUAGES, say } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import type { CardAnchorProps } from './card-button.tsx';
-import { ClockSwitch } from './clock-switch.tsx';
+import { TimestampSourceSwitch } from './clock-switch.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import type { HeaderControl } from './header-bar.tsx';
 import { Switch } from './switch.tsx';
-import { openLayouts } from '../state/navigate.ts';
+import { openLayoutComparison } from '../state/navigate.ts';
 
 /** The header's Menu: the controls that have no room in the header, and the page's settings. */
 export function HeaderMenu({
@@ -29,7 +29,12 @@ export function HeaderMenu({
   const rows: readonly Omit<HeaderControl, keyof RankedItem>[] = [
     { id: 'stories', words: say.stories.title, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
     ...controls,
-    { id: 'layouts', words: words.layouts, hint: words.hints.layouts, run: () => openLayouts(store) },
+    {
+      id: 'layouts',
+      words: words.layouts,
+      hint: words.hints.layouts,
+      run: () => openLayoutComparison(store),
+    },
     { id: 'full', words: say.story.fullScreen, hint: 'F', run: () => void toggleFullScreen() },
     { id: 'help', words: words.help, hint: '?', run: () => store.setState({ dialog: 'help' }) },
     {
@@ -64,7 +69,7 @@ export function HeaderMenu({
       {hasRun && (
         <div>
           {say.story.clocks.title}
-          <ClockSwitch />
+          <TimestampSourceSwitch />
         </div>
       )}
       <div>
@@ -95,7 +100,7 @@ export function HeaderMenu({
       )}
       <div>
         {words.release}
-        <small className="num select-all">{RELEASE}</small>
+        <small className="num select-all">{RELEASE_NAME}</small>
       </div>
     </FloatingCard>
   );

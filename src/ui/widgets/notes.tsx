@@ -1,6 +1,6 @@
 import { Info, TriangleAlert, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { RELEASE, tagOf } from '../../model/release.ts';
+import { RELEASE_NAME, gitTagOfRelease } from '../../model/release.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -41,7 +41,7 @@ function OldReleaseNote() {
   if (newer === null) return null;
   return (
     <Note onClose={() => page.store.setState({ newerRelease: null })}>
-      {say.link.isOld(RELEASE)}{' '}
+      {say.link.isOld(RELEASE_NAME)}{' '}
       <button type="button" className={ONWARD} onClick={() => page.openInNewest()}>
         {say.link.openIn(newer)}
       </button>
@@ -65,9 +65,9 @@ function LinkNote() {
   const { release, link } = sender;
   return (
     <Note onClose={close}>
-      {say.link.otherRelease(release, RELEASE, from)}{' '}
+      {say.link.otherRelease(release, RELEASE_NAME, from)}{' '}
       {link === null ? (
-        say.link.toGet(tagOf(release))
+        say.link.toGet(gitTagOfRelease(release))
       ) : (
         <a className={ONWARD} href={link} target={isEmbedded ? '_blank' : undefined}>
           {say.link.openIn(release)}

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { Outcome, RunResult } from '../../model/outcome.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { badgeWait, resultLabel } from '../state/outcome-labels.ts';
+import { waitForStatusBadge, resultLabel } from '../state/outcome-labels.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
 import { showTool } from '../state/tools.ts';
 import { CardButton } from './card-button.tsx';
@@ -24,7 +24,7 @@ const WAITING = { Icon: Hourglass, tone: 'border-warn text-warn' };
 
 export function badgeStyleOf(outcome: Outcome) {
   if (outcome.atMs === 0) return NOT_BEGUN;
-  return badgeWait(outcome) === undefined ? LOOKS[outcome.result] : WAITING;
+  return waitForStatusBadge(outcome) === undefined ? LOOKS[outcome.result] : WAITING;
 }
 
 interface BadgeProps {

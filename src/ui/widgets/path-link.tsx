@@ -1,21 +1,21 @@
 import type { ReactNode } from 'react';
-import { stepHref, type PathId } from '../../scenario/library/paths.ts';
+import { stepHref, type LearningPathId } from '../../scenario/library/paths.ts';
 import { usePage } from '../state/context.ts';
-import { nextStep } from '../state/progress.ts';
+import { firstUnfinishedLesson } from '../state/progress.ts';
 import { say } from '../strings/index.ts';
 
 /** A link to the first unfinished lesson of a series (a path), or else to its first lesson. */
-export function PathLink({
+export function LessonPathLink({
   design,
   className,
   children = say.paths.title,
 }: {
-  design: PathId;
+  design: LearningPathId;
   className: string;
   children?: ReactNode;
 }) {
   const page = usePage();
-  const place = nextStep([design]) ?? { design, step: 1 };
+  const place = firstUnfinishedLesson([design]) ?? { design, step: 1 };
   return (
     <a
       className={className}

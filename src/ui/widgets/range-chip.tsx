@@ -1,5 +1,5 @@
 import type { TimeRange } from '../../model/range.ts';
-import { rangeName } from '../narration/range-table.ts';
+import { formatTimeRange } from '../narration/range-table.ts';
 import { usePage } from '../state/context.ts';
 import { selectRange } from '../state/range.ts';
 import { say } from '../strings/index.ts';
@@ -15,7 +15,7 @@ export function RangeChip({ range }: { range: TimeRange }) {
         title={say.range.clear}
         onClick={() => selectRange(controller, null)}
       >
-        {rangeName(range)} ×
+        {formatTimeRange(range)} ×
       </button>
     </span>
   );

@@ -26,7 +26,7 @@ export function BugReports({ story }: { story: string }) {
 }
 
 /** The note under the header for a real bug that no switched-off rule reproduces: why it has no failing run, and a button to the next bug. */
-export function NoRuleNote({ story }: { story: string }) {
+export function UnreproducedBugNote({ story }: { story: string }) {
   const bug = realBugOf(story);
   const reasons: Partial<Record<string, string>> = words().noRule;
   const why = reasons[story];

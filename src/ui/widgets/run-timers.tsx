@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { memo, useState } from 'react';
-import { timersOf } from '../../scenario/document/timers.ts';
+import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from './card-button.tsx';
@@ -10,11 +10,11 @@ import { TimersLabel } from './timers-switch.tsx';
 const TimersCard = lazyWithPrefetch(async () => (await import('./timers-card.tsx')).TimersCard);
 
 /** A button that names the open run's timeout preset (production or fast), and opens the switch between them. */
-export const RunTimers = memo(function RunTimers() {
+export const TimerPresetButton = memo(function TimerPresetButton() {
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
   const [isOpen, setOpen] = useState(false);
   if (scenario === null) return null;
-  const { timers, changes, canSwitch } = timersOf(scenario);
+  const { timers, changes, canSwitch } = timersInUseOf(scenario);
   if (!canSwitch) return <TimersLabel scenario={scenario} />;
   return (
     <CardButton

@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { processOf, regionOf } from '../base/refs.ts';
+import { processOfRef, regionOfRef } from '../base/refs.ts';
 import { serverName } from '../base/server-name.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { canFilterBy } from '../state/tools.ts';
@@ -10,8 +10,8 @@ import { useRealIds } from './use-ids.ts';
 
 /** Returns the display name of a Region or a process. */
 function focusName(ref: EntityRef, frame: Frame | null): string {
-  const region = regionOf(ref);
-  return region === null ? serverName(processOf(ref, frame) ?? ref) : `Region ${region}`;
+  const region = regionOfRef(ref);
+  return region === null ? serverName(processOfRef(ref, frame) ?? ref) : `Region ${region}`;
 }
 
 /** The chips that show that the Log and Messages tools are filtered by the selection, and switch that filter off. */

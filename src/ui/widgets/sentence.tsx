@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { firstTrue } from '../base/first-true.ts';
-import { piecesOf, stripMarkup } from '../narration/markup.ts';
+import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { widthInLetters } from '../strings/format.ts';
 
 /** The factor by which the sentence may be higher than its box, since line spacing may stick out. */
@@ -12,7 +12,7 @@ const LEAST_PX = 11;
  * The sentence at the top of a screen. A long one gets a smaller font, so that it stays within its box. `children` replace its plain
  * rendering.
  */
-export function Sentence({ words, children }: { words: string; children?: ReactNode }) {
+export function HeadlineSentence({ words, children }: { words: string; children?: ReactNode }) {
   const letters = widthInLetters(stripMarkup(words));
   const length = firstTrue({ longest: letters > 210, long: letters > 108, middling: letters > 84 }, 'short');
   const box = useRef<HTMLParagraphElement>(null);
@@ -28,7 +28,7 @@ export function Sentence({ words, children }: { words: string; children?: ReactN
     >
       <span>
         {children ??
-          piecesOf(words).map((piece, index) =>
+          parseMarkup(words).map((piece, index) =>
             piece.marked ? <mark key={index}>{piece.words}</mark> : piece.words,
           )}
       </span>

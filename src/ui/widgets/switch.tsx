@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-export interface Choice<T> {
+export interface SwitchChoice<T> {
   readonly id: T;
   readonly words: ReactNode;
   /** The choice's name for screen readers, if the visible text is an abbreviation. */
@@ -17,7 +17,7 @@ export function Switch<T extends string>({
   className = 'switch',
 }: {
   label: string;
-  choices: readonly Choice<T>[];
+  choices: readonly SwitchChoice<T>[];
   chosen: T | null;
   onChoose: (id: T) => void;
   className?: 'switch' | 'chips';

@@ -1,7 +1,7 @@
-import type { Timers } from '../../model/timers.ts';
+import type { TimerPreset } from '../../model/timers.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { switchTimers } from '../state/rerun.ts';
+import { rerunWithTimerPreset } from '../state/rerun.ts';
 import { hasDock, showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import type { CardAnchorProps } from './card-button.tsx';
@@ -13,9 +13,9 @@ export function TimersCard({ scenario, ...place }: CardAnchorProps & { scenario:
   const { controller } = usePage();
   const hasInspector = useUi(hasDock);
   const words = say.timers;
-  const choose = async (timers: Timers) => {
+  const choose = async (timers: TimerPreset) => {
     place.onClose();
-    await switchTimers(controller, timers);
+    await rerunWithTimerPreset(controller, timers);
     const { storyShowsRule } = await import('../../scenario/rules/index.ts');
     if (timers === 'real' && storyShowsRule(scenario.id)) controller.toast('info', words.race);
   };

@@ -1,22 +1,22 @@
 import { useMemo } from 'react';
-import type { Timers } from '../../model/timers.ts';
+import type { TimerPreset } from '../../model/timers.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { timersOf } from '../../scenario/document/timers.ts';
+import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
 
-const TIMERS: readonly Timers[] = ['watchable', 'real'];
+const TIMERS: readonly TimerPreset[] = ['watchable', 'real'];
 
 /** Returns the label of a scenario's timers, such as `Timers: Fast and 3 changes`. */
 export function timersLabelText(scenario: ScenarioDoc): string {
-  const { timers, changes } = timersOf(scenario);
+  const { timers, changes } = timersInUseOf(scenario);
   const name = say.timers.names[timers];
   return say.timers.label(changes.length === 0 ? name : `${name} ${say.timers.changes(changes.length)}`);
 }
 
 /** A label that names a run's timers, for places where they cannot be switched. */
 export function TimersLabel({ scenario }: { scenario: ScenarioDoc }) {
-  const { timers } = timersOf(scenario);
+  const { timers } = timersInUseOf(scenario);
   return (
     <span className="timers-label" data-timers={timers}>
       {timersLabelText(scenario)}
@@ -30,9 +30,9 @@ export function TimersSwitch({
   onSwitch,
 }: {
   scenario: ScenarioDoc;
-  onSwitch: (timers: Timers) => void;
+  onSwitch: (timers: TimerPreset) => void;
 }) {
-  const { timers, changes, canSwitch } = useMemo(() => timersOf(scenario), [scenario]);
+  const { timers, changes, canSwitch } = useMemo(() => timersInUseOf(scenario), [scenario]);
   const words = say.timers;
   if (!canSwitch) return <TimersLabel scenario={scenario} />;
   return (

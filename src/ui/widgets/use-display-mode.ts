@@ -1,10 +1,10 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { CSSProperties } from 'react';
 import { isFullScreen } from '../base/full-screen.ts';
-import { PHONE_PX } from '../base/geometry.ts';
+import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
 import { useUi } from '../state/context.ts';
-import { BAR_PX, dockHeights } from '../state/dock-height.ts';
+import { DOCK_TAB_BAR_PX, dockHeights } from '../state/dock-height.ts';
 
 const STILL_MS = 2_000;
 /** In full-screen mode, as in a talk, everything is drawn larger by this factor. */
@@ -40,7 +40,7 @@ export function useWindowSize(): Size {
 export function useDockPx(): number {
   const size = useWindowSize();
   const { isOpen, dockPx } = useUi((state) => ({ isOpen: state.tool !== null, dockPx: state.dockPx }));
-  return isOpen ? dockHeights(dockPx, size).px : BAR_PX;
+  return isOpen ? dockHeights(dockPx, size).px : DOCK_TAB_BAR_PX;
 }
 
 /**
@@ -50,9 +50,9 @@ export function useDockPx(): number {
 export function useDisplayMode(takenPx = 0): DisplayMode {
   const isTalk = useSyncExternalStore(listen, isFullScreen);
   const { w, h } = useWindowSize();
-  const isPhone = w <= PHONE_PX;
+  const isPhone = w <= PHONE_BREAKPOINT_PX;
   // Full-screen mode has no header, which makes up for the height of the tool panel's tab bar.
-  const scale = Math.min(w / 1440, (h - Math.max(0, takenPx - (isTalk ? BAR_PX : 0))) / 900);
+  const scale = Math.min(w / 1440, (h - Math.max(0, takenPx - (isTalk ? DOCK_TAB_BAR_PX : 0))) / 900);
   const [isStill, setStill] = useState(true);
   useEffect(() => {
     if (!isTalk) return undefined;

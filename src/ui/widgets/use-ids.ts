@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { isImported } from '../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { useUi } from '../state/context.ts';
 import { withRealIds } from '../subjects/imported.ts';
 
@@ -7,7 +7,7 @@ import { withRealIds } from '../subjects/imported.ts';
 export function useRealIds(): (words: string) => string {
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
   return useCallback(
-    (words) => (scenario !== null && isImported(scenario) ? withRealIds(words, scenario) : words),
+    (words) => (scenario !== null && isImportedScenario(scenario) ? withRealIds(words, scenario) : words),
     [scenario],
   );
 }

@@ -1,5 +1,5 @@
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../src/model/trace.ts';
-import type { TurnAnswer } from '../../../src/scenario/library/lessons/answer.ts';
+import type { ExerciseFeedback } from '../../../src/scenario/library/lessons/answer.ts';
 
 /** A run's plain trace up to `now`. */
 export class Trace {
@@ -45,6 +45,6 @@ export interface Oracle {
   /** For each kind of answer, everything that its sentence claims. It uses no frame, and no code of the lesson. */
   claims(
     trace: Trace,
-    figures: NonNullable<TurnAnswer['figures']>,
+    figures: NonNullable<ExerciseFeedback['figures']>,
   ): Readonly<Record<string, readonly boolean[]>>;
 }

@@ -1,23 +1,32 @@
 import { describe, expect, test } from 'vitest';
-import { cardOf, eventOf, messageOf, ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
+import {
+  testCard,
+  parseTestEvent,
+  testMessage,
+  ms,
+  parseTestTrace,
+  testViolation,
+} from '../../../model/fork-testing.ts';
 import type { TimedViolation } from '../../../model/fork.ts';
-import type { StateId } from '../../../model/history.ts';
+import type { RaceStateId } from '../../../model/history.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import { focusOf } from '../testing.ts';
-import { barsOf, type TracedBar } from './bars.ts';
+import { raceScopeOfTrace } from '../testing.ts';
+import { buildStateBars, type TracedStateBar } from './bars.ts';
 
-const brief = ({ lane, from, to }: TracedBar) =>
+const brief = ({ lane, from, to }: TracedStateBar) =>
   `${lane} ${from / US_PER_MS}-${to === null ? '' : to / US_PER_MS}`;
 
 /** The bars of one state, each like `store-1 10-20`. An open bar has no end. */
-function barsIn(state: StateId, text: string, origin: TimedViolation) {
-  const trace = traceOf(text);
-  return barsOf(trace.records, [], origin.at, focusOf(trace, origin)).filter((bar) => bar.state === state);
+function barsIn(state: RaceStateId, text: string, origin: TimedViolation) {
+  const trace = parseTestTrace(text);
+  return buildStateBars(trace.records, [], origin.at, raceScopeOfTrace(trace, origin)).filter(
+    (bar) => bar.state === state,
+  );
 }
 
-const OTHER = violationOf(100, 'causality.earlier', 'a');
-const STALE_READ = violationOf(100, 'read-your-writes.older', 'a');
-const LOSS = violationOf(100, 'checkpoint-soundness.lacks', 'cf', 50, 'a');
+const OTHER = testViolation(100, 'causality.earlier', 'a');
+const STALE_READ = testViolation(100, 'read-your-writes.older', 'a');
+const LOSS = testViolation(100, 'checkpoint-soundness.lacks', 'cf', 50, 'a');
 const CRASH = '- process.crashed process=store-1';
 const ELECTED = 'store-1 raft.role-changed region=1 role=leader term=2';
 const ROLE_ENDS = [
@@ -57,7 +66,7 @@ interface Life {
   readonly lane?: string;
 }
 
-const LIVES: readonly (readonly [StateId, Life])[] = [
+const LIVES: readonly (readonly [RaceStateId, Life])[] = [
   [
     'leads',
     {
@@ -72,7 +81,7 @@ const LIVES: readonly (readonly [StateId, Life])[] = [
       begins: 'store-1 raft.role-changed region=1 role=candidate',
       ends: ROLE_ENDS,
       ignores: [...OTHER_ROLES, 'store-2 raft.role-changed region=2 role=candidate'],
-      origin: violationOf(100, 'leader-calm.lonely'),
+      origin: testViolation(100, 'leader-calm.lonely'),
     },
   ],
   [
@@ -95,7 +104,7 @@ const LIVES: readonly (readonly [StateId, Life])[] = [
       begins: 'pd-1 pd.elected cluster=upstream',
       ends: ['pd-1 pd.stepped-down', '- process.crashed process=pd-1'],
       ignores: ['pd-2 pd.stepped-down', 'pd-1 tso.granted', 'r-pd-1 pd.elected cluster=recovery'],
-      origin: violationOf(100, 'tso-window.not-saved'),
+      origin: testViolation(100, 'tso-window.not-saved'),
     },
   ],
   [
@@ -104,7 +113,7 @@ const LIVES: readonly (readonly [StateId, Life])[] = [
       begins: 'capture-a owner.elected',
       ends: ['capture-a capture.session-lost', '- process.crashed process=capture-a'],
       ignores: ['capture-b capture.session-lost', 'capture-a sink.wrote'],
-      origin: violationOf(100, 'owner-writes.former-owner'),
+      origin: testViolation(100, 'owner-writes.former-owner'),
     },
   ],
   [
@@ -286,7 +295,7 @@ test.each(LIVES)('a bar "%s" lasts from its event to the first that ends it (%#)
 });
 
 describe('a state is drawn only if it can explain the violation', () => {
-  test.each<[StateId, string, TimedViolation, boolean]>([
+  test.each<[RaceStateId, string, TimedViolation, boolean]>([
     ['leads', '* 20 store-1 raw.locked region=1 key=a', OTHER, false],
     ['leads', '* 20 store-1 raw.locked region=1 key=a', STALE_READ, true],
     ['leads', '* 20 store-1 region.merge-committed region=1 source=2', OTHER, false],
@@ -294,7 +303,7 @@ describe('a state is drawn only if it can explain the violation', () => {
     [
       'leads',
       '* 20 store-1 region.merge-committed region=1 source=2\n* 21 a txn.locked key=a',
-      violationOf(100, 'lock-exclusive.taken'),
+      testViolation(100, 'lock-exclusive.taken'),
       false,
     ],
     ['merged', '* 100 store-1 region.merge-committed region=1 source=2', OTHER, false],
@@ -378,7 +387,7 @@ test('a lock that is lost from memory stays as a lost lock until its transaction
 });
 
 describe('a lease', () => {
-  const TWO_LEASES = violationOf(100, 'lease-disjoint.later-term', 1, 1);
+  const TWO_LEASES = testViolation(100, 'lease-disjoint.later-term', 1, 1);
   const change = (at: number, until: number, by = 'store-1', region = 1) => ({
     at: ms(at),
     until: ms(until),
@@ -390,11 +399,11 @@ describe('a lease', () => {
     changes: ReturnType<typeof change>[],
     text = '',
     origin = TWO_LEASES,
-    more = [cardOf(0, '')],
+    more = [testCard(0, '')],
   ) {
-    const { records, cards } = traceOf(`* 1 store-1 ts.flushed region=1\n${text}`);
-    const focus = focusOf({ records, cards: [...cards, ...more] }, origin);
-    return barsOf(records, changes, origin.at, focus).flatMap((bar) =>
+    const { records, cards } = parseTestTrace(`* 1 store-1 ts.flushed region=1\n${text}`);
+    const focus = raceScopeOfTrace({ records, cards: [...cards, ...more] }, origin);
+    return buildStateBars(records, changes, origin.at, focus).flatMap((bar) =>
       bar.state === 'lease' ? brief(bar) : [],
     );
   }
@@ -422,10 +431,13 @@ describe('a lease', () => {
   });
 
   test("is drawn for the store that answered a card's read from it", () => {
-    const answer = messageOf('raw.get-response', 'store-2>client-1', 20, 21);
+    const answer = testMessage('raw.get-response', 'store-2>client-1', 20, 21);
     const drawn = (leaseRead: string, op = 'get') =>
       leases([change(10, 30, 'store-2')], `${leaseRead} raft.lease-read`, STALE_READ, [
-        cardOf(21, 'client-1', { events: [eventOf(`client.acked op=${op}`) as never], messages: [answer] }),
+        testCard(21, 'client-1', {
+          events: [parseTestEvent(`client.acked op=${op}`) as never],
+          messages: [answer],
+        }),
       ]);
     expect(drawn('19.5 store-2')).toEqual(['store-2 10-30']);
     expect(

@@ -1,26 +1,26 @@
-import type { StateBar, StateBarOf, StateId } from '../../../model/history.ts';
+import type { RaceBar, RaceBarOf, RaceStateId } from '../../../model/history.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
-import { ofKind } from '../lookups.ts';
+import { recordsOfKind } from '../lookups.ts';
 import type { LeaseChange } from '../recording.ts';
-import type { HistoryScope } from './scope.ts';
-import { isOfKind, isLeaseCheck, losesLock, releasesLock, STATE_SPECS } from './states.ts';
-import type { RecordedState, StateSpec } from './states.ts';
+import type { RaceDiagramScope } from './scope.ts';
+import { isEventOfKind, isLeaseCheck, losesLock, releasesLock, STATE_BAR_SPECS } from './states.ts';
+import type { RecordedState, StateBarSpec } from './states.ts';
 
 /** A bar in the timeline diagram of a race, with the queue item that began it and the record that ended it. */
-export type TracedBar<State extends StateId = StateId> = Extract<StateBar, StateBarOf<State>> & {
+export type TracedStateBar<State extends RaceStateId = RaceStateId> = Extract<RaceBar, RaceBarOf<State>> & {
   readonly item: number;
   readonly last: TraceRecord | null;
 };
 
 /** Returns a timeline bar for every process state that is relevant to the violation (`focus`), up to the time `end`. */
-export function barsOf(
+export function buildStateBars(
   records: readonly TraceRecord[],
   leases: readonly LeaseChange[],
   end: SimTime,
-  focus: HistoryScope,
-): TracedBar[] {
-  const recorded = (Object.keys(STATE_SPECS) as RecordedState[]).flatMap((state) =>
+  focus: RaceDiagramScope,
+): TracedStateBar[] {
+  const recorded = (Object.keys(STATE_BAR_SPECS) as RecordedState[]).flatMap((state) =>
     follow(state, records, focus),
   );
   return [
@@ -33,11 +33,11 @@ export function barsOf(
 function follow<State extends RecordedState>(
   state: State,
   records: readonly TraceRecord[],
-  focus: HistoryScope,
-): TracedBar[] {
-  const { when, begins, lane, ends }: StateSpec<State> = STATE_SPECS[state];
+  focus: RaceDiagramScope,
+): TracedStateBar[] {
+  const { when, begins, lane, ends }: StateBarSpec<State> = STATE_BAR_SPECS[state];
   if (!when(focus)) return [];
-  const bars: (StateBarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] = [];
+  const bars: (RaceBarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] = [];
   let open: typeof bars = [];
   for (const record of records) {
     for (const bar of open) if (ends(record, bar, focus)) Object.assign(bar, { to: record.at, last: record });
@@ -57,12 +57,14 @@ function follow<State extends RecordedState>(
     open.push(bar);
   }
   // The cast is needed because the compiler cannot pair a generic state with its event type.
-  return bars as TracedBar[];
+  return bars as TracedStateBar[];
 }
 
-function withSubscriber(bar: TracedBar, records: readonly TraceRecord[]): TracedBar {
+function withSubscriber(bar: TracedStateBar, records: readonly TraceRecord[]): TracedStateBar {
   if (bar.state !== 'scans' && bar.state !== 'subscription') return bar;
-  const feeds = ofKind(records, 'cdc.subscribed').filter(({ event }) => event.region === bar.event.region);
+  const feeds = recordsOfKind(records, 'cdc.subscribed').filter(
+    ({ event }) => event.region === bar.event.region,
+  );
   const own = feeds.findLast(
     ({ at, by, event }) => at <= bar.from && by === bar.lane && event.requestId === bar.event.requestId,
   )?.event;
@@ -72,12 +74,12 @@ function withSubscriber(bar: TracedBar, records: readonly TraceRecord[]): Traced
 }
 
 /** Returns a bar for the time in which a transaction runs on after its in-memory lock was lost; empty if the lock was not lost. */
-function lostLock(lock: TracedBar<'lock'>, records: readonly TraceRecord[]): TracedBar[] {
+function lostLock(lock: TracedStateBar<'lock'>, records: readonly TraceRecord[]): TracedStateBar[] {
   const { event, last: lost } = lock;
   if (lost === null || event.kind !== 'txn.locked' || !losesLock(lost, lock)) return [];
   const isEnd = (record: TraceRecord) =>
     releasesLock(record, event) ||
-    (isOfKind(record.event, 'txn.committed', 'txn.aborted', 'txn.unknown') &&
+    (isEventOfKind(record.event, 'txn.committed', 'txn.aborted', 'txn.unknown') &&
       record.event.startTs === event.startTs);
   const last = records.find((record) => record.n > lost.n && isEnd(record)) ?? null;
   return [
@@ -98,11 +100,11 @@ function leaseBars(
   changes: readonly LeaseChange[],
   records: readonly TraceRecord[],
   end: SimTime,
-  focus: HistoryScope,
-): TracedBar[] {
+  focus: RaceDiagramScope,
+): TracedStateBar[] {
   if (!isLeaseCheck(focus.harm)) return [];
   const holders = holdersIn(focus);
-  const bars: (TracedBar<'lease'> & { readonly to: SimTime })[] = [];
+  const bars: (TracedStateBar<'lease'> & { readonly to: SimTime })[] = [];
   for (const { at, by: lane, item, region, until } of changes) {
     if (at > end || !holders.includes(lane) || !focus.regions.has(region)) continue;
     const i = bars.findLastIndex((bar) => bar.lane === lane && bar.event.region === region);
@@ -120,7 +122,7 @@ function leaseBars(
       });
   }
   // The lease probe runs after a store's queue items, and a crash is a command, so crashes must cut the leases here.
-  const crashes = ofKind(records, 'process.crashed');
+  const crashes = recordsOfKind(records, 'process.crashed');
   return bars.map((bar) => {
     const crash = crashes.find(
       ({ at, event }) => event.process === bar.lane && at >= bar.from && at < bar.to,
@@ -130,7 +132,7 @@ function leaseBars(
   });
 }
 
-function holdersIn({ cards, origin: { says }, past }: HistoryScope): string[] {
+function holdersIn({ cards, origin: { says }, past }: RaceDiagramScope): string[] {
   if (says[0].startsWith('lease-disjoint')) return [`store-${String(says[2])}`];
   const alone = past.filter(({ event }) => event.kind === 'raft.lease-read');
   return cards.flatMap(({ events, messages }) => {

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
+import { ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import type { EventCard, TimedViolation } from '../../../model/fork.ts';
-import type { Overlap } from '../../../model/history.ts';
-import { focusOf, searchOf } from '../testing.ts';
-import { barsOf } from './bars.ts';
-import { differencesOf } from './differences.ts';
+import type { ForbiddenOverlap } from '../../../model/history.ts';
+import { raceScopeOfTrace, fakeSearchResult } from '../testing.ts';
+import { buildStateBars } from './bars.ts';
+import { differencesWithRuleOn } from './differences.ts';
 
-const STALE_READ = violationOf(1000, 'linearizability.read', 'a');
+const STALE_READ = testViolation(1000, 'linearizability.read', 'a');
 const STEP = '! 400 store-1 raw.locked key=a region=1';
 
 interface Given {
   readonly origin?: TimedViolation;
   readonly instead?: readonly EventCard[];
-  readonly overlaps?: readonly Overlap[];
+  readonly overlaps?: readonly ForbiddenOverlap[];
 }
 
 /** Compares the run without the rule with the run that has it from its step on. */
@@ -21,9 +21,15 @@ function differences(
   saved: string,
   { origin = STALE_READ, instead = [], overlaps = [] }: Given = {},
 ) {
-  const search = searchOf(broken, saved);
-  const focus = focusOf(search, origin);
-  return differencesOf(search, instead, barsOf(search.records, [], origin.at, focus), overlaps, focus);
+  const search = fakeSearchResult(broken, saved);
+  const focus = raceScopeOfTrace(search, origin);
+  return differencesWithRuleOn(
+    search,
+    instead,
+    buildStateBars(search.records, [], origin.at, focus),
+    overlaps,
+    focus,
+  );
 }
 
 test('nothing is compared if the rule has no step', () => {
@@ -48,7 +54,7 @@ describe('the event of the last card', () => {
   });
 
   test('gives way to an event of its kind that the rule brings about', () => {
-    const instead = (kind: string) => traceOf(`* 450 store-1 ${kind} ts=30`).cards;
+    const instead = (kind: string) => parseTestTrace(`* 450 store-1 ${kind} ts=30`).cards;
     expect(differences(BROKEN, '', { instead: instead('cdc.resolved') })).toMatchObject([
       { is: 'event', lane: 'store-1', at: ms(450) },
     ]);
@@ -96,7 +102,7 @@ describe('a harmed request', () => {
 describe('of two leaders at once', () => {
   const role = (time: number, store: number, to: string) =>
     `${time} store-${store} raft.role-changed region=1 role=${to}`;
-  const overlaps: Overlap[] = [{ bars: [0, 1], from: ms(500), to: null }];
+  const overlaps: ForbiddenOverlap[] = [{ bars: [0, 1], from: ms(500), to: null }];
   const SECOND = role(500, 2, 'leader');
   const withRule = (saved: string, more = '', given = { overlaps }) =>
     differences([role(100, 1, 'leader'), STEP, `* ${SECOND}`, more].join('\n'), saved, given);
@@ -117,7 +123,7 @@ describe('of two leaders at once', () => {
 });
 
 test('a write that was never copied is shown with its copy, even one after the violation', () => {
-  const origin = violationOf(1000, 'checkpoint-soundness.lacks', 'cf', 50, 'a');
+  const origin = testViolation(1000, 'checkpoint-soundness.lacks', 'cf', 50, 'a');
   const broken = '* 100 store-2 raw.proposed key=a ts=40 sourceTs=0\n! 400 store-1 ts.flushed';
   const saved = '400 store-1 ts.flushed\n1200 r-store-1 raw.proposed key=a sourceTs=40';
   expect(differences(broken, saved, { origin })).toEqual([{ is: 'end', bar: 0, at: ms(1200) }]);

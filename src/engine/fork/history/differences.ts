@@ -1,15 +1,15 @@
 import { VIOLATION_GRACE_US } from '../../../model/fork.ts';
 import type { EventCard, CardEvent } from '../../../model/fork.ts';
-import type { StateBar, RuleDifference, Overlap, StateId } from '../../../model/history.ts';
+import type { RaceBar, RuleDifference, ForbiddenOverlap, RaceStateId } from '../../../model/history.ts';
 import type { TraceEvent, TraceRecord } from '../../../model/trace.ts';
 import type { StepSearchResult as Searched } from '../search.ts';
-import { barsOf } from './bars.ts';
-import type { HistoryScope } from './scope.ts';
-import { isOfKind } from './states.ts';
+import { buildStateBars } from './bars.ts';
+import type { RaceDiagramScope } from './scope.ts';
+import { isEventOfKind } from './states.ts';
 
 const DIFFERENCES_MAX = 3;
 /** The process states that are reported as differences if, with the protocol rule on, they end sooner or never begin. */
-const WATCHED: readonly StateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
+const WATCHED: readonly RaceStateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
 /** The fields that identify the same event in the other run. */
 const IDENTITY = [
   'key',
@@ -28,18 +28,18 @@ const IDENTITY = [
  * Returns what changes when the protocol rule is on from the step at which it matters. After that step the two runs also differ by chance,
  * so only what the race's timeline diagram shows is compared.
  */
-export function differencesOf(
+export function differencesWithRuleOn(
   { broken, step, saved }: Searched,
   instead: readonly EventCard[],
-  bars: readonly StateBar[],
-  overlaps: readonly Overlap[],
-  focus: HistoryScope,
+  bars: readonly RaceBar[],
+  overlaps: readonly ForbiddenOverlap[],
+  focus: RaceDiagramScope,
 ): RuleDifference[] {
   if (step === null) return [];
   const later = saved.records.filter(({ n }) => n >= step.n);
   const leases = [...broken.leases.filter(({ at }) => at < step.at), ...saved.leases];
   const end = focus.origin.at;
-  const others = barsOf(
+  const others = buildStateBars(
     [...focus.past.filter(({ n }) => n < step.n), ...later],
     leases,
     end + VIOLATION_GRACE_US,
@@ -82,7 +82,9 @@ export function differencesOf(
 }
 
 /** Returns the explanation's card and event that show the violation: the last write to the downstream cluster, or else the last card. */
-function harmedIn({ cards }: HistoryScope): { readonly card: number; readonly event: CardEvent } | undefined {
+function harmedIn({
+  cards,
+}: RaceDiagramScope): { readonly card: number; readonly event: CardEvent } | undefined {
   const copy = cards.findLastIndex(({ events }) =>
     events.some((event) => 'sourceTs' in event && event.sourceTs > 0),
   );
@@ -91,7 +93,7 @@ function harmedIn({ cards }: HistoryScope): { readonly card: number; readonly ev
   return event && { card, event };
 }
 
-function fateOf(focus: HistoryScope, later: readonly TraceRecord[], stepAt: number): RuleDifference[] {
+function fateOf(focus: RaceDiagramScope, later: readonly TraceRecord[], stepAt: number): RuleDifference[] {
   const harmed = harmedIn(focus);
   const { at = -1, process } = focus.cards[harmed?.card ?? -1] ?? {};
   if (harmed === undefined || at < stepAt) return [];
@@ -100,7 +102,7 @@ function fateOf(focus: HistoryScope, later: readonly TraceRecord[], stepAt: numb
     for (const { by: lane, at: answeredAt, event: answer } of later)
       if (
         lane === process &&
-        isOfKind(answer, 'client.acked', 'client.failed', 'client.unknown') &&
+        isEventOfKind(answer, 'client.acked', 'client.failed', 'client.unknown') &&
         answer.request === event.request &&
         answer.key === event.key
       )
@@ -109,7 +111,7 @@ function fateOf(focus: HistoryScope, later: readonly TraceRecord[], stepAt: numb
           : [{ is: 'event', lane, at: answeredAt, event: answer }];
     const isAsked = [...focus.past.filter((each) => each.at < stepAt), ...later].some(
       (each) =>
-        isOfKind(each.event, 'client.invoked') &&
+        isEventOfKind(each.event, 'client.invoked') &&
         each.event.request === event.request &&
         each.event.key === event.key,
     );
@@ -122,6 +124,7 @@ function fateOf(focus: HistoryScope, later: readonly TraceRecord[], stepAt: numb
 function identityOf(event: TraceEvent): string {
   const fields: Readonly<Record<string, unknown>> = event;
   const ts =
-    fields['sourceTs'] || (isOfKind(event, 'cdc.resolved', 'safe-ts.advanced', 'cdc.sent') ? event.ts : 0);
+    fields['sourceTs'] ||
+    (isEventOfKind(event, 'cdc.resolved', 'safe-ts.advanced', 'cdc.sent') ? event.ts : 0);
   return JSON.stringify([event.kind, ts, ...IDENTITY.map((field) => fields[field])]);
 }

@@ -1,38 +1,38 @@
 import { describe, expect, test } from 'vitest';
-import { messageOf, ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
+import { testMessage, ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import type { SentMessage } from '../../../model/fork.ts';
-import type { HandledItem } from '../recording.ts';
-import { deliveryOf, focusOf, itemsOf } from '../testing.ts';
-import { barsOf } from './bars.ts';
-import { historyMessagesOf } from './flights.ts';
+import type { HandledQueueItem } from '../recording.ts';
+import { fakeDeliveryItem, raceScopeOfTrace, queueItemMap } from '../testing.ts';
+import { buildStateBars } from './bars.ts';
+import { raceDiagramMessages } from './flights.ts';
 
-const LOSS = violationOf(1000, 'checkpoint-soundness.lacks');
+const LOSS = testViolation(1000, 'checkpoint-soundness.lacks');
 
 interface Given {
   /** The messages of one arrow between cards. */
   readonly arrow?: readonly SentMessage[];
   /** The message that leads to the last card. */
   readonly last?: SentMessage;
-  readonly items?: Readonly<Record<number, HandledItem>>;
+  readonly items?: Readonly<Record<number, HandledQueueItem>>;
 }
 
 function flights(text: string, { arrow = [], last, items = {} }: Given) {
-  const trace = traceOf(text);
+  const trace = parseTestTrace(text);
   const cards = trace.cards.map((card, i, all) =>
     last !== undefined && i === all.length - 1 ? { ...card, messages: [last] } : card,
   );
-  const focus = focusOf({ ...trace, cards }, LOSS);
-  return historyMessagesOf(
+  const focus = raceScopeOfTrace({ ...trace, cards }, LOSS);
+  return raceDiagramMessages(
     [{ from: 0, to: 1, messages: arrow }],
-    barsOf(trace.records, [], LOSS.at, focus),
-    itemsOf(items),
+    buildStateBars(trace.records, [], LOSS.at, focus),
+    queueItemMap(items),
     focus,
   );
 }
 
 const kinds = (text: string, given: Given) => flights(text, given).map(({ kind }) => kind);
-const quick = (kind: string, way = 'a>b') => messageOf(kind, way, 10, 11);
-const slow = (kind: string, way = 'b>a') => messageOf(kind, way, 11, 500);
+const quick = (kind: string, way = 'a>b') => testMessage(kind, way, 10, 11);
+const slow = (kind: string, way = 'b>a') => testMessage(kind, way, 11, 500);
 
 describe('the messages between two cards', () => {
   test('are drawn if there is just one, or if one is slow', () => {
@@ -50,12 +50,13 @@ describe('the messages between two cards', () => {
     ).toEqual([0, 2, 2]);
   });
 
-  test.each([quick('click', 'console>a'), quick('to itself', 'a>a'), messageOf('too late', 'a>b', 10, 1001)])(
-    'leave out a message such as "$kind"',
-    (message) => {
-      expect(kinds('', { arrow: [message] })).toEqual([]);
-    },
-  );
+  test.each([
+    quick('click', 'console>a'),
+    quick('to itself', 'a>a'),
+    testMessage('too late', 'a>b', 10, 1001),
+  ])('leave out a message such as "$kind"', (message) => {
+    expect(kinds('', { arrow: [message] })).toEqual([]);
+  });
 
   test('are drawn once if they leave together on one link', () => {
     const arrow = [
@@ -96,14 +97,17 @@ test.each([
   ['cdc.sent', 'cdc.events'],
   ['cdc.resolved', 'cdc.resolved'],
 ])('a card with %s is drawn with the message %s that it sends', (event, kind) => {
-  const items = { 7: deliveryOf(2, quick('cdc.events')), 8: deliveryOf(2, quick('cdc.resolved', 'a>c')) };
+  const items = {
+    7: fakeDeliveryItem(2, quick('cdc.events')),
+    8: fakeDeliveryItem(2, quick('cdc.resolved', 'a>c')),
+  };
   expect(kinds(`5 a ts.led\n* 10 a ${event}`, { items })).toEqual([kind]);
 });
 
 test('the slow message that begins a scan is drawn, if the scan begins after the first card', () => {
   const drawn = (cardAt: number, message: SentMessage) =>
     kinds(`500#7 store-1 cdc.subscribed region=1\n* ${cardAt} store-1 ts.flushed region=1`, {
-      items: { 7: deliveryOf(0, message) },
+      items: { 7: fakeDeliveryItem(0, message) },
     });
   const register = slow('cdc.register', 'capture-a>store-1');
   expect(drawn(5, register)).toEqual(['cdc.register']);

@@ -1,11 +1,11 @@
-import { isSlow } from '../../../model/fork.ts';
+import { isSlowMessage } from '../../../model/fork.ts';
 import type { CardArrow, EventCard, SentMessage } from '../../../model/fork.ts';
 import type { HistoryMessage } from '../../../model/history.ts';
-import { isOfKind } from './states.ts';
-import { messagesFrom, messagesTo } from '../messages.ts';
-import type { HandledItem } from '../recording.ts';
-import type { TracedBar } from './bars.ts';
-import type { HistoryScope } from './scope.ts';
+import { isEventOfKind } from './states.ts';
+import { messagesSentByItem, messagesLeadingToItem } from '../messages.ts';
+import type { HandledQueueItem } from '../recording.ts';
+import type { TracedStateBar } from './bars.ts';
+import type { RaceDiagramScope } from './scope.ts';
 
 /** The kinds of messages that the timeline diagram of a race draws even when they are not slow. */
 const TELLING: readonly string[] = [
@@ -24,11 +24,11 @@ const TELLING: readonly string[] = [
  * Returns the messages that the timeline diagram of a race draws: those that lead to or from a displayed event, and a slow one that begins
  * a lease or a scan.
  */
-export function historyMessagesOf(
+export function raceDiagramMessages(
   arrows: readonly CardArrow[],
-  bars: readonly TracedBar[],
-  items: ReadonlyMap<number, HandledItem>,
-  focus: HistoryScope,
+  bars: readonly TracedStateBar[],
+  items: ReadonlyMap<number, HandledQueueItem>,
+  focus: RaceDiagramScope,
 ): HistoryMessage[] {
   // A message to a frozen process waits in its socket, so its delay is not the network's.
   const isHeld = ({ to, at }: SentMessage) =>
@@ -36,12 +36,12 @@ export function historyMessagesOf(
   const first = focus.cards[0]?.at ?? 0;
   const all = [
     ...arrows.flatMap(({ messages }) =>
-      (messages.length === 1 || messages.some(isSlow)) && !messages.some(isHeld) ? messages : [],
+      (messages.length === 1 || messages.some(isSlowMessage)) && !messages.some(isHeld) ? messages : [],
     ),
     ...focus.cards.flatMap((card) => ofCard(card, items, focus)),
     ...bars.flatMap(({ state, from, item }) =>
       (state === 'lease' || state === 'scans') && from > first
-        ? messagesTo(items, item, []).messages.slice(-1).filter(isSlow)
+        ? messagesLeadingToItem(items, item, []).messages.slice(-1).filter(isSlowMessage)
         : [],
     ),
   ].filter(
@@ -59,25 +59,25 @@ export function historyMessagesOf(
 
 function ofCard(
   { events: [event], messages, isStep }: EventCard,
-  items: ReadonlyMap<number, HandledItem>,
-  focus: HistoryScope,
+  items: ReadonlyMap<number, HandledQueueItem>,
+  focus: RaceDiagramScope,
 ): SentMessage[] {
   const record = focus.past.find((each) => each.event === event);
   const last = messages.slice(-1);
-  if (event === undefined || record === undefined) return isStep ? last.filter(isSlow) : [];
-  if (isOfKind(event, 'cdc.resolved', 'cdc.sent')) {
+  if (event === undefined || record === undefined) return isStep ? last.filter(isSlowMessage) : [];
+  if (isEventOfKind(event, 'cdc.resolved', 'cdc.sent')) {
     const kind = event.kind === 'cdc.sent' ? 'cdc.events' : event.kind;
-    return messagesFrom(items, record.item)
+    return messagesSentByItem(items, record.item)
       .filter((message) => message.kind === kind)
       .slice(0, 1);
   }
   // For a replicated write, show which capture sent it.
   if (event.kind === 'raw.proposed' && event.sourceTs > 0)
     return last.filter(({ from }) => from.startsWith('capture'));
-  const isAnswer = isOfKind(event, 'client.acked', 'txn.read');
+  const isAnswer = isEventOfKind(event, 'client.acked', 'txn.read');
   return last.filter(
     (message) =>
       (TELLING.includes(message.kind) && isAnswer === message.kind.endsWith('response')) ||
-      (isStep && isSlow(message)),
+      (isStep && isSlowMessage(message)),
   );
 }

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { messageOf, ms, violationOf } from '../../../model/fork-testing.ts';
+import { testMessage, ms, testViolation } from '../../../model/fork-testing.ts';
 import type { CardArrow, TimedViolation } from '../../../model/fork.ts';
-import { searchOf } from '../testing.ts';
-import { historyOf } from './index.ts';
+import { fakeSearchResult } from '../testing.ts';
+import { buildRaceHistory } from './index.ts';
 
-const STALE_READ = violationOf(1000, 'linearizability.read', 'a');
-const OTHER = violationOf(1000, 'causality.earlier', 'a');
+const STALE_READ = testViolation(1000, 'linearizability.read', 'a');
+const OTHER = testViolation(1000, 'causality.earlier', 'a');
 
 function history(trace: string, origin: TimedViolation = STALE_READ, saved = '', arrows: CardArrow[] = []) {
-  const search = searchOf(`${trace}\n1000 - check.violated check=${origin.check}`, saved);
-  return historyOf(search, { cards: search.cards, arrows, instead: [] }, origin);
+  const search = fakeSearchResult(`${trace}\n1000 - check.violated check=${origin.check}`, saved);
+  return buildRaceHistory(search, { cards: search.cards, arrows, instead: [] }, origin);
 }
 
 const role = (time: number, store: number, to: string, region = 1) =>
@@ -119,7 +119,7 @@ describe('a failure is also a race', () => {
   });
 
   test('if a card lies between the sending and the arrival of a slow message', () => {
-    const arrows = [{ from: 0, to: 1, messages: [messageOf('raft.batch', 'store-1>store-2', 100, 500)] }];
+    const arrows = [{ from: 0, to: 1, messages: [testMessage('raft.batch', 'store-1>store-2', 100, 500)] }];
     const passed = (time: number) =>
       history(`* 100 store-1 ts.flushed\n* ${time} store-3 ts.flushed`, OTHER, '', arrows);
     expect(passed(300)).toMatchObject({
@@ -133,7 +133,7 @@ describe('a failure is also a race', () => {
     const elected = (second: string) =>
       history(
         `* 100 pd-1 pd.elected cluster=upstream\n200 pd-1 pd.stepped-down\n* 300 ${second} pd.elected cluster=upstream`,
-        violationOf(1000, 'tso-window.not-saved'),
+        testViolation(1000, 'tso-window.not-saved'),
       );
     expect(elected('pd-2')?.bars).toHaveLength(2);
     expect(elected('pd-1')).toBeNull();
@@ -148,7 +148,7 @@ test("a new leader's time before its first commit is drawn only around the rule'
         `! ${stepAt} store-1 raw.locked`,
         '300 store-1 raft.committed region=1 term=2',
       ].join('\n'),
-      violationOf(1000, 'read-your-writes.older', 'a'),
+      testViolation(1000, 'read-your-writes.older', 'a'),
     )?.bars.map(({ state }) => state);
   expect([200, 400, 100].map(states)).toEqual([['leads', 'uncommitted'], undefined, undefined]);
 });
@@ -162,6 +162,6 @@ test('every election of a peer that keeps losing is drawn, from the first card o
     `* ${role(400, 1, 'candidate')}`,
   ];
   const trace = [role(10, 1, 'candidate'), ...terms].join('\n');
-  const bars = history(trace, violationOf(1000, 'leader-calm.lonely'))?.bars;
+  const bars = history(trace, testViolation(1000, 'leader-calm.lonely'))?.bars;
   expect(bars?.map(({ from }) => from)).toEqual([50, 200, 300, 400].map(ms));
 });

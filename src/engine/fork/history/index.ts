@@ -1,15 +1,21 @@
-import { isSlow } from '../../../model/fork.ts';
+import { isSlowMessage } from '../../../model/fork.ts';
 import type { Fork, TimedViolation } from '../../../model/fork.ts';
-import type { StateBar, HistoryMessage, RaceHistory, Overlap, StateId } from '../../../model/history.ts';
+import type {
+  RaceBar,
+  HistoryMessage,
+  RaceHistory,
+  ForbiddenOverlap,
+  RaceStateId,
+} from '../../../model/history.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { recordsBefore } from '../choose.ts';
+import { recordsBeforeViolation } from '../choose.ts';
 import type { StepSearchResult as Searched } from '../search.ts';
-import { barsOf } from './bars.ts';
-import type { TracedBar } from './bars.ts';
-import { differencesOf } from './differences.ts';
-import { historyMessagesOf } from './flights.ts';
-import { HistoryScope } from './scope.ts';
-import { isOfKind, STATE_SPECS } from './states.ts';
+import { buildStateBars } from './bars.ts';
+import type { TracedStateBar } from './bars.ts';
+import { differencesWithRuleOn } from './differences.ts';
+import { raceDiagramMessages } from './flights.ts';
+import { RaceDiagramScope } from './scope.ts';
+import { isEventOfKind, STATE_BAR_SPECS } from './states.ts';
 
 /**
  * A state shorter than `INSTANT_US` counts as an instant. An overlap shorter than `HANDOVER_US` is ignored, since a former leader needs a
@@ -22,9 +28,9 @@ const LANES_MAX = 6;
 const BARS_MAX = 14;
 
 /** The states that only one process may hold at a time. */
-const EXCLUSIVE: readonly StateId[] = ['leads', 'leads-pd', 'replicates'];
+const EXCLUSIVE: readonly RaceStateId[] = ['leads', 'leads-pd', 'replicates'];
 /** The process states in which a protocol is under way. A failure counts as a race if one of its key events falls inside such a state. */
-const HALFWAY: readonly StateId[] = [
+const HALFWAY: readonly RaceStateId[] = [
   'asks',
   'uncommitted',
   'lease',
@@ -46,17 +52,17 @@ const HALFWAY: readonly StateId[] = [
  * Builds the timeline diagram (lanes, bars and arrows) of a failure that is a race. Returns null if the failure is no race, or the diagram
  * would be too large.
  */
-export function historyOf(
+export function buildRaceHistory(
   found: Searched,
   { cards, arrows, instead }: Pick<Fork, 'cards' | 'arrows' | 'instead'>,
   origin: TimedViolation,
 ): RaceHistory | null {
   const { records, leases, items } = found.broken;
-  const focus = new HistoryScope(cards, origin, recordsBefore(records, origin));
-  const all = barsOf(focus.past, leases, origin.at, focus).filter((bar) => touchesCard(bar, focus));
-  const arriving = historyMessagesOf(arrows, all, items, focus);
+  const focus = new RaceDiagramScope(cards, origin, recordsBeforeViolation(records, origin));
+  const all = buildStateBars(focus.past, leases, origin.at, focus).filter((bar) => touchesCard(bar, focus));
+  const arriving = raceDiagramMessages(arrows, all, items, focus);
   const brought = all.filter(
-    ({ state }) => state !== 'lease' && state !== 'lost-lock' && STATE_SPECS[state].bringsLane,
+    ({ state }) => state !== 'lease' && state !== 'lost-lock' && STATE_BAR_SPECS[state].bringsLane,
   );
   const lanes = [
     ...new Set([
@@ -69,18 +75,18 @@ export function historyOf(
   const overlaps = overlapsOf(shown, focus);
   if (lanes.length > LANES_MAX || shown.length > BARS_MAX || !isRace(shown, arriving, overlaps, focus))
     return null;
-  const bars = shown.map(({ item: _item, last: _last, ...bar }): StateBar => bar);
+  const bars = shown.map(({ item: _item, last: _last, ...bar }): RaceBar => bar);
   return {
     lanes,
     bars,
     flights: arriving,
     overlaps,
-    differences: differencesOf(found, instead, bars, overlaps, focus),
+    differences: differencesWithRuleOn(found, instead, bars, overlaps, focus),
     key: focus.key,
   };
 }
 
-function touchesCard(bar: TracedBar, focus: HistoryScope): boolean {
+function touchesCard(bar: TracedStateBar, focus: RaceDiagramScope): boolean {
   const { cards, origin } = focus;
   const to = bar.to ?? origin.at;
   const holds = ({ at }: { readonly at: SimTime }) =>
@@ -104,18 +110,18 @@ function touchesCard(bar: TracedBar, focus: HistoryScope): boolean {
   return isOwn || cards.some(holds);
 }
 
-function overlapsOf(bars: readonly TracedBar[], focus: HistoryScope): Overlap[] {
+function overlapsOf(bars: readonly TracedStateBar[], focus: RaceDiagramScope): ForbiddenOverlap[] {
   const end = focus.origin.at;
   // A leader that has applied a merge also leads the keys of the source Region.
-  const claimOf = (bar: TracedBar): string | null => {
+  const claimOf = (bar: TracedStateBar): string | null => {
     if (bar.state === 'merged') return leadsAt(bar, focus) ? `leads ${bar.event.source}` : null;
     if (!EXCLUSIVE.includes(bar.state)) return null;
     return bar.state === 'leads' ? `leads ${bar.event.region}` : bar.state;
   };
-  const until = (bar: TracedBar) =>
+  const until = (bar: TracedStateBar) =>
     (bar.state === 'merged' ? (leadsUntil(bar, focus) ?? bar.to) : bar.to) ?? Infinity;
   return bars.flatMap((a, i) =>
-    bars.flatMap((b, j): Overlap[] => {
+    bars.flatMap((b, j): ForbiddenOverlap[] => {
       const [from, to] = [Math.max(a.from, b.from), Math.min(until(a), until(b))];
       const isClash = i < j && a.lane !== b.lane && claimOf(a) !== null && claimOf(a) === claimOf(b);
       return isClash && Math.min(to, end) - from > HANDOVER_US
@@ -125,18 +131,18 @@ function overlapsOf(bars: readonly TracedBar[], focus: HistoryScope): Overlap[] 
   );
 }
 
-function rolesOf({ lane, event: { region } }: TracedBar<'merged'>, { past }: HistoryScope) {
+function rolesOf({ lane, event: { region } }: TracedStateBar<'merged'>, { past }: RaceDiagramScope) {
   return past.flatMap(({ at, by, event }) => {
-    if (isOfKind(event, 'process.crashed') && event.process === lane) return { at, role: 'down' };
-    return by === lane && isOfKind(event, 'raft.role-changed') && event.region === region
+    if (isEventOfKind(event, 'process.crashed') && event.process === lane) return { at, role: 'down' };
+    return by === lane && isEventOfKind(event, 'raft.role-changed') && event.region === region
       ? { at, role: event.role }
       : [];
   });
 }
 
-const leadsAt = (bar: TracedBar<'merged'>, focus: HistoryScope) =>
+const leadsAt = (bar: TracedStateBar<'merged'>, focus: RaceDiagramScope) =>
   rolesOf(bar, focus).findLast(({ at }) => at <= bar.from)?.role === 'leader';
-const leadsUntil = (bar: TracedBar<'merged'>, focus: HistoryScope) =>
+const leadsUntil = (bar: TracedStateBar<'merged'>, focus: RaceDiagramScope) =>
   rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
 
 /**
@@ -144,10 +150,10 @@ const leadsUntil = (bar: TracedBar<'merged'>, focus: HistoryScope) =>
  * event at or after the step at which the rule matters falls inside a running protocol.
  */
 function isRace(
-  bars: readonly TracedBar[],
+  bars: readonly TracedStateBar[],
   flights: readonly HistoryMessage[],
-  overlaps: readonly Overlap[],
-  { cards, origin }: HistoryScope,
+  overlaps: readonly ForbiddenOverlap[],
+  { cards, origin }: RaceDiagramScope,
 ): boolean {
   const since = cards.find(({ isStep }) => isStep)?.at ?? origin.at;
   const decisive = cards.filter(
@@ -155,7 +161,7 @@ function isRace(
       at >= since && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
   );
   // An event that ends a state in the normal way does not count as inside that state.
-  const isInside = (bar: TracedBar) =>
+  const isInside = (bar: TracedStateBar) =>
     decisive.some(
       ({ at, events, isStep }) =>
         bar.from < at &&
@@ -166,7 +172,8 @@ function isRace(
   return (
     overlaps.length > 0 ||
     flights.some(
-      (flight) => isSlow(flight) && cards.some(({ at }) => flight.sentAt < at && at < flight.at - INSTANT_US),
+      (flight) =>
+        isSlowMessage(flight) && cards.some(({ at }) => flight.sentAt < at && at < flight.at - INSTANT_US),
     ) ||
     new Set(holders).size > 1 ||
     bars.some((bar) => HALFWAY.includes(bar.state) && isInside(bar))

@@ -1,13 +1,13 @@
 import type { EventCard, CardEvent, TimedViolation } from '../../../model/fork.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { TraceKind, TraceRecord } from '../../../model/trace.ts';
-import { ofKind } from '../lookups.ts';
+import { recordsOfKind } from '../lookups.ts';
 
 /**
  * The key, Regions and processes that a violation and its explanation refer to. The timeline diagram of a race draws only states that
  * concern these.
  */
-export class HistoryScope {
+export class RaceDiagramScope {
   /** The id of the violation's statement, such as `linearizability.read`. */
   readonly harm: string;
   /** The key that the violation is about; '' if there is none. */
@@ -32,7 +32,7 @@ export class HistoryScope {
     this.events = events;
     this.harm = origin.says[0];
     this.key = keys.find((key) => named.includes(key)) ?? keys[0] ?? '';
-    const written = ofKind(past, 'raw.proposed').findLast(
+    const written = recordsOfKind(past, 'raw.proposed').findLast(
       ({ event }) => event.key === this.key && event.cluster === 'upstream',
     );
     this.regions = new Set(regions.length > 0 || written === undefined ? regions : [written.event.region]);

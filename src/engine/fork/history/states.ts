@@ -1,31 +1,31 @@
-import type { StateEvents, StateId } from '../../../model/history.ts';
+import type { RaceStateEvents, RaceStateId } from '../../../model/history.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { rangeContains } from '../../../model/region.ts';
 import { TARGET_WRITE_KINDS, WRITE_KINDS } from '../lookups.ts';
-import { processesOf } from '../relevance.ts';
-import type { HistoryScope } from './scope.ts';
+import { processesAffectedBy } from '../relevance.ts';
+import type { RaceDiagramScope } from './scope.ts';
 
 /** A bar in the timeline diagram of a race that has begun and not yet ended. */
-export interface OpenBar<State extends StateId = StateId> {
+export interface OpenStateBar<State extends RaceStateId = RaceStateId> {
   readonly lane: ProcessId;
-  readonly event: StateEvents[State];
+  readonly event: RaceStateEvents[State];
 }
 
-export interface StateSpec<State extends StateId> {
+export interface StateBarSpec<State extends RaceStateId> {
   /** True if this state can help to explain the failure at all. */
-  readonly when: (focus: HistoryScope) => boolean;
+  readonly when: (focus: RaceDiagramScope) => boolean;
   /** Returns the record's event if a bar begins with it, and false otherwise. */
-  readonly begins: (record: TraceRecord, focus: HistoryScope) => StateEvents[State] | false;
+  readonly begins: (record: TraceRecord, focus: RaceDiagramScope) => RaceStateEvents[State] | false;
   /** Returns the process on whose lane the bar is drawn. By default that is the process that made the record. */
-  readonly lane?: (event: StateEvents[State], focus: HistoryScope) => ProcessId;
-  readonly ends: (record: TraceRecord, bar: OpenBar<State>, focus: HistoryScope) => boolean;
+  readonly lane?: (event: RaceStateEvents[State], focus: RaceDiagramScope) => ProcessId;
+  readonly ends: (record: TraceRecord, bar: OpenStateBar<State>, focus: RaceDiagramScope) => boolean;
   /** If set, the bar's process gets a lane in the diagram even if none of the explanation's events is about that process. */
   readonly bringsLane?: true;
 }
 
 /** The states that trace records begin and end. Leases and lost locks are derived separately. */
-export type RecordedState = Exclude<StateId, 'lease' | 'lost-lock'>;
+export type RecordedState = Exclude<RaceStateId, 'lease' | 'lost-lock'>;
 
 const LEASES = ['read-your-writes', 'lease-disjoint'];
 const LOSSES = ['checkpoint-soundness', 'target-completeness', 'snapshot-cut'];
@@ -34,13 +34,13 @@ const ELECTIONS = ['leader-calm.lonely', 'election-safety.two-leaders'];
 
 export const isLeaseCheck = (check: string): boolean => LEASES.some((start) => check.startsWith(start));
 
-export const isOfKind = <Kind extends TraceKind>(
+export const isEventOfKind = <Kind extends TraceKind>(
   event: TraceEvent,
   ...kinds: readonly Kind[]
 ): event is EventOf<Kind> => (kinds as readonly string[]).includes(event.kind);
 
-const dies = ({ event }: TraceRecord, { lane }: Pick<OpenBar, 'lane'>) =>
-  isOfKind(event, 'process.crashed') && event.process === lane;
+const dies = ({ event }: TraceRecord, { lane }: Pick<OpenStateBar, 'lane'>) =>
+  isEventOfKind(event, 'process.crashed') && event.process === lane;
 
 /** True if the record is an event of one of these kinds, by the bar's process and in the bar's Region. */
 const inRegion = (
@@ -51,7 +51,7 @@ const inRegion = (
 
 const ofFeed = (
   { by, event }: TraceRecord,
-  bar: OpenBar<'scans' | 'subscription'>,
+  bar: OpenStateBar<'scans' | 'subscription'>,
   ...kinds: readonly TraceKind[]
 ) =>
   by === bar.lane &&
@@ -60,16 +60,16 @@ const ofFeed = (
   event.requestId === bar.event.requestId;
 
 /** True if the record is by an upstream store, and the Region is one that the violation concerns. */
-const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, focus: HistoryScope) =>
+const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, focus: RaceDiagramScope) =>
   focus.regions.has(region) && by.startsWith('store-');
 
 const onCard =
   <Kind extends TraceKind>(...kinds: readonly Kind[]) =>
-  ({ event }: TraceRecord, focus: HistoryScope) =>
-    isOfKind(event, ...kinds) && focus.isOnCard(event) && event;
+  ({ event }: TraceRecord, focus: RaceDiagramScope) =>
+    isEventOfKind(event, ...kinds) && focus.isOnCard(event) && event;
 
-const upstreamWrite = ({ event }: TraceRecord, focus: HistoryScope) =>
-  isOfKind(event, ...WRITE_KINDS) &&
+const upstreamWrite = ({ event }: TraceRecord, focus: RaceDiagramScope) =>
+  isEventOfKind(event, ...WRITE_KINDS) &&
   event.sourceTs === 0 &&
   event.key === focus.key &&
   focus.isOnCard(event) &&
@@ -79,7 +79,7 @@ const upstreamWrite = ({ event }: TraceRecord, focus: HistoryScope) =>
  * When each process state in the timeline diagram of a race begins and ends. The table describes the protocols, and nothing about a
  * particular story or rule.
  */
-export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> } = {
+export const STATE_BAR_SPECS: { readonly [State in RecordedState]: StateBarSpec<State> } = {
   leads: {
     bringsLane: true,
     when: (focus) =>
@@ -87,7 +87,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
       focus.isOf(...LEASES, 'linearizability.read') ||
       (focus.has('region.merge-committed') && focus.key !== '' && !focus.isOf('lock-exclusive')),
     begins: (record, focus) =>
-      isOfKind(record.event, 'raft.role-changed') &&
+      isEventOfKind(record.event, 'raft.role-changed') &&
       record.event.role === 'leader' &&
       isHarmed(record, record.event, focus) &&
       record.event,
@@ -97,7 +97,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
   asks: {
     when: (focus) => focus.isOf(...ELECTIONS),
     begins: (record, focus) =>
-      isOfKind(record.event, 'raft.role-changed') &&
+      isEventOfKind(record.event, 'raft.role-changed') &&
       record.event.role === 'candidate' &&
       isHarmed(record, record.event, focus) &&
       record.event,
@@ -107,7 +107,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
   uncommitted: {
     when: (focus) => focus.isOf(...LEASES),
     begins: ({ event }, focus) =>
-      isOfKind(event, 'raft.role-changed') && event.role === 'leader' && focus.isOnCard(event) && event,
+      isEventOfKind(event, 'raft.role-changed') && event.role === 'leader' && focus.isOnCard(event) && event,
     ends: (record, bar) =>
       dies(record, bar) ||
       inRegion(record, bar, 'raft.role-changed') ||
@@ -118,16 +118,16 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
   'leads-pd': {
     bringsLane: true,
     when: (focus) => focus.isOf('tso-'),
-    begins: ({ event }) => isOfKind(event, 'pd.elected') && event.cluster === 'upstream' && event,
+    begins: ({ event }) => isEventOfKind(event, 'pd.elected') && event.cluster === 'upstream' && event,
     ends: (record, bar) =>
-      dies(record, bar) || (record.by === bar.lane && isOfKind(record.event, 'pd.stepped-down')),
+      dies(record, bar) || (record.by === bar.lane && isEventOfKind(record.event, 'pd.stepped-down')),
   },
   owner: {
     bringsLane: true,
     when: (focus) => focus.isOf('owner-writes'),
-    begins: ({ event }) => isOfKind(event, 'owner.elected') && event,
+    begins: ({ event }) => isEventOfKind(event, 'owner.elected') && event,
     ends: (record, bar) =>
-      dies(record, bar) || (record.by === bar.lane && isOfKind(record.event, 'capture.session-lost')),
+      dies(record, bar) || (record.by === bar.lane && isEventOfKind(record.event, 'capture.session-lost')),
   },
   replicates: {
     bringsLane: true,
@@ -135,7 +135,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
       focus.key !== '' &&
       (focus.has('span.table-state', 'capture.gone') || (focus.hasCopies && focus.has('process.paused'))),
     begins: ({ event }, focus) =>
-      isOfKind(event, 'span.table-state') &&
+      isEventOfKind(event, 'span.table-state') &&
       event.state === 'Replicating' &&
       hasKey(event.span, focus.key) &&
       isOfHarmedFeed(event, focus) &&
@@ -143,7 +143,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
     ends: (record, bar) =>
       dies(record, bar) ||
       (record.by === bar.lane &&
-        isOfKind(record.event, 'span.table-state') &&
+        isEventOfKind(record.event, 'span.table-state') &&
         record.event.span === bar.event.span &&
         record.event.changefeed === bar.event.changefeed &&
         record.event.state !== 'Replicating'),
@@ -152,8 +152,8 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
     when: (focus) => focus.has('process.paused', 'capture.gone', 'span.table-state'),
     // An etcd session is drawn only if it expires while its capture is still alive.
     begins: ({ by, n, event }, { past }) =>
-      isOfKind(event, 'capture.registered') &&
-      isOfKind(
+      isEventOfKind(event, 'capture.registered') &&
+      isEventOfKind(
         past.find((later) => later.n > n && (expires(later, by) || dies(later, { lane: by })))?.event ??
           event,
         'etcd.lease-expired',
@@ -165,25 +165,25 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
     when: () => true,
     begins: onCard('process.crashed'),
     lane: ({ process }) => process,
-    ends: ({ event }, bar) => isOfKind(event, 'process.started') && event.process === bar.lane,
+    ends: ({ event }, bar) => isEventOfKind(event, 'process.started') && event.process === bar.lane,
   },
   frozen: {
     when: () => true,
     begins: onCard('process.paused'),
     lane: ({ process }) => process,
     ends: ({ event }, bar) =>
-      isOfKind(event, 'process.resumed', 'process.crashed') && event.process === bar.lane,
+      isEventOfKind(event, 'process.resumed', 'process.crashed') && event.process === bar.lane,
   },
   fault: {
     when: () => true,
     begins: onCard('fault.began'),
     lane(event, { cards, lanes }) {
-      const ends = processesOf({ by: '', event });
+      const ends = processesAffectedBy({ by: '', event });
       const card = cards.find(({ events }) => events.includes(event));
       return ends.find((end) => end === card?.process) ?? ends.find((end) => lanes.has(end)) ?? ends[0] ?? '';
     },
     bringsLane: true,
-    ends: ({ event }, bar) => isOfKind(event, 'fault.healed') && event.id === bar.event.id,
+    ends: ({ event }, bar) => isEventOfKind(event, 'fault.healed') && event.id === bar.event.id,
   },
   splitting: {
     when: (focus) => focus.has('region.split-proposed'),
@@ -197,7 +197,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
   merging: {
     when: (focus) => focus.has('region.merge-prepared', 'region.merge-rolled-back'),
     begins: (record, focus) =>
-      isOfKind(record.event, 'region.merge-prepared') &&
+      isEventOfKind(record.event, 'region.merge-prepared') &&
       isHarmed(record, record.event, focus) &&
       record.event,
     ends: (record, bar) =>
@@ -223,7 +223,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
     bringsLane: true,
     when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
     begins: (record, focus) =>
-      isOfKind(record.event, 'cdc.subscribed') && isHarmed(record, record.event, focus) && record.event,
+      isEventOfKind(record.event, 'cdc.subscribed') && isHarmed(record, record.event, focus) && record.event,
     ends: (record, bar) =>
       dies(record, bar) || ofFeed(record, bar, 'cdc.initialized', 'cdc.error', 'cdc.unsubscribed'),
   },
@@ -231,7 +231,7 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
     bringsLane: true,
     when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
     begins: (record, focus) =>
-      isOfKind(record.event, 'cdc.initialized') && isHarmed(record, record.event, focus) && record.event,
+      isEventOfKind(record.event, 'cdc.initialized') && isHarmed(record, record.event, focus) && record.event,
     ends: (record, bar) => dies(record, bar) || ofFeed(record, bar, 'cdc.error', 'cdc.unsubscribed'),
   },
   closed: { when: (focus) => focus.has('cdc.error'), begins: onCard('cdc.error'), ends: dies },
@@ -239,34 +239,34 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
     when: (focus) => focus.isOf(...LOSSES) && !focus.hasCopies,
     begins: upstreamWrite,
     ends: ({ event }, { event: { key, ts } }) =>
-      (isOfKind(event, ...WRITE_KINDS) && event.key === key && event.sourceTs === ts) ||
-      (isOfKind(event, ...TARGET_WRITE_KINDS) &&
+      (isEventOfKind(event, ...WRITE_KINDS) && event.key === key && event.sourceTs === ts) ||
+      (isEventOfKind(event, ...TARGET_WRITE_KINDS) &&
         event.keys.some((each, i) => each === key && event.tss[i] === ts)),
   },
   'not-sent': {
     when: (focus) => focus.has('cdc.sent') && !focus.isOf(...LOSSES) && !focus.has('cdc.error'),
     begins: upstreamWrite,
     ends: ({ event }, bar) =>
-      isOfKind(event, 'cdc.sent') && event.key === bar.event.key && event.ts === bar.event.ts,
+      isEventOfKind(event, 'cdc.sent') && event.key === bar.event.key && event.ts === bar.event.ts,
   },
   stamped: {
     when: (focus) => focus.has('raw.stamped'),
     begins: ({ by, event }, { events, lanes }) =>
-      isOfKind(event, 'raw.stamped') &&
+      isEventOfKind(event, 'raw.stamped') &&
       lanes.has(by) &&
       events.some((each) => 'request' in each && each.request === event.request) &&
       event,
     ends: (record, bar) =>
       dies(record, bar) ||
       (record.by === bar.lane &&
-        isOfKind(record.event, 'raw.proposed', 'raw.refused') &&
+        isEventOfKind(record.event, 'raw.proposed', 'raw.refused') &&
         record.event.request === bar.event.request),
   },
   request: {
     when: (focus) => focus.has('client.invoked'),
     begins: onCard('client.invoked'),
     ends: ({ event }, bar) =>
-      isOfKind(event, 'client.acked', 'client.failed', 'client.unknown') &&
+      isEventOfKind(event, 'client.acked', 'client.failed', 'client.unknown') &&
       event.request === bar.event.request,
   },
   lock: {
@@ -276,26 +276,26 @@ export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> 
   },
 };
 
-export function releasesLock({ event }: TraceRecord, { key, startTs }: StateEvents['lock']): boolean {
+export function releasesLock({ event }: TraceRecord, { key, startTs }: RaceStateEvents['lock']): boolean {
   return (
-    isOfKind(event, 'txn.commit-proposed', 'txn.rollback-proposed', 'txn.unlocked') &&
+    isEventOfKind(event, 'txn.commit-proposed', 'txn.rollback-proposed', 'txn.unlocked') &&
     event.startTs === startTs &&
     event.key === key
   );
 }
 
-export function losesLock(record: TraceRecord, bar: OpenBar<'lock'>): boolean {
+export function losesLock(record: TraceRecord, bar: OpenStateBar<'lock'>): boolean {
   const isInMemory = bar.event.kind === 'txn.locked' && bar.event.kept === 'memory';
   return isInMemory && (dies(record, bar) || inRegion(record, bar, 'txn.locks-lost'));
 }
 
 function expires({ event }: TraceRecord, process: ProcessId): boolean {
-  return isOfKind(event, 'etcd.lease-expired') && event.owner === process;
+  return isEventOfKind(event, 'etcd.lease-expired') && event.owner === process;
 }
 
 function isOfHarmedFeed(
   { changefeed }: { readonly changefeed: string },
-  { origin, past }: HistoryScope,
+  { origin, past }: RaceDiagramScope,
 ): boolean {
   const named: readonly unknown[] = origin.says;
   return (

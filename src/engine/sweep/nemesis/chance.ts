@@ -10,7 +10,7 @@ export function oneOf<T>(all: readonly T[], rng: Rng): T | undefined {
 }
 
 /** Returns a random element, with probability proportional to `weight`, which must return whole numbers. */
-export function byWeight<T>(all: readonly T[], weight: (each: T) => number, rng: Rng): T | undefined {
+export function drawByWeight<T>(all: readonly T[], weight: (each: T) => number, rng: Rng): T | undefined {
   const total = all.reduce((sum, each) => sum + weight(each), 0);
   let left = rng.below(Math.max(1, total));
   for (const each of all) {
@@ -21,10 +21,15 @@ export function byWeight<T>(all: readonly T[], weight: (each: T) => number, rng:
 }
 
 /** Draws up to `count` different elements by weight. */
-export function severalOf<T>(all: readonly T[], count: number, weight: (each: T) => number, rng: Rng): T[] {
+export function drawSeveralByWeight<T>(
+  all: readonly T[],
+  count: number,
+  weight: (each: T) => number,
+  rng: Rng,
+): T[] {
   const drawn: T[] = [];
   while (drawn.length < count) {
-    const next = byWeight(all, (each) => (drawn.includes(each) ? 0 : weight(each)), rng);
+    const next = drawByWeight(all, (each) => (drawn.includes(each) ? 0 : weight(each)), rng);
     if (next === undefined) break;
     drawn.push(next);
   }

@@ -1,14 +1,14 @@
 import { storeProcess } from '../../../engine/servers/stores.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import { REDO_STORE } from '../../../model/recovery.ts';
-import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
+import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { writesRows } from '../../../scenario/workloads/traits.ts';
 import type { NemesisTarget } from './target.ts';
 
 /** A kind of trace event that shows an operation in progress, such as a split, at which the nemesis can strike. */
-export interface Cue {
+export interface FaultTrigger {
   readonly name: string;
   readonly kind: TraceKind;
   /** Returns the Region and processes involved, besides the process that traced the record; null if the record does not qualify. */
@@ -22,7 +22,7 @@ function cue<K extends TraceKind>(
   kind: K,
   aim: (event: EventOf<K>) => Partial<NemesisTarget> | null,
   needs?: string,
-): Cue {
+): FaultTrigger {
   return { name, kind, needs, aim: ({ event }) => aim(event as EventOf<K>) };
 }
 
@@ -37,14 +37,14 @@ const towards = (other: ProcessId | undefined): Partial<NemesisTarget> =>
   other === undefined ? {} : { other };
 
 /** Returns the trace events at which the nemesis can strike (its cues) in a run of this document. */
-export function cuesOf({ cluster, workload }: ScenarioDoc): readonly Cue[] {
+export function faultTriggersOf({ cluster, workload }: ScenarioDoc): readonly FaultTrigger[] {
   const { changefeeds, replicas, pd, streaming } = cluster;
   const targetOf = (changefeed: string): ProcessId | undefined => {
     const sink = changefeeds.find(({ id }) => id === changefeed)?.sink;
     const parsed = sink === undefined ? null : parseSinkUri(sink);
-    return parsed?.ok === true ? serverOf(parsed.value)?.id : undefined;
+    return parsed?.ok === true ? sinkServerOf(parsed.value)?.id : undefined;
   };
-  const when = (isThere: boolean, ...cues: Cue[]) => (isThere ? cues : []);
+  const when = (isThere: boolean, ...cues: FaultTrigger[]) => (isThere ? cues : []);
   return [
     cue('split', 'region.split-proposed', inRegion, 'split'),
     cue('merge', 'region.merge-prepared', inRegion, 'merge'),

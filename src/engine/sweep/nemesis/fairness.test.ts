@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../../../model/command.ts';
 import { US_PER_S } from '../../../model/time.ts';
-import { variantOf } from '../../recovery/testing.ts';
+import { storyVariantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
-import { isFair } from './fairness.ts';
+import { isSurvivableAction } from './fairness.ts';
 
 /** True if the nemesis may take `action` in a healthy cluster with these settings, because the real system is meant to survive it. */
 function isFairWith(action: Action, set: readonly string[]): boolean {
-  const scenario = variantOf('first-light', [], ['workload=[]', 'churn=[]', ...set]);
+  const scenario = storyVariantOf('first-light', [], ['workload=[]', 'churn=[]', ...set]);
   const engine = engineOf(scenario, false);
   engine.advance(US_PER_S);
-  return isFair(action, engine.frame(), scenario);
+  return isSurvivableAction(action, engine.frame(), scenario);
 }
 
 test('a disk may be lost, but not under group commit', () => {

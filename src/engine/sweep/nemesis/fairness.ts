@@ -8,7 +8,7 @@ import { upstreamStores } from './target.ts';
 const STORES_MAX = 9;
 
 /** True if the real system is meant to survive `action`, once everything is healed. */
-export function isFair(action: Action, frame: Frame, scenario: ScenarioDoc): boolean {
+export function isSurvivableAction(action: Action, frame: Frame, scenario: ScenarioDoc): boolean {
   if (action.do === 'addStore') return upstreamStores(frame).length < STORES_MAX;
   // Group commit needs two zones, and the remaining replicas may share one. Then not even the entry that adds a replica would commit.
   if (action.do === 'loseDisk')

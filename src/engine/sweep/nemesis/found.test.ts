@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../../model/time.ts';
-import { PlayedRun, variantOf } from '../../recovery/testing.ts';
+import { PlayedRun, storyVariantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
 
 const THREE_STORES = 'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]';
@@ -119,7 +119,7 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
   const engine = engineOf(
-    variantOf(
+    storyVariantOf(
       story,
       script.map((line) => `at=${line}`),
       set,
@@ -143,7 +143,7 @@ test.each([
       'at=1.5s transferLeader region=1 store=2',
     ];
     const set = ['workload=[]', THREE_STORES, `config.cdc.checkLeader=${order}`];
-    const run = new PlayedRun(variantOf('nemesis-tikv', script, set), 4);
+    const run = new PlayedRun(storyVariantOf('nemesis-tikv', script, set), 4);
     expect(run.all('raft.transfer-started')).not.toEqual([]);
     expect(run.violated).toEqual(violated);
   },

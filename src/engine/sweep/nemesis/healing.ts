@@ -1,14 +1,14 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { Engine } from '../../api.ts';
-import { streamHealing } from './streams.ts';
+import { streamingRepairActions } from './streams.ts';
 
 export function healAll(engine: Engine): void {
-  for (const action of repairsOf(engine)) engine.act(action);
+  for (const action of repairActionsOf(engine)) engine.act(action);
 }
 
 /** Returns the actions that heal every fault, bring every process back and resume every changefeed. */
-export function repairsOf(engine: Engine): readonly Action[] {
+export function repairActionsOf(engine: Engine): readonly Action[] {
   const frame = engine.frame();
   const resumed = frame.changefeeds
     .filter(({ state }) => state === 'stopped')
@@ -40,5 +40,12 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
       { do: 'kill', process },
       { do: 'restart', process },
     ]);
-  return [...heals, ...back, ...drained, ...gone, ...leading, ...frame.streams.flatMap(streamHealing)];
+  return [
+    ...heals,
+    ...back,
+    ...drained,
+    ...gone,
+    ...leading,
+    ...frame.streams.flatMap(streamingRepairActions),
+  ];
 }

@@ -7,26 +7,26 @@ import { US_PER_MS } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Engine } from '../../api.ts';
-import { actionOnAgent } from '../agents.ts';
+import { relayAgentFaultName } from '../agents.ts';
 import type { NemesisTarget } from './target.ts';
-import { completeTarget, isIdle } from './target.ts';
-import { byWeight, drawDuration, electionUsOf, oneOf, severalOf } from './chance.ts';
+import { completeTarget, isRegionIdle } from './target.ts';
+import { drawByWeight, drawDuration, electionUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
 import { RecoverySteps } from './recovery-steps.ts';
-import { isFair } from './fairness.ts';
+import { isSurvivableAction } from './fairness.ts';
 import { crossesFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
 import { inverseAction } from '../../../scenario/actions/inverse.ts';
-import { healAll, repairsOf } from './healing.ts';
+import { healAll, repairActionsOf } from './healing.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
-import { streamTrouble } from './streams.ts';
+import { drawStreamingFaults } from './streams.ts';
 import type { Swarm } from './swarm.ts';
 import { drawSwarm } from './swarm.ts';
-import { CRASH, ISOLATE, type Move, type Trouble } from './troubles.ts';
+import { CRASH, ISOLATE, type NemesisMove, type NemesisFaultKind } from './troubles.ts';
 import { drawVariedScenario } from './varied.ts';
 import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../../model/coverage-points.ts';
 import { migrationCommandsOf } from '../../../scenario/document/migration-commands.ts';
-import { firstBank, readersOf } from '../../../scenario/workloads/traits.ts';
+import { firstBank, readWorkloadsOf } from '../../../scenario/workloads/traits.ts';
 
 /** The most random draws that the nemesis makes in search of a fault or operation that is possible. */
 const DRAWS_MAX = 6;
@@ -133,11 +133,11 @@ export class Nemesis implements FaultInjector {
     if (!this.ending.isOver) this.repeat(ENDING_GAP_US, (engine) => this.ending.act(engine), 0);
     if (given.cluster.streaming !== undefined)
       this.repeat(STREAM_GAP_US, (engine) => {
-        for (const action of streamTrouble(engine.frame(), rng)) engine.act(action);
+        for (const action of drawStreamingFaults(engine.frame(), rng)) engine.act(action);
       });
     this.planSchemaChanges();
     this.planNamedTxns(rng.fork('named transactions'), branch);
-    for (const { id } of readersOf(this.scenario))
+    for (const { id } of readWorkloadsOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
     this.plan(fromUs, () => {
       this.watched = swarm.cues;
@@ -212,7 +212,7 @@ export class Nemesis implements FaultInjector {
     this.plan(at, (engine) => {
       if (theme === undefined) return this.trouble(engine, aim);
       const frame = engine.frame();
-      const busy = completeTarget(isIdle(frame, aim.region) ? {} : aim, frame, rng);
+      const busy = completeTarget(isRegionIdle(frame, aim.region) ? {} : aim, frame, rng);
       this.play(engine, theme.move, frame, busy, drawDuration(this.electionUs / 2, 3, rng));
     });
     const restUs = theme === undefined ? 4 * swarm.gapUs : this.electionUs;
@@ -252,7 +252,7 @@ export class Nemesis implements FaultInjector {
     const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
     this.plan(at, (engine) => {
       engine.act({ do: 'reroll', salt });
-      const repairs = repairsOf(engine);
+      const repairs = repairActionsOf(engine);
       this.plan(at + drawDuration(2 * this.electionUs, 5, this.rng), (later) => {
         for (const action of repairs) later.act(action);
       });
@@ -277,7 +277,7 @@ export class Nemesis implements FaultInjector {
    * Injects the seed's main kind of fault once, and plans the next round for after this one's effects have had a moment to show, since the
    * next round may well repair them.
    */
-  private round(theme: Trouble, after: SimTime): void {
+  private round(theme: NemesisFaultKind, after: SimTime): void {
     const { rng, electionUs } = this;
     this.plan(after + drawDuration(electionUs / 2, 2, rng), (engine) => {
       // A capture must also survive a short outage, which costs it messages but not its lease.
@@ -295,11 +295,11 @@ export class Nemesis implements FaultInjector {
     // After a disaster only the downstream cluster, the targets and the tools are left.
     if (this.isLost) {
       const living = frame.processes.filter(({ health, kind }) => health === 'up' && kind !== 'client');
-      const [process, other] = severalOf(living, 2, () => 1, this.rng).map(({ id }) => id);
+      const [process, other] = drawSeveralByWeight(living, 2, () => 1, this.rng).map(({ id }) => id);
       return process === undefined ? {} : { process, other: other ?? process };
     }
     if (!this.swarm.isFocused) return {};
-    if (this.focus === null || isIdle(frame, this.focus.region))
+    if (this.focus === null || isRegionIdle(frame, this.focus.region))
       this.focus = completeTarget({}, frame, this.rng);
     return this.rng.chance(1, 2) ? this.focus : { region: this.focus.region };
   }
@@ -315,7 +315,7 @@ export class Nemesis implements FaultInjector {
     if (kinds.length === 0) return;
     const given = aimed ?? this.focused(engine.frame());
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
-      const kind = byWeight(kinds, ({ weight }) => weight, rng);
+      const kind = drawByWeight(kinds, ({ weight }) => weight, rng);
       if (kind === undefined || this.attempt(engine, kind, given, this.lengthOf(kind))) return;
     }
   }
@@ -368,7 +368,12 @@ export class Nemesis implements FaultInjector {
   }
 
   /** Injects a kind of fault or operation, and plans the actions that accompany it. Returns false if it was not possible. */
-  private attempt(engine: Engine, kind: Trouble, given: Partial<NemesisTarget>, lastsUs: number): boolean {
+  private attempt(
+    engine: Engine,
+    kind: NemesisFaultKind,
+    given: Partial<NemesisTarget>,
+    lastsUs: number,
+  ): boolean {
     const frame = engine.frame();
     const aim = completeTarget(given, frame, this.rng);
     const isPlayed = this.play(engine, kind.move, frame, aim, lastsUs);
@@ -376,7 +381,7 @@ export class Nemesis implements FaultInjector {
     return isPlayed;
   }
 
-  private followUp(kind: Trouble, aim: NemesisTarget, now: SimTime, lastsUs: number): void {
+  private followUp(kind: NemesisFaultKind, aim: NemesisTarget, now: SimTime, lastsUs: number): void {
     const { rng } = this;
     const { meanwhile } = kind;
     const isTheme = kind === this.swarm.theme || kind === this.swarm.downstream;
@@ -397,7 +402,7 @@ export class Nemesis implements FaultInjector {
       });
   }
 
-  private lengthOf(kind?: Trouble): number {
+  private lengthOf(kind?: NemesisFaultKind): number {
     const { rng, electionUs } = this;
     if (kind?.outlastsElection === true) return drawDuration(LASTS_ELECTIONS * electionUs, 1, rng);
     const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.lengthUs);
@@ -416,15 +421,23 @@ export class Nemesis implements FaultInjector {
   }
 
   /** Carries out one group of the nemesis's actions, and plans their undoing. Returns false if none of the actions was possible. */
-  private play(engine: Engine, move: Move, frame: Frame, aim: NemesisTarget, lastsUs: number): boolean {
+  private play(
+    engine: Engine,
+    move: NemesisMove,
+    frame: Frame,
+    aim: NemesisTarget,
+    lastsUs: number,
+  ): boolean {
     const { rng, electionUs } = this;
     if (!this.ending.isPrepared) return false;
     const done = move({ frame, aim, electionUs, rng })
       .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
-      .filter((action) => isFair(action, frame, this.scenario) && !this.ending.forbids(action, frame))
+      .filter(
+        (action) => isSurvivableAction(action, frame, this.scenario) && !this.ending.forbids(action, frame),
+      )
       .filter((action) => engine.act(action).ok);
     if (done.length === 0) return false;
-    this.toAgents.push(...new Set(done.flatMap((action) => actionOnAgent(action, frame) ?? [])));
+    this.toAgents.push(...new Set(done.flatMap((action) => relayAgentFaultName(action, frame) ?? [])));
     const ends = done.flatMap((action) => inverseAction(action) ?? []);
     if (ends.length > 0) {
       this.lasting++;

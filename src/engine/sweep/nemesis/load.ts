@@ -3,9 +3,9 @@ import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/document.ts';
 import type { BankWorkload } from '../../../scenario/workloads/bank.ts';
-import { hasReaders } from '../../../scenario/workloads/traits.ts';
+import { hasReadWorkloads } from '../../../scenario/workloads/traits.ts';
 import { electionUsOf, oneOf } from './chance.ts';
-import type { ThemeNeed } from './troubles.ts';
+import type { FaultPrecondition } from './troubles.ts';
 
 /** The number of operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
 const RAW_OPERATIONS = [100, 200, 400] as const;
@@ -26,7 +26,7 @@ const [SHARED, READERS] = ['shared-keys', 'readers'];
 export function drawLoad(
   scenario: ScenarioDoc,
   lengthUs: number,
-  needs: readonly ThemeNeed[],
+  needs: readonly FaultPrecondition[],
   rng: Rng,
 ): { workload: readonly WorkloadSpec[]; names: string[] } {
   const given = scenario.workload;
@@ -67,7 +67,7 @@ export function drawLoad(
         ...protocol,
         // More accounts would overlap those of another bank, and fewer would leave readers without theirs.
         accounts:
-          banks.length > 1 || hasReaders(scenario)
+          banks.length > 1 || hasReadWorkloads(scenario)
             ? spec.accounts
             : oneOf(needsBank ? [spec.accounts, 40, 40, 100] : [spec.accounts, spec.accounts, 4, 40], rng),
         thinkUs: thinkUs(threads, needsBank ? DENSE : oneOf(TRANSACTIONS, rng)),
@@ -122,7 +122,7 @@ export function drawLoad(
 /** For a scenario with both transactions and raw keys, draws the one kind of workload that runs; null if all run. */
 function drawOnlyKind(
   { workload, commands }: ScenarioDoc,
-  needs: readonly ThemeNeed[],
+  needs: readonly FaultPrecondition[],
   rng: Rng,
 ): 'bank' | 'mixed' | null {
   const hasBoth =

@@ -10,7 +10,7 @@ import { runTrial } from '../trial.ts';
 import { completeTarget } from './target.ts';
 import { drawFault } from './faults.ts';
 import { Nemesis } from './index.ts';
-import { troublesOf } from './troubles.ts';
+import { nemesisFaultKindsOf } from './troubles.ts';
 
 const drawn = (scenario: ScenarioDoc, count: number, asGiven = false) =>
   Array.from({ length: count }, (_, seed) => new Nemesis({ ...scenario, seed }, asGiven));
@@ -86,7 +86,7 @@ test('most trouble is short, and none goes beyond half of the run', () => {
 test('any twelve seeds in a row have every theme, and a theme mostly gets the load that it needs', () => {
   const story = storyOf('nemesis-tikv');
   const all = drawn(story, 160);
-  const themes = troublesOf(story).filter(
+  const themes = nemesisFaultKindsOf(story).filter(
     ({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream !== true,
   );
   expect(themes.length).toBeGreaterThan(5);

@@ -10,7 +10,7 @@ import { oneOf } from './chance.ts';
  * possible.
  */
 
-export function transfers(scene: NemesisContext): readonly Action[] {
+export function leaderTransferActions(scene: NemesisContext): readonly Action[] {
   const row = targetedRegion(scene);
   if (row === undefined) return [];
   return row.stores
@@ -18,7 +18,7 @@ export function transfers(scene: NemesisContext): readonly Action[] {
     .map((store) => ({ do: 'transferLeader', region: row.id, store }));
 }
 
-export function splits({ aim: { region } }: NemesisContext): readonly Action[] {
+export function splitActions({ aim: { region } }: NemesisContext): readonly Action[] {
   return [{ do: 'splitRegion', region }];
 }
 
@@ -26,7 +26,7 @@ export function splits({ aim: { region } }: NemesisContext): readonly Action[] {
  * Lists merges with either neighbour, in either direction. If their replicas are on different stores, also a move of one, which PD would do
  * first.
  */
-export function merges({ frame, aim: { region } }: NemesisContext): readonly Action[] {
+export function mergeActions({ frame, aim: { region } }: NemesisContext): readonly Action[] {
   const all = upstreamRegions(frame);
   const at = all.findIndex(({ id }) => id === region);
   const own = all[at];

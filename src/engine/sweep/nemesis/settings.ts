@@ -4,7 +4,7 @@ import { SETTINGS } from '../../../model/settings/index.ts';
 import type { Setting } from '../../../model/settings/setting.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { oneOf } from './chance.ts';
-import type { ThemeNeed } from './troubles.ts';
+import type { FaultPrecondition } from './troubles.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>> | undefined>;
 
@@ -53,7 +53,7 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
 /** Draws variations of the settings. A setting that the document has chosen is kept, since it may be what the story or the sweep is about. */
 export function drawSettings(
   given: SystemConfig,
-  needs: readonly ThemeNeed[],
+  needs: readonly FaultPrecondition[],
   rng: Rng,
 ): { config: SystemConfig; names: string[] } {
   const config = { ...given } as Groups<unknown>;

@@ -27,7 +27,7 @@ const CALLS: readonly [Call, ...Call[]] = [
 const isCapture: Role = ({ kind }) => kind === 'capture';
 
 /** True for a process that a changefeed writes to. */
-export const isTarget: Role = ({ kind, cluster }) =>
+export const isChangefeedTarget: Role = ({ kind, cluster }) =>
   kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind);
 
 /**
@@ -72,7 +72,7 @@ export function flakyNetwork({ frame, rng }: NemesisContext): readonly Action[] 
   );
 }
 
-export const silentTarget = (scene: NemesisContext) => silence(scene, isCapture, isTarget);
+export const faultTargetLinks = (scene: NemesisContext) => silence(scene, isCapture, isChangefeedTarget);
 
 /** Cuts a capture off so that it loses its lease, its owner, or both. */
 export const cutOffCapture = (scene: NemesisContext) =>
@@ -82,7 +82,7 @@ export const cutOffCapture = (scene: NemesisContext) =>
     oneOf([upstream('pd', 'etcd'), upstream('pd', 'etcd', 'capture'), isCapture], scene.rng),
   );
 
-export function silentService(scene: NemesisContext): readonly Action[] {
+export function faultServiceLinks(scene: NemesisContext): readonly Action[] {
   const [caller, service] = oneOf(CALLS, scene.rng);
   return silence(scene, upstream(caller), upstream(service));
 }

@@ -16,7 +16,7 @@ const CHANGEFEED_CRASH_ONE_IN = 40;
  * Draws random actions against each streaming cluster, and now and then against their changefeed. Among so many processes, the general
  * draws would seldom hit one.
  */
-export function streamTrouble({ streams, processes }: Frame, rng: Rng): readonly Action[] {
+export function drawStreamingFaults({ streams, processes }: Frame, rng: Rng): readonly Action[] {
   if (streams.length === 0) return [];
   const crashing = processes.filter(
     ({ kind }) => (kind === 'broker' || kind === 'capture') && rng.below(CHANGEFEED_CRASH_ONE_IN) === 0,
@@ -99,7 +99,7 @@ function clusterTrouble(
   ])();
 }
 
-export function streamHealing({ id: stream, views }: StreamRow): readonly Action[] {
+export function streamingRepairActions({ id: stream, views }: StreamRow): readonly Action[] {
   return views
     .filter(({ rowUs }) => rowUs > HEALTHY_ROW_US)
     .map(({ name }) => ({ do: 'slowView', view: name, rowUs: DEFAULT_VIEW.rowUs, stream }));

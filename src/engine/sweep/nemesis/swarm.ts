@@ -3,11 +3,11 @@ import { parseSinkUri } from '../../../model/sink-uri.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { electionUsOf, oneOf, severalOf } from './chance.ts';
-import type { Cue } from './cues.ts';
-import { cuesOf } from './cues.ts';
-import type { Trouble } from './troubles.ts';
-import { hasTargetServer, troublesOf } from './troubles.ts';
+import { electionUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
+import type { FaultTrigger } from './cues.ts';
+import { faultTriggersOf } from './cues.ts';
+import type { NemesisFaultKind } from './troubles.ts';
+import { hasTargetServer, nemesisFaultKindsOf } from './troubles.ts';
 import {
   type TrialBranchPoint,
   COVERAGE_POINT_IDS,
@@ -49,13 +49,13 @@ export interface Swarm {
   readonly fromUs: SimTime;
   readonly untilUs: SimTime;
   /** The seed's main kind of fault, which is injected round after round beside the others. */
-  readonly theme: Trouble | undefined;
+  readonly theme: NemesisFaultKind | undefined;
   /** A second main kind of fault, aimed at captures and their targets. */
-  readonly downstream: Trouble | undefined;
+  readonly downstream: NemesisFaultKind | undefined;
   /** If true, the seed leaves the cluster and the load alone, so that rows keep coming and the trial is cheap. */
   readonly isDownstreamOnly: boolean;
-  readonly troubles: readonly Trouble[];
-  readonly cues: readonly Cue[];
+  readonly troubles: readonly NemesisFaultKind[];
+  readonly cues: readonly FaultTrigger[];
   /** The coverage points at which the nemesis strikes. */
   readonly marks: ReadonlySet<CoveragePointId>;
   /** The mean time between the nemesis's random actions. */
@@ -81,7 +81,7 @@ function flushIntervalOf({ cluster }: ScenarioDoc): number {
 }
 
 /** Seeds take the main kinds of fault (themes) in turn, so that even a short sweep has them all. One seed in each cycle has no theme. */
-function themeOf(seed: number, all: readonly Trouble[]): Trouble | undefined {
+function themeOf(seed: number, all: readonly NemesisFaultKind[]): NemesisFaultKind | undefined {
   const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream !== true);
   return themes[seed % (themes.length + 1)];
 }
@@ -90,7 +90,7 @@ function themeOf(seed: number, all: readonly Trouble[]): Trouble | undefined {
  * Draws a second main kind of fault, for captures and their targets. Such faults hardly interact with the cluster's, so one trial can test
  * both, and only as a main kind do they reach their rare cases.
  */
-function downstreamOf(all: readonly Trouble[], rng: Rng): Trouble | undefined {
+function downstreamOf(all: readonly NemesisFaultKind[], rng: Rng): NemesisFaultKind | undefined {
   const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream === true);
   return rng.chance(1, 4) ? undefined : oneOf(themes, rng);
 }
@@ -114,7 +114,7 @@ function drawLength(
 
 /** Draws what a seed concentrates on. `endingAt` is when the last step of the script's recovery is due, or 0 if it has none. */
 export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: TrialBranchPoint): Swarm {
-  const every = troublesOf(scenario);
+  const every = nemesisFaultKindsOf(scenario);
   const downstream = downstreamOf(every, rng.fork('downstream'));
   // Mostly test only the downstream side if there is a target server: every trial tests the cluster, but only a few have such a sink.
   const isDownstreamOnly =
@@ -132,23 +132,28 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
       : fromUs + oneOf(BRANCH_LENGTHS, rng) * electionUs,
     endingAt === 0 ? 0 : endingAt + ENDING_ELECTIONS * electionUs,
   );
-  const weightOf = ({ weight }: Trouble) => weight;
-  const possible = cuesOf(scenario);
-  const ofTheme = severalOf(
+  const weightOf = ({ weight }: NemesisFaultKind) => weight;
+  const possible = faultTriggersOf(scenario);
+  const ofTheme = drawSeveralByWeight(
     possible,
     rng.between(0, downstream === undefined ? 1 : 2),
     ({ name }) => Number([theme, downstream].some((each) => each?.alsoAt?.includes(name))),
     rng,
   );
-  const cues = severalOf(possible, oneOf(theme === undefined ? [0, 1, 1, 2] : [0, 1], rng), () => 1, rng);
+  const cues = drawSeveralByWeight(
+    possible,
+    oneOf(theme === undefined ? [0, 1, 1, 2] : [0, 1], rng),
+    () => 1,
+    rng,
+  );
   const kinds = new Set([
-    ...severalOf(
+    ...drawSeveralByWeight(
       all.filter(({ isOperation }) => isOperation !== true),
       rng.between(2, 4),
       weightOf,
       rng,
     ),
-    ...severalOf(
+    ...drawSeveralByWeight(
       all.filter(({ isOperation }) => isOperation === true),
       rng.between(0, 2),
       weightOf,

@@ -2,7 +2,7 @@ import type { Rng } from '../../../base/rng.ts';
 import type { Frame, RegionRow, StoreRow } from '../../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import { storeProcess } from '../../servers/stores.ts';
-import { byWeight, oneOf } from './chance.ts';
+import { drawByWeight, oneOf } from './chance.ts';
 
 /** The target of a nemesis move: a Region, a process, and a second process. */
 export interface NemesisTarget {
@@ -44,8 +44,8 @@ export function targetedStore(scene: NemesisContext): StoreRow | undefined {
 }
 
 /** Draws a Region, preferring busy ones: a fault in an idle Region races with nothing. */
-export function busyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
-  return byWeight(
+export function drawBusyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
+  return drawByWeight(
     upstreamRegions(frame),
     ({ writeQps, readQps }) => 1 + Math.ceil(writeQps + readQps / 4),
     rng,
@@ -53,7 +53,7 @@ export function busyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
 }
 
 /** True if the Region had no read or write in the last second, or no longer exists. */
-export function isIdle(frame: Frame, region: RegionId | undefined): boolean {
+export function isRegionIdle(frame: Frame, region: RegionId | undefined): boolean {
   const row = upstreamRegions(frame).find(({ id }) => id === region);
   return row === undefined || row.writeQps + row.readQps === 0;
 }
@@ -75,7 +75,7 @@ function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId
 
 /** Fills in the missing parts of a target. The process is more often than not the Region's leader or another of its replicas. */
 export function completeTarget(given: Partial<NemesisTarget>, frame: Frame, rng: Rng): NemesisTarget {
-  const region = frame.regions.find(({ id }) => id === given.region) ?? busyRegion(frame, rng);
+  const region = frame.regions.find(({ id }) => id === given.region) ?? drawBusyRegion(frame, rng);
   const replicas = (region?.stores ?? []).map(storeProcess);
   const leader = region === undefined || region.leader === 0 ? undefined : storeProcess(region.leader);
   const process =

@@ -1,8 +1,8 @@
 import { must } from '../../../base/assert.ts';
 import { FAULTS } from '../../../faults/index.ts';
 import type { Action } from '../../../model/command.ts';
-import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
-import { errorsOf } from '../../../model/target-errors.ts';
+import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
+import { injectableErrorsOf } from '../../../model/target-errors.ts';
 import { storeProcess } from '../../../engine/servers/stores.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { NemesisContext } from './target.ts';
@@ -11,20 +11,26 @@ import { drawDuration, oneOf } from './chance.ts';
 import { drawFault } from './faults.ts';
 import {
   changefeedOrders,
-  merges,
+  mergeActions,
   pdOrders,
   replicaChanges,
-  splits,
+  splitActions,
   storeChanges,
-  transfers,
+  leaderTransferActions,
 } from './operations.ts';
-import { cutOffCapture, flakyNetwork, isTarget, silentService, silentTarget } from './silence.ts';
+import {
+  cutOffCapture,
+  flakyNetwork,
+  isChangefeedTarget,
+  faultServiceLinks,
+  faultTargetLinks,
+} from './silence.ts';
 
 /** Draws actions that happen at one instant and end together. The nemesis assigns ids to the faults among them. */
-export type Move = (scene: NemesisContext) => readonly Action[];
+export type NemesisMove = (scene: NemesisContext) => readonly Action[];
 
 /** A load, or a variation of the settings, without which a kind of fault seldom has any effect. */
-export type ThemeNeed =
+export type FaultPrecondition =
   | 'raw keys'
   | 'transactions'
   | 'short logs'
@@ -32,17 +38,17 @@ export type ThemeNeed =
   | 'frequent resolved ts';
 
 /** A kind of fault or operation that the nemesis can inject. Each seed uses a few. */
-export interface Trouble {
+export interface NemesisFaultKind {
   readonly name: string;
   /** The relative chance that a seed uses this kind of fault or operation. */
   readonly weight: number;
-  readonly move: Move;
+  readonly move: NemesisMove;
   /** Draws further actions, which are taken a few times, mostly on the same Region, while the fault lasts. */
-  readonly meanwhile?: Move;
+  readonly meanwhile?: NemesisMove;
   /** If set, the fault usually lasts until the other replicas can have elected a new leader. */
   readonly outlastsElection?: true;
   /** If set, this can be a seed's main kind of fault (its theme), and the seed then mostly has this load and these settings. */
-  readonly asTheme?: readonly ThemeNeed[];
+  readonly asTheme?: readonly FaultPrecondition[];
   /**
    * The names of the trace events at which this fault also begins when it is the seed's main kind. A fault that is already active often
    * keeps an operation from starting at all.
@@ -58,14 +64,14 @@ export interface Trouble {
 }
 
 const anyOf =
-  (...lists: readonly ((scene: NemesisContext) => readonly Action[])[]): Move =>
+  (...lists: readonly ((scene: NemesisContext) => readonly Action[])[]): NemesisMove =>
   (scene) => {
     const action = oneOf(oneOf(lists, scene.rng)?.(scene) ?? [], scene.rng);
     return action === undefined ? [] : [action];
   };
 
 const either =
-  (...moves: readonly Move[]): Move =>
+  (...moves: readonly NemesisMove[]): NemesisMove =>
   (scene) =>
     oneOf(moves, scene.rng)?.(scene) ?? [];
 
@@ -74,7 +80,7 @@ const either =
  * first is cancelled while its store is still working on it.
  */
 const overruling =
-  (move: Move): Move =>
+  (move: NemesisMove): NemesisMove =>
   (scene) =>
     scene.rng.chance(1, 2)
       ? [{ do: 'removeOperator', region: scene.aim.region }, ...move(scene)]
@@ -97,7 +103,7 @@ const replicasOf = (scene: NemesisContext) => (targetedRegion(scene)?.stores ?? 
 /** Draws a delay long enough for a few requests to overlap, and mostly too short for a timeout. */
 const lag = ({ electionUs, rng }: NemesisContext): number => drawDuration(electionUs / 2, 5, rng);
 
-const crash: Move = ({ aim: { process } }) => [{ do: 'kill', process }];
+const crash: NemesisMove = ({ aim: { process } }) => [{ do: 'kill', process }];
 
 /** Returns faults on the links from a store to the other replicas, in one direction or both. Its clients still reach it. */
 function peerLinks(
@@ -115,17 +121,17 @@ function peerLinks(
     });
 }
 
-const isolate: Move = (scene) => peerLinks(scene, 'cut-link');
-const depose: Move = (scene) => {
+const isolate: NemesisMove = (scene) => peerLinks(scene, 'cut-link');
+const depose: NemesisMove = (scene) => {
   const leader = targetedRegion(scene)?.leader ?? 0;
   if (leader === 0) return [];
   const from = storeProcess(leader);
   return replicasOf(scene).flatMap((to) => (to === from ? [] : [fault('cut-link', { from, to })]));
 };
-const slowPeers: Move = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
+const slowPeers: NemesisMove = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
 
 /** Slows the links to the leader, so that it is the last to learn what its followers do. */
-const slowLeader: Move = (scene) => {
+const slowLeader: NemesisMove = (scene) => {
   const leader = targetedRegion(scene)?.leader ?? 0;
   if (leader === 0) return [];
   const [to, addUs] = [storeProcess(leader), drawDuration(scene.electionUs / 3, 3, scene.rng)];
@@ -136,21 +142,21 @@ const slowLeader: Move = (scene) => {
 };
 
 /** Kills or cuts off a follower, so that the others go on without it. */
-const loseFollower: Move = (scene) => {
+const loseFollower: NemesisMove = (scene) => {
   const row = targetedRegion(scene);
   const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], scene.rng);
   if (store === undefined) return [];
   return either(crash, isolate)({ ...scene, aim: { ...scene.aim, process: storeProcess(store) } });
 };
 
-const slowClients: Move = (scene) => {
+const slowClients: NemesisMove = (scene) => {
   const from = oneOf(scene.frame.workloads, scene.rng)?.process;
   const to = targetedStore(scene)?.process ?? '';
   return from === undefined ? [] : [fault('slow-link', { from, to, addUs: lag(scene) })];
 };
 
 const stallStore =
-  (...lanes: readonly [string, ...string[]]): Move =>
+  (...lanes: readonly [string, ...string[]]): NemesisMove =>
   (scene) => [
     fault('stall-lane', { process: targetedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
   ];
@@ -159,7 +165,7 @@ const stallStore =
  * Stalls incremental scans, and often slows the clients too, since a transaction of a few milliseconds is seldom under way when a scan
  * begins.
  */
-const stallScans: Move = (scene) => {
+const stallScans: NemesisMove = (scene) => {
   const from = scene.rng.chance(5, 6) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
   const addUs = drawDuration(scene.electionUs / 16, 2, scene.rng);
   return replicasOf(scene).flatMap((process) => [
@@ -168,19 +174,19 @@ const stallScans: Move = (scene) => {
   ]);
 };
 
-const stallDisks: Move = (scene) =>
+const stallDisks: NemesisMove = (scene) =>
   replicasOf(scene)
     .filter(() => scene.rng.chance(2, 3))
     .map((process) => fault('stall-disk', { process }));
 
-const powerCut: Move = (scene) => {
+const powerCut: NemesisMove = (scene) => {
   const zone = targetedStore(scene)?.az ?? '';
   return scene.rng.chance(1, 3)
     ? [{ do: 'killAz', az: zone }]
     : replicasOf(scene).map((process) => ({ do: 'kill', process }));
 };
 
-const deposePd: Move = ({ frame, rng }) => {
+const deposePd: NemesisMove = ({ frame, rng }) => {
   const process = frame.pd.find(({ leader, cluster }) => leader && cluster === 'upstream')?.process;
   if (process === undefined) return [];
   return [
@@ -191,9 +197,9 @@ const deposePd: Move = ({ frame, rng }) => {
   ];
 };
 
-const slowTarget: Move = (scene) => {
+const slowTarget: NemesisMove = (scene) => {
   const { frame, rng } = scene;
-  const process = oneOf(frame.processes.filter(isTarget), rng)?.id;
+  const process = oneOf(frame.processes.filter(isChangefeedTarget), rng)?.id;
   if (process === undefined) return [];
   return [
     oneOf(
@@ -211,16 +217,16 @@ const slowTarget: Move = (scene) => {
  * Makes a target refuse writes. Leaves out the error that fails a changefeed permanently: only an operator ends that, and it may come after
  * the healing.
  */
-const refuseWrites: Move = (scene) => {
+const refuseWrites: NemesisMove = (scene) => {
   const { frame, rng } = scene;
   const target = oneOf(
-    frame.processes.filter((row) => errorsOf(row).length > 0),
+    frame.processes.filter((row) => injectableErrorsOf(row).length > 0),
     rng,
   );
   if (target === undefined) return [];
   const error =
     oneOf(
-      errorsOf(target).filter((each) => each !== 'min-insync-replicas'),
+      injectableErrorsOf(target).filter((each) => each !== 'min-insync-replicas'),
       rng,
     ) ?? '';
   const drawn = drawFault(TARGET_ERROR, '', scene);
@@ -230,10 +236,10 @@ const refuseWrites: Move = (scene) => {
 
 export function hasTargetServer({ sink = '', redo }: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
   const spec = parseSinkUri(sink);
-  return redo !== undefined || (spec.ok && serverOf(spec.value) !== null);
+  return redo !== undefined || (spec.ok && sinkServerOf(spec.value) !== null);
 }
 
-const crashCapture: Move = ({ frame, rng }) => {
+const crashCapture: NemesisMove = ({ frame, rng }) => {
   const process = oneOf(
     frame.captures.filter(({ spans }) => spans.length > 0),
     rng,
@@ -242,7 +248,7 @@ const crashCapture: Move = ({ frame, rng }) => {
 };
 
 /** Drops, delays or duplicates one message. The engine refuses what the transport cannot do, such as duplicating a message of a stream. */
-const tamper: Move = ({ frame, aim, electionUs, rng }) => {
+const tamper: NemesisMove = ({ frame, aim, electionUs, rng }) => {
   const near = frame.flights.filter(({ from, to }) => from === aim.process || to === aim.process);
   const flight = oneOf(near.length > 0 ? near : frame.flights, rng);
   if (flight === undefined) return [];
@@ -259,11 +265,11 @@ const tamper: Move = ({ frame, aim, electionUs, rng }) => {
   ];
 };
 
-export const CRASH: Trouble = { name: 'crash', weight: 4, move: crash };
+export const CRASH: NemesisFaultKind = { name: 'crash', weight: 4, move: crash };
 
-export const ISOLATE: Trouble = { name: 'isolate', weight: 2, move: isolate };
+export const ISOLATE: NemesisFaultKind = { name: 'isolate', weight: 2, move: isolate };
 
-const REFUSING: Trouble = {
+const REFUSING: NemesisFaultKind = {
   name: 'target error + capture change',
   isDownstream: true,
   weight: 4,
@@ -273,18 +279,18 @@ const REFUSING: Trouble = {
   alsoAt: ['sink flush', 'schema change', 'redo flush'],
 };
 
-const operation = (name: string, weight: number, list: Move): Trouble => ({
+const operation = (name: string, weight: number, list: NemesisMove): NemesisFaultKind => ({
   name,
   weight,
   move: anyOf(list),
   isOperation: true,
 });
 
-const regionChange = overruling(anyOf(splits, merges, merges, transfers));
+const regionChange = overruling(anyOf(splitActions, mergeActions, mergeActions, leaderTransferActions));
 
 /** The nemesis's faults and operations that need more than one replica. */
-const REPLICATED: readonly Trouble[] = [
-  operation('transfer', 4, transfers),
+const REPLICATED: readonly NemesisFaultKind[] = [
+  operation('transfer', 4, leaderTransferActions),
   operation('replicas', 2, replicaChanges),
   ISOLATE,
   {
@@ -298,27 +304,27 @@ const REPLICATED: readonly Trouble[] = [
     name: 'slow peers + transfer',
     weight: 3,
     move: either(slowLeader, slowLeader, slowPeers),
-    meanwhile: anyOf(transfers),
+    meanwhile: anyOf(leaderTransferActions),
     asTheme: ['raw keys'],
   },
   {
     name: 'lagging replica + Region change',
     weight: 3,
     move: either(loseFollower, loseFollower, crash, isolate),
-    meanwhile: overruling(anyOf(splits, merges, replicaChanges)),
+    meanwhile: overruling(anyOf(splitActions, mergeActions, replicaChanges)),
     asTheme: ['transactions', 'short logs'],
   },
 ];
 
 /** The nemesis's faults and operations that need a changefeed. */
-const CAPTURED: readonly Trouble[] = [
+const CAPTURED: readonly NemesisFaultKind[] = [
   { ...operation('changefeed', 3, changefeedOrders), isDownstream: true },
   { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
   {
     name: 'stalled scan + resubscribe',
     weight: 5,
     move: stallScans,
-    meanwhile: anyOf(splits, transfers, transfers),
+    meanwhile: anyOf(splitActions, leaderTransferActions, leaderTransferActions),
     asTheme: ['transactions'],
     alsoAt: ['scan'],
   },
@@ -335,7 +341,7 @@ const CAPTURED: readonly Trouble[] = [
     name: 'silent target',
     isDownstream: true,
     weight: 2,
-    move: silentTarget,
+    move: faultTargetLinks,
     meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
     outlastsElection: true,
     asTheme: [],
@@ -354,10 +360,10 @@ const CAPTURED: readonly Trouble[] = [
 ];
 
 /** Returns the faults and operations that the nemesis can use on this document. A new kind of fault is included without an edit here. */
-export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
+export function nemesisFaultKindsOf({ cluster }: ScenarioDoc): readonly NemesisFaultKind[] {
   return [
-    operation('split', 3, splits),
-    operation('merge', 3, merges),
+    operation('split', 3, splitActions),
+    operation('merge', 3, mergeActions),
     operation('pd', 2, pdOrders),
     operation('stores', 2, storeChanges),
     CRASH,
@@ -368,20 +374,22 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       name: 'flaky network',
       weight: 3,
       move: flakyNetwork,
-      meanwhile: overruling(anyOf(splits, merges, merges, transfers, replicaChanges)),
+      meanwhile: overruling(
+        anyOf(splitActions, mergeActions, mergeActions, leaderTransferActions, replicaChanges),
+      ),
       asTheme: [],
     },
     {
       name: 'PD failover + Region change',
       weight: 2,
       move: deposePd,
-      meanwhile: anyOf(splits, splits, merges, replicaChanges),
+      meanwhile: anyOf(splitActions, splitActions, mergeActions, replicaChanges),
       asTheme: [],
     },
     {
       name: 'silent service',
       weight: 2,
-      move: silentService,
+      move: faultServiceLinks,
       meanwhile: either(regionChange, () => []),
       outlastsElection: true,
       asTheme: [],
@@ -411,7 +419,7 @@ export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
       alsoAt: ['vote', 'new leader', 'snapshot'],
     },
     ...FAULTS.filter((kind) => kind.breaksPromises !== true && kind !== TARGET_ERROR).map(
-      (kind): Trouble => ({
+      (kind): NemesisFaultKind => ({
         name: kind.id,
         weight: 1,
         move: (scene) => [drawFault(kind, '', scene)],

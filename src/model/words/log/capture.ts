@@ -1,9 +1,9 @@
 import type { CaptureEvent } from '../../events/capture.ts';
 import { formatTs } from '../../ts.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 import { txnOutcomeText } from './txn.ts';
 
-export const captureLines: LinesFor<CaptureEvent['kind']> = {
+export const captureLines: LogLinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `The lease of ${owner} expires`,
   'capture.registered': ({ capture }) => `${capture} registers in etcd`,
   'capture.session-lost': ({ capture }) => `${capture} loses its session and stops`,

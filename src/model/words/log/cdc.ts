@@ -2,9 +2,9 @@ import type { CdcEvent } from '../../events/cdc.ts';
 import type { RegionId } from '../../ids.ts';
 import { formatTs } from '../../ts.ts';
 import { formatByteCount, formatKeyRange } from '../formats.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const cdcLines: LinesFor<CdcEvent['kind']> = {
+export const cdcLines: LogLinesFor<CdcEvent['kind']> = {
   'cdc.subscribed': (event) =>
     `Region ${event.region}: ${event.capture} subscribes to ${formatKeyRange(event)} on store ${event.store}, from ${formatTs(event.checkpointTs)}`,
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>

@@ -1,8 +1,8 @@
 import type { DdlEvent } from '../../events/ddl.ts';
 import { formatTs } from '../../ts.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const ddlLines: LinesFor<DdlEvent['kind']> = {
+export const ddlLines: LogLinesFor<DdlEvent['kind']> = {
   'ddl.submitted': ({ version, sql }) => `Schema change ${version} is submitted: ${sql}`,
   'ddl.done': ({ verb, table, ts }) => `${verb} on ${table} is done upstream at ${formatTs(ts)}`,
   'ddl.followed': ({ changefeed, filter }) =>

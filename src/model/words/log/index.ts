@@ -2,7 +2,7 @@ import type { TraceKind } from '../../trace.ts';
 import { captureLines } from './capture.ts';
 import { cdcLines } from './cdc.ts';
 import { ddlLines } from './ddl.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 import { pdLines } from './pd.ts';
 import { processLines } from './process.ts';
 import { raftLines } from './raft.ts';
@@ -16,7 +16,7 @@ import { txnLines } from './txn.ts';
 import { streamLines } from './streaming.ts';
 
 /** The English log line for every kind of trace event. */
-export const englishLines: LinesFor<TraceKind> = {
+export const englishLines: LogLinesFor<TraceKind> = {
   ...processLines,
   ...raftLines,
   ...regionLines,

@@ -1,8 +1,8 @@
 import type { ProcessEvent } from '../../events/process.ts';
 import { countWithNoun } from '../amounts.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const processLines: LinesFor<ProcessEvent['kind']> = {
+export const processLines: LogLinesFor<ProcessEvent['kind']> = {
   'process.started': ({ process, incarnation }) =>
     incarnation > 1 ? `${process} restarts (start number ${incarnation})` : `${process} starts`,
   'process.crashed': ({ process, panic }) =>

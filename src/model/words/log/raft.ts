@@ -3,9 +3,9 @@ import type { RaftEvent } from '../../events/raft.ts';
 import type { EventOf } from '../../trace.ts';
 import type { VoterRefusalReason } from '../../waits.ts';
 import { formatByteCount, peerName } from '../formats.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const raftLines: LinesFor<RaftEvent['kind']> = {
+export const raftLines: LogLinesFor<RaftEvent['kind']> = {
   'raft.role-changed': (event) => `Region ${event.region}: store ${event.store} ${becomes(event)}`,
   'raft.voted': ({ region, store, candidate, candidateStore, term }) =>
     `Region ${region}: store ${store} votes for ${peerName(candidate, candidateStore)} in term ${term}`,

@@ -3,9 +3,9 @@ import { formatDuration } from '../../time.ts';
 import type { EventOf } from '../../trace.ts';
 import { formatTs } from '../../ts.ts';
 import { formatBoundary, shortValue } from '../formats.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const rawLines: LinesFor<RawEvent['kind']> = {
+export const rawLines: LogLinesFor<RawEvent['kind']> = {
   'client.invoked': (event) => `${event.client} starts ${operation(event)}`,
   'client.scan-began': ({ client, from, to, limit, reverse }) =>
     `${client} starts a scan from ${formatBoundary(from, 'start')} to ${formatBoundary(to, 'end')}${reverse ? ', backwards' : ''}, of at most ${limit} keys`,

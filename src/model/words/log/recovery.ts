@@ -1,7 +1,7 @@
 import type { RecoveryEvent } from '../../events/recovery.ts';
 import type { RecoveryPhase } from '../../recovery.ts';
 import { formatTs } from '../../ts.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
 const some = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
 
@@ -19,7 +19,7 @@ const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   'first-commit': () => 'points the application at the downstream cluster',
 };
 
-export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
+export const recoveryLines: LogLinesFor<RecoveryEvent['kind']> = {
   'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
     `Changefeed ${changefeed}: downstream at ${formatTs(secondaryTs)} is upstream at ${formatTs(primaryTs)}, and a row there says so`,
   'syncpoint.repeated': ({ changefeed, primaryTs, ignoredTs }) =>

@@ -1,9 +1,9 @@
 import type { StreamEvent } from '../../events/streaming.ts';
 import { formatDuration } from '../../time.ts';
 import { restartCauseText } from '../streaming.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const streamLines: LinesFor<StreamEvent['kind']> = {
+export const streamLines: LogLinesFor<StreamEvent['kind']> = {
   'stream.configured': ({ stream, scope, isolation, intervalUs, frequency }) =>
     `${stream}: scope ${scope}, isolation ${isolation ? 'on' : 'off'}, a barrier every ${formatDuration(intervalUs)}, checkpoint frequency ${frequency}`,
   'stream.defined': ({ stream, view, process, sql }) => `${stream}: ${view} on ${process} is ${sql}`,

@@ -1,8 +1,8 @@
 import type { TargetEvent } from '../../events/target.ts';
 import { formatTs } from '../../ts.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const targetLines: LinesFor<TargetEvent['kind']> = {
+export const targetLines: LogLinesFor<TargetEvent['kind']> = {
   'queue.appended': ({ process, topic, partition, offset, messages, keys }) =>
     `${process} appends ${messages === 1 ? 'one message' : `${messages} messages`} with ${keys.length === 1 ? 'one change' : `${keys.length} changes`} to ${topic}, partition ${partition}, at offset ${offset}`,
   'queue.watermark': ({ changefeed, topic, partition, ts }) =>

@@ -2,9 +2,9 @@ import type { TxnEvent } from '../../events/txn.ts';
 import { formatDuration } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs, TS_ZERO } from '../../ts.ts';
-import type { LinesFor } from './lines.ts';
+import type { LogLinesFor } from './lines.ts';
 
-export const txnLines: LinesFor<TxnEvent['kind']> = {
+export const txnLines: LogLinesFor<TxnEvent['kind']> = {
   'txn.begun': ({ client, startTs, words }) => `${client} begins transaction ${formatTs(startTs)}: ${words}`,
   'txn.read': ({ client, startTs, keys }) =>
     `${client}: transaction ${formatTs(startTs)} has read ${keys.length === 1 ? (keys[0] ?? '') : `${keys.length} keys`} as of its start`,

@@ -1,6 +1,6 @@
 import type { CaptureId, ChangefeedId, ProcessId, RegionId, StoreId } from '../../ids.ts';
 import type { SimTime } from '../../time.ts';
-import { formatDuration, formatMoment } from '../../time.ts';
+import { formatDuration, formatTimeToMs } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
 import type { StatementOf, WordsFor } from '../statement.ts';
@@ -162,7 +162,7 @@ export const captureViolations: WordsFor<
   CaptureViolations & SubscriptionStates & DownstreamFindingSentences & DifferenceSentences
 > = {
   'resolved-ts-safety.late-write': (region, key, ts, store, publisher, resolved, published, at) =>
-    `Region ${region}: the write of key ${key} at ${formatTs(ts)} took effect on store ${store} after store ${publisher} had published resolved ts ${formatTs(resolved)} for Region ${published} at ${formatMoment(at)}`,
+    `Region ${region}: the write of key ${key} at ${formatTs(ts)} took effect on store ${store} after store ${publisher} had published resolved ts ${formatTs(resolved)} for Region ${published} at ${formatTimeToMs(at)}`,
   'resolved-ts-safety.initialized': (region, store, request, state) =>
     `Region ${region}: store ${store} said INITIALIZED for request ${request} ${state}`,
   'resolved-ts-safety.published': (region, store, ts, request, state) =>
@@ -176,8 +176,8 @@ export const captureViolations: WordsFor<
   'subscription.resolved': (ts) => `after resolved ts ${formatTs(ts)}`,
 
   'resolved-ts-quorum.no-majority': (region, store, ts, grantedAt, agreedAt) =>
-    `Region ${region}: store ${store} published resolved ts ${formatTs(ts)}, granted at ${formatMoment(grantedAt)}, ` +
-    `but a majority saw it as leader at this epoch ${agreedAt < 0 ? 'never' : `last at ${formatMoment(agreedAt)}`}`,
+    `Region ${region}: store ${store} published resolved ts ${formatTs(ts)}, granted at ${formatTimeToMs(grantedAt)}, ` +
+    `but a majority saw it as leader at this epoch ${agreedAt < 0 ? 'never' : `last at ${formatTimeToMs(agreedAt)}`}`,
 
   'resolved-ts-progress.never-told': (region, store, sinceUs, request) =>
     `Region ${region} left store ${store} ${formatDuration(sinceUs)} ago, but the subscriber of request ${request} was never told`,
@@ -225,7 +225,7 @@ export const captureViolations: WordsFor<
   'sink-order.older': (capture, key, ts, span, newest) =>
     `${capture} wrote the change of key ${key} at ${formatTs(ts)} in span ${span} after the one at ${formatTs(newest)}`,
   'single-writer.former-holder': (capture, key, sourceTs, span, holder, since) =>
-    `${capture} wrote key ${key}, changed upstream at ${formatTs(sourceTs)}, in ${span}, which ${holder} has been writing since ${formatMoment(since)}`,
+    `${capture} wrote key ${key}, changed upstream at ${formatTs(sourceTs)}, in ${span}, which ${holder} has been writing since ${formatTimeToMs(since)}`,
 
   'owner-writes.former-owner': (process, checkpoint, changefeed, owner) =>
     `${process} wrote checkpoint ${formatTs(checkpoint)} of ${changefeed} to etcd, although ${owner} became owner after it and writes there`,

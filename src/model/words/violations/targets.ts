@@ -1,6 +1,6 @@
 import type { ChangefeedId, ProcessId } from '../../ids.ts';
 import type { SimTime } from '../../time.ts';
-import { formatMoment } from '../../time.ts';
+import { formatTimeToMs } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
 import type { StatementOf, WordsFor } from '../statement.ts';
@@ -68,6 +68,6 @@ export const targetWords: WordsFor<TargetSentences> = {
   'culprit.none': ': no late or overwriting write explains it',
   'culprit.truncated': ': a TRUNCATE removed it after it was written',
   'culprit.former-writer': (process, at) =>
-    `: a statement from ${process} arrived at ${formatMoment(at)}, after another capture had taken over`,
-  'culprit.overwritten': (process, path, at) => `: ${process} overwrote ${path} at ${formatMoment(at)}`,
+    `: a statement from ${process} arrived at ${formatTimeToMs(at)}, after another capture had taken over`,
+  'culprit.overwritten': (process, path, at) => `: ${process} overwrote ${path} at ${formatTimeToMs(at)}`,
 };

@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 
 /** The feedback on the learner's run at one moment, in the interactive part of a lesson ("Your turn"). */
-export interface TurnAnswer<Kind extends string = string> {
+export interface ExerciseFeedback<Kind extends string = string> {
   readonly kind: Kind;
   /**
    * The values for the feedback sentence's `{placeholders}`, the same in every language. Avoid a value that changes constantly, which is
@@ -15,7 +15,7 @@ export interface TurnAnswer<Kind extends string = string> {
   readonly rate?: number;
 }
 
-export interface TurnAnswers<Kind extends string = string> {
+export interface ExerciseFeedbackRules<Kind extends string = string> {
   /** The sentence for each kind of lesson feedback, with one highlighted `**phrase**`. Its Chinese text has the key `<stop's id>/<kind>`. */
   readonly sentences: Readonly<Record<Kind, string>>;
   /**
@@ -26,17 +26,17 @@ export interface TurnAnswers<Kind extends string = string> {
     frame: Frame,
     past: readonly ScenarioCommand[],
     records: readonly TraceRecord[],
-  ) => TurnAnswer<Kind> | null;
+  ) => ExerciseFeedback<Kind> | null;
 }
 
-/** Builds a lesson's `TurnAnswers`, so that the compiler checks that every kind of feedback has a sentence. */
-export function defineAnswers<Kind extends string>(
-  sentences: TurnAnswers<Kind>['sentences'],
-  of: TurnAnswers<NoInfer<Kind>>['of'],
-): TurnAnswers {
+/** Builds a lesson's `ExerciseFeedbackRules`, so that the compiler checks that every kind of feedback has a sentence. */
+export function defineFeedback<Kind extends string>(
+  sentences: ExerciseFeedbackRules<Kind>['sentences'],
+  of: ExerciseFeedbackRules<NoInfer<Kind>>['of'],
+): ExerciseFeedbackRules {
   return { sentences, of };
 }
 
-export function fillPlaceholders(sentence: string, { figures = {} }: TurnAnswer): string {
+export function fillPlaceholders(sentence: string, { figures = {} }: ExerciseFeedback): string {
   return sentence.replaceAll(/\{(\w+)\}/g, (whole, name: string) => String(figures[name] ?? whole));
 }

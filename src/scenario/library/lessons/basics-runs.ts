@@ -1,7 +1,7 @@
 import { FAST_TIMERS_CONFIG } from '../../document/defaults.ts';
 import { at, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
-import { scenarioOf } from '../story.ts';
-import { IDLE_READER } from './basics-turns.ts';
+import { scenarioFromParts } from '../story.ts';
+import { IDLE_READ_WORKLOAD } from './basics-turns.ts';
 
 /**
  * The shared settings of two plain lesson runs, an election and a merge. Lessons need their own, since every built-in scenario with either
@@ -13,7 +13,7 @@ const PLAIN = {
   rate: 0.2,
 };
 
-export const ELECTION = scenarioOf({
+export const ELECTION_SCENARIO = scenarioFromParts({
   ...PLAIN,
   id: 'basics-election',
   title: 'An election',
@@ -21,7 +21,7 @@ export const ELECTION = scenarioOf({
     'The leader of a Region dies. The other stores elect a new one, which the old one follows when it returns.',
   seed: 2,
   cluster: { splitKeys: [] },
-  workload: [IDLE_READER],
+  workload: [IDLE_READ_WORKLOAD],
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: '1' },
     { at: at(1.6), do: 'kill', process: 'store-1' },
@@ -30,7 +30,7 @@ export const ELECTION = scenarioOf({
   ],
 });
 
-export const MERGE = scenarioOf({
+export const MERGE_SCENARIO = scenarioFromParts({
   ...PLAIN,
   id: 'basics-merge',
   title: 'A merge',

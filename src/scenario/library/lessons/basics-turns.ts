@@ -2,9 +2,9 @@ import type { Action } from '../../../model/command.ts';
 import type { Frame, RegionRow } from '../../../model/frame.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 import { at, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
-import { defineAnswers } from './answer.ts';
+import { defineFeedback } from './answer.ts';
 import type { LessonStop } from './step.ts';
-import { killSwitch, type Switch } from './switches.ts';
+import { killRestartButton, type ExerciseButton } from './switches.ts';
 
 type Turn = Pick<LessonStop, 'switches' | 'answers'>;
 
@@ -21,7 +21,7 @@ const RATES = { write: 0.05, election: 0.3 };
  * A nearly idle read workload. Without any workload, a run continued past its end would get writers, which the lesson's picture does not
  * draw.
  */
-export const IDLE_READER = {
+export const IDLE_READ_WORKLOAD = {
   ...SCRIPTED_STORY_LOAD,
   threads: 1,
   readPercent: 100,
@@ -32,9 +32,9 @@ export const IDLE_READER = {
 
 const writesIn = (past: readonly ScenarioCommand[]) => past.filter((each) => each.do === 'put').length;
 
-export const DISK_TURN: Turn = {
+export const DISK_EXERCISE: Turn = {
   switches: [
-    ...STORES.map((store): Switch => ({
+    ...STORES.map((store): ExerciseButton => ({
       label: `Stall disk ${store}`,
       offLabel: `Free disk ${store}`,
       on: [{ do: 'fault', id: `disk-${store}`, fault: 'stall-disk', with: { process: `store-${store}` } }],
@@ -48,7 +48,7 @@ export const DISK_TURN: Turn = {
           : [{ do: 'put', key: 'a', value: String(writesIn(past) + 1) }],
     },
   ],
-  answers: defineAnswers(
+  answers: defineFeedback(
     {
       waits:
         'Yes: with {stalled} disks stalled, a={value} reaches **no majority**, so the client waits. Free a disk, and watch the count.',
@@ -79,9 +79,9 @@ export const DISK_TURN: Turn = {
   ),
 };
 
-export const ELECTION_TURN: Turn = {
-  switches: STORES.map((store) => killSwitch(`store ${store}`, `store-${store}`)),
-  answers: defineAnswers(
+export const ELECTION_EXERCISE: Turn = {
+  switches: STORES.map((store) => killRestartButton(`store ${store}`, `store-${store}`)),
+  answers: defineFeedback(
     {
       dark: 'All three stores are down, but **their disks** still hold the log. Restart two, and they will elect a leader.',
       alone:
@@ -104,7 +104,7 @@ export const ELECTION_TURN: Turn = {
   ),
 };
 
-export const REGION_TURN: Turn = {
+export const REGION_EXERCISE: Turn = {
   switches: [
     operator('Split', (regions) => {
       const largest = regions.filter(({ hasTwoKeys }) => hasTwoKeys).sort((a, b) => b.keys - a.keys)[0];
@@ -120,7 +120,7 @@ export const REGION_TURN: Turn = {
       return moved ? [{ do: 'transferLeader', region: moved.id, store: idlest }] : [];
     }),
   ],
-  answers: defineAnswers(
+  answers: defineFeedback(
     {
       one: '**One Region** has all keys, so its leader, store {store}, takes every write. Only a split makes room for more leaders.',
       together:
@@ -146,7 +146,7 @@ export const REGION_TURN: Turn = {
  * Builds a lesson's button for a PD operator. It is disabled while another change is running, so that each press acts on the Regions that
  * the learner sees.
  */
-function operator(label: string, on: (regions: readonly RegionRow[]) => readonly Action[]): Switch {
+function operator(label: string, on: (regions: readonly RegionRow[]) => readonly Action[]): ExerciseButton {
   return { label, does: (frame) => (isSettled(frame) ? on(frame.regions) : []) };
 }
 

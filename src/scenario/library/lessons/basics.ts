@@ -1,16 +1,16 @@
 import type { PaneOptions } from '../staging.ts';
-import { ELECTION, MERGE } from './basics-runs.ts';
-import { DISK_TURN, ELECTION_TURN, IDLE_READER, REGION_TURN } from './basics-turns.ts';
-import { at, type PathStep } from './step.ts';
+import { ELECTION_SCENARIO, MERGE_SCENARIO } from './basics-runs.ts';
+import { DISK_EXERCISE, ELECTION_EXERCISE, IDLE_READ_WORKLOAD, REGION_EXERCISE } from './basics-turns.ts';
+import { at, type LearningPathStep } from './step.ts';
 
 const WRITES: PaneOptions = { showsWrites: true };
 const VOTES: PaneOptions = { showsWrites: true, showsElection: true };
 const CLUSTER: PaneOptions = { hides: ['chart'], conceals: ['timestamps'], isLarge: true };
 
-export const BASICS: readonly PathStep[] = [
+export const BASICS_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'one-write',
-    sets: { workload: [IDLE_READER] },
+    sets: { workload: [IDLE_READ_WORKLOAD] },
     panes: WRITES,
     stops: [
       {
@@ -56,7 +56,7 @@ export const BASICS: readonly PathStep[] = [
         caption:
           'Your turn: all disks work again. Stall any of them, and write. Can you make **the client** wait?',
         points: 'write:client',
-        ...DISK_TURN,
+        ...DISK_EXERCISE,
       },
     ],
   },
@@ -91,7 +91,7 @@ export const BASICS: readonly PathStep[] = [
     ],
   },
   {
-    run: ELECTION,
+    run: ELECTION_SCENARIO,
     panes: { ...VOTES, showsTimers: true },
     stops: [
       {
@@ -144,7 +144,7 @@ export const BASICS: readonly PathStep[] = [
         caption:
           'Your turn: kill **the leader**, or any other store, and restart them. Can one store alone elect itself?',
         points: 'write:leader',
-        ...ELECTION_TURN,
+        ...ELECTION_EXERCISE,
       },
     ],
   },
@@ -220,7 +220,7 @@ export const BASICS: readonly PathStep[] = [
     ],
   },
   {
-    run: MERGE,
+    run: MERGE_SCENARIO,
     panes: CLUSTER,
     stops: [
       {
@@ -252,7 +252,7 @@ export const BASICS: readonly PathStep[] = [
         caption:
           'Your turn: split **the Region**, merge the parts, or move their leaders. Can you give every store a Region to lead?',
         points: 'stage:regions',
-        ...REGION_TURN,
+        ...REGION_EXERCISE,
       },
     ],
   },

@@ -1,6 +1,6 @@
-import { defineAnswers } from './answer.ts';
-import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
-import { killSwitch } from './switches.ts';
+import { defineFeedback } from './answer.ts';
+import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { killRestartButton } from './switches.ts';
 
 /**
  * The workload of the follower replication lessons. Few writes keep a lesson quick to open, and large ones keep the drawn bands of traffic
@@ -8,7 +8,7 @@ import { killSwitch } from './switches.ts';
  */
 const LIGHT = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
 
-const AGENTS = defineAnswers(
+const AGENTS = defineFeedback(
   {
     'no-majority':
       'With **{down} of 5 stores** down, no write can reach a majority. Agents only pass copies on, so they cannot help.',
@@ -43,7 +43,7 @@ const AGENTS = defineAnswers(
   },
 );
 
-export const FOLLOWER_REPLICATION: readonly PathStep[] = [
+export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'fr-three-az-learners',
     load: LIGHT,
@@ -165,7 +165,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
         caption: 'Your turn: kill and restart any stores. Who relays when **the leader** is gone?',
         points: 'role:leader',
         answers: AGENTS,
-        switches: [1, 2, 3, 4, 5].map((store) => killSwitch(`store ${store}`, `store-${store}`)),
+        switches: [1, 2, 3, 4, 5].map((store) => killRestartButton(`store ${store}`, `store-${store}`)),
       },
     ],
   },

@@ -1,8 +1,8 @@
 import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
-import { defineAnswers } from './answer.ts';
-import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
-import type { Switch } from './switches.ts';
+import { defineFeedback } from './answer.ts';
+import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import type { ExerciseButton } from './switches.ts';
 
 /**
  * The time per row of a view that the learner slows. It is higher than in the lesson's scenario, so that a button press shows within an
@@ -10,7 +10,7 @@ import type { Switch } from './switches.ts';
  */
 const SLOW_ROW_US = 500 * US_PER_MS;
 
-function slowSwitch(view: string): Switch {
+function slowSwitch(view: string): ExerciseButton {
   return {
     label: `Slow “${view}”`,
     offLabel: `Release “${view}”`,
@@ -22,7 +22,7 @@ function slowSwitch(view: string): Switch {
 /** The age in seconds above which a view counts as stale. A healthy view stays below it. */
 const STALE_S = 3;
 
-const STALENESS = defineAnswers(
+const STALENESS = defineFeedback(
   {
     slowed: 'Each row now takes {row} s in **“{view}”**. Watch the age of “rich”.',
     input:
@@ -54,7 +54,7 @@ const STALENESS = defineAnswers(
   },
 );
 
-export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
+export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'ckpt-slow-view',
     panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },

@@ -1,11 +1,11 @@
-import type { PathId } from '../paths.ts';
+import type { LearningPathId } from '../paths.ts';
 
 /**
  * A quiz question of a lesson. It is asked between two captions at which the lesson pauses, over the picture of the first, and is not
  * numbered like them. A lesson has at most one.
  */
 export interface Question {
-  readonly path: PathId;
+  readonly path: LearningPathId;
   /** The id of the lesson's caption that reveals the answer to the quiz question. */
   readonly before: string;
   readonly asks: string;

@@ -1,7 +1,12 @@
-import { TURN_SETUP_COMMANDS, TIMESTAMP_ANSWERS, TIMESTAMP_SWITCHES, TURN_SETUP } from './rawkv-turn.ts';
-import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type PathStep } from './step.ts';
+import {
+  EXERCISE_SETUP_COMMANDS,
+  TIMESTAMP_FEEDBACK,
+  TIMESTAMP_BUTTONS,
+  EXERCISE_SETUP,
+} from './rawkv-turn.ts';
+import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
 
-export const RAWKV_CDC: readonly PathStep[] = [
+export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
   {
     rule: 'R-RMT-LEADER',
     panes: { hides: HIDE_ALL_PANES, conceals: ['max-ts'] },
@@ -108,8 +113,8 @@ export const RAWKV_CDC: readonly PathStep[] = [
   {
     story: 'hlc-merge',
     off: 'R-RMT-MERGE',
-    sets: TURN_SETUP,
-    adds: TURN_SETUP_COMMANDS,
+    sets: EXERCISE_SETUP,
+    adds: EXERCISE_SETUP_COMMANDS,
     panes: { hides: HIDE_ALL_PANES, lists: 'regions' },
     stops: [
       {
@@ -158,8 +163,8 @@ export const RAWKV_CDC: readonly PathStep[] = [
         caption:
           'Your turn: only the merge rule is broken, and a cut stops **store 2’s clock**. Can you make a write’s timestamp go back?',
         points: 'clock:store-2',
-        switches: TIMESTAMP_SWITCHES,
-        answers: TIMESTAMP_ANSWERS,
+        switches: TIMESTAMP_BUTTONS,
+        answers: TIMESTAMP_FEEDBACK,
       },
     ],
   },

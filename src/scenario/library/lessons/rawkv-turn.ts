@@ -6,8 +6,8 @@ import { physicalMs, type Ts } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 import type { WorkloadSpec } from '../../workloads/index.ts';
 import { HLC_CONFIG, ms } from '../timestamps-setup.ts';
-import { defineAnswers } from './answer.ts';
-import type { Switch } from './switches.ts';
+import { defineFeedback } from './answer.ts';
+import type { ExerciseButton } from './switches.ts';
 
 const KEY = 'a';
 /** Cuts only the link from PD to store 2: the store's clock stops, but PD still hears which Regions it leads. */
@@ -23,7 +23,7 @@ const HEAL = { do: 'heal', id: CUT.id } as const;
  * Commands that prepare the lesson's interactive part ("Your turn"): they split the merged Region again, and stop store 2's clock. A clock
  * that only lags would leave the learner too little time.
  */
-export const TURN_SETUP_COMMANDS: readonly ScenarioCommand[] = [
+export const EXERCISE_SETUP_COMMANDS: readonly ScenarioCommand[] = [
   { at: ms(4_700), do: 'heal', id: 'late-2' },
   { at: ms(6_300), do: 'splitRegion', region: 2, key: 'm' },
   { at: ms(6_900), do: 'transferLeader', region: 3, store: 1 },
@@ -51,13 +51,13 @@ const QUIET_LOAD: WorkloadSpec = {
  * The run's settings for the lesson's interactive part ("Your turn"). The long keepalive lets a cut last ten minutes, since a broken
  * connection would block store 2's reports to PD too.
  */
-export const TURN_SETUP = {
+export const EXERCISE_SETUP = {
   untilUs: 10 * US_PER_S,
   workload: [QUIET_LOAD],
   config: { ...HLC_CONFIG, net: { ...HLC_CONFIG.net, keepaliveTimeoutUs: 2_600 * US_PER_S } },
 };
 
-export const TIMESTAMP_SWITCHES: readonly Switch[] = [
+export const TIMESTAMP_BUTTONS: readonly ExerciseButton[] = [
   {
     label: 'Write',
     does: (_, past) => [{ do: 'put', key: KEY, value: `v${writesIn(past) + 1}` }],
@@ -78,7 +78,7 @@ export const TIMESTAMP_SWITCHES: readonly Switch[] = [
 ];
 
 /** Builds a button that acts on the key's Region. It is disabled while the leader is cut off, since PD sends its operators to the leader. */
-function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => Action): Switch {
+function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => Action): ExerciseButton {
   return {
     label,
     does: (frame) => {
@@ -88,7 +88,7 @@ function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => 
   };
 }
 
-export const TIMESTAMP_ANSWERS = defineAnswers(
+export const TIMESTAMP_FEEDBACK = defineFeedback(
   {
     back: 'You did it: **{last}** is stamped {gap} before {top}. A merge dropped the max ts, so the leader’s clock did not jump.',
     behind:

@@ -2,13 +2,13 @@ import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { isNotIn, sameCommand } from '../../document/commands.ts';
+import { commandAbsentFrom, sameCommand } from '../../document/commands.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 
 type Commands = readonly ScenarioCommand[];
 
 /** A button in the interactive part of a lesson ("Your turn"). Its label says what the next press does. */
-export type Switch = { readonly label: string } & (Toggle | Push | Replay);
+export type ExerciseButton = { readonly label: string } & (Toggle | Push | Replay);
 
 /** A button that stays pressed until it is pressed again. */
 interface Toggle {
@@ -31,7 +31,7 @@ interface Replay {
   readonly replays: Commands;
 }
 
-export function killSwitch(name: string, process: ProcessId): Switch {
+export function killRestartButton(name: string, process: ProcessId): ExerciseButton {
   return {
     label: `Kill ${name}`,
     offLabel: `Restart ${name}`,
@@ -40,7 +40,7 @@ export function killSwitch(name: string, process: ProcessId): Switch {
   };
 }
 
-export function labelsOf(each: Switch): string[] {
+export function buttonLabelsOf(each: ExerciseButton): string[] {
   return 'on' in each ? [each.label, each.offLabel] : [each.label];
 }
 
@@ -48,9 +48,9 @@ export function labelsOf(each: Switch): string[] {
  * True if a button is pressed, as derived from the run's commands so that the two cannot disagree. Undefined for a button that never stays
  * pressed.
  */
-export function isPressed(each: Switch, commands: Commands, now: SimTime): boolean | undefined {
+export function isPressed(each: ExerciseButton, commands: Commands, now: SimTime): boolean | undefined {
   if ('does' in each) return undefined;
-  if ('replays' in each) return !each.replays.some(isNotIn(commands));
+  if ('replays' in each) return !each.replays.some(commandAbsentFrom(commands));
   const lastOf = (actions: readonly Action[]) =>
     commandsUpTo(now, commands).findLastIndex((command) =>
       actions.some((action) => sameCommand({ ...action, at: command.at }, command)),
@@ -58,8 +58,8 @@ export function isPressed(each: Switch, commands: Commands, now: SimTime): boole
   return lastOf(each.on) > lastOf(each.off);
 }
 
-export function actionsOf(
-  each: Exclude<Switch, Replay>,
+export function actionsOfButtonPress(
+  each: Exclude<ExerciseButton, Replay>,
   frame: Frame,
   commands: Commands,
 ): readonly Action[] {

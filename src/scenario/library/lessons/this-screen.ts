@@ -2,7 +2,7 @@ import { US_PER_MS } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../document/document.ts';
 import { aStoreDies } from '../a-store-dies.ts';
 import type { PaneOptions } from '../staging.ts';
-import { at, beatOf, type LessonStop } from './step.ts';
+import { at, captionOfStop, type LessonStop } from './step.ts';
 
 const UPSTREAM: PaneOptions = { hides: ['sink', 'chart'] };
 const DOWNSTREAM: PaneOptions = { hides: ['cluster', 'chart'] };
@@ -103,8 +103,8 @@ const run: ScenarioDoc = {
     { at: 4_600 * US_PER_MS, do: 'kill', process: 'capture-b' },
     { at: 8_400 * US_PER_MS, do: 'restart', process: 'capture-b' },
   ],
-  beats: stops.map(beatOf),
+  beats: stops.map(captionOfStop),
 };
 
 /** The lesson that "Explain this screen" opens. It plays on the cluster of the first built-in scenario. */
-export const THIS_SCREEN = { run, stops };
+export const SCREEN_TOUR_LESSON = { run, stops };

@@ -1,9 +1,9 @@
 import { at as us } from '../scripted-story.ts';
 import { MOVE_SPAN_TO_A } from '../queue-parts.ts';
-import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
+import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
 
 /** The last lesson about TiCDC. It plays its scenario's commands earlier and with a smaller bank, so that it is quick to open. */
-export const TICDC_REPLAY_STEP: PathStep = {
+export const TICDC_REPLAY_STEP: LearningPathStep = {
   story: 'sql-sink',
   load: { accounts: 20, threads: 2, thinkUs: us(0.08), endAtUs: us(4.5) },
   sets: {

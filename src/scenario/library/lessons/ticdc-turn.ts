@@ -1,12 +1,12 @@
 import { processOfCapture } from '../../../model/ids.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
-import { defineAnswers } from './answer.ts';
+import { defineFeedback } from './answer.ts';
 
 /** The lag in seconds above which the target counts as behind. The normal lag stays below it. */
 const LAG_S = 2;
 
-export const CAPTURE_ANSWERS = defineAnswers(
+export const CAPTURE_FEEDBACK = defineFeedback(
   {
     'all-down':
       'No capture runs, so **the target** falls behind. Nothing is lost: TiKV keeps the changes, and etcd the checkpoint. Now restart one.',

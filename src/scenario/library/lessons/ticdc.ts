@@ -1,9 +1,9 @@
 import { US_PER_MS } from '../../../model/time.ts';
-import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type PathStep } from './step.ts';
-import { killSwitch } from './switches.ts';
-import { CAPTURE_ANSWERS } from './ticdc-turn.ts';
+import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
+import { killRestartButton } from './switches.ts';
+import { CAPTURE_FEEDBACK } from './ticdc-turn.ts';
 
-export const TICDC: readonly PathStep[] = [
+export const TICDC_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'resolved-ts',
     adds: [{ at: 3_250 * US_PER_MS, do: 'splitRegion', region: 3 }],
@@ -209,9 +209,9 @@ export const TICDC: readonly PathStep[] = [
         caption:
           'Your turn: kill and restart the captures. Does **the target** catch up, even after all three were down?',
         points: 'spans:target',
-        answers: CAPTURE_ANSWERS,
+        answers: CAPTURE_FEEDBACK,
         switches: ['A', 'B', 'C'].map((name) =>
-          killSwitch(`capture ${name}`, `capture-${name.toLowerCase()}`),
+          killRestartButton(`capture ${name}`, `capture-${name.toLowerCase()}`),
         ),
       },
     ],

@@ -1,12 +1,12 @@
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
-import { defineAnswers } from './answer.ts';
-import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
-import type { Switch } from './switches.ts';
+import { defineFeedback } from './answer.ts';
+import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import type { ExerciseButton } from './switches.ts';
 
 /** The delay from the disaster to the undo: long enough to see the damage before it is repaired. */
 const UNDO_AFTER_US = 800 * US_PER_MS;
 
-function disasterAt(seconds: number): Switch {
+function disasterAt(seconds: number): ExerciseButton {
   const lostAt = Math.round(seconds * US_PER_S);
   return {
     label: `Lose it at ${seconds} s`,
@@ -19,7 +19,7 @@ function disasterAt(seconds: number): Switch {
 
 const SYNCPOINT_EVERY_S = 2;
 
-const LOSSES = defineAnswers(
+const LOSSES = defineFeedback(
   {
     lost: 'Upstream is lost at {at} s. Undo will take back **everything since the last syncpoint**.',
     undone:
@@ -45,7 +45,7 @@ const LOSSES = defineAnswers(
   },
 );
 
-export const UNDO: readonly PathStep[] = [
+export const UNDO_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'dr-nothing',
     panes: { hides: HIDE_ALL_PANES, conceals: ['upstream'] },

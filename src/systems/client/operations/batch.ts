@@ -3,8 +3,8 @@ import { encodeRawKey } from '../../../model/key.ts';
 import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
-import type { ConsoleAnswer as Answered, Failure } from '../../../model/words/clients.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
+import type { ConsoleAnswer as Answered, ClientFailure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RawBatchGetResponse, RawFound, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
@@ -36,7 +36,7 @@ interface BatchWork {
   readonly answered: number;
   /** How its worst part went, and why; null while none has failed. */
   readonly how: Ending;
-  readonly error: Failure | null;
+  readonly error: ClientFailure | null;
   readonly found: readonly (RawFound | null)[];
 }
 
@@ -128,7 +128,7 @@ export const batch: OperationKind = {
     finish(slot, host, ctx);
   },
 
-  onGaveUp(slot: Slot, call: Call, error: Failure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
     const { op, items } = specOf(slot);
     const part = partOf(slot, call);
     const work = workOf(slot);
@@ -156,7 +156,7 @@ function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Con
   const chosen = part.map((i) => must(items[i], 'item'));
   const keys = chosen.map(({ key }) => encodeRawKey(key));
   let bytes = REQUEST_BYTES;
-  for (const { key, value } of chosen) bytes += key.length + sizeOf(value);
+  for (const { key, value } of chosen) bytes += key.length + simulatedSizeOf(value);
   const body =
     op === 'batchGet'
       ? { kind: 'raw.batch-get', bytes, ...{ keys: chosen.map(({ key }) => key) } }

@@ -1,8 +1,8 @@
 import type { StoreId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
-import type { Failure } from '../../../model/words/clients.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
+import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RawCasResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
@@ -40,7 +40,7 @@ export const cas: OperationKind = {
     const { key, value, expected, store = 0 } = slot.spec as CasSpec;
     const { request } = slot;
     ctx.trace({ kind: 'client.invoked', client: host.process, request, op: 'cas', key, value, expected });
-    const bytes = REQUEST_BYTES + key.length + sizeOf(value) + (expected?.length ?? 0);
+    const bytes = REQUEST_BYTES + key.length + simulatedSizeOf(value) + (expected?.length ?? 0);
     const call = {
       encodedKey: encodeRawKey(key),
       body: { kind: 'raw.cas', bytes, ...{ key, expected, value } },
@@ -72,7 +72,7 @@ export const cas: OperationKind = {
     host.end(slot, 'acked', ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: Failure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
     const { key } = slot.spec as CasSpec;
     const { request } = slot;
     const how = slot.undetermined ? 'unknown' : 'failed';

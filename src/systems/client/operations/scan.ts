@@ -1,7 +1,7 @@
 import { must } from '../../../base/assert.ts';
-import { encodeRawKey, RAW_END } from '../../../model/key.ts';
+import { encodeRawKey, RAW_KEYS_END } from '../../../model/key.ts';
 import type { ScanRange } from '../../../model/trace.ts';
-import type { ConsoleAnswer as Answered, Failure, RowStatement } from '../../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, ClientFailure, RowStatement } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RawScanResponse, ScannedRow } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
@@ -37,7 +37,7 @@ export const scan: OperationKind = {
     const { request } = slot;
     const range: ScanRange = { from, to, limit, reverse, keyOnly };
     ctx.trace({ kind: 'client.scan-began', client: host.process, request, ...range });
-    const endKey = to === '' ? RAW_END : encodeRawKey(to);
+    const endKey = to === '' ? RAW_KEYS_END : encodeRawKey(to);
     const work: ScanWork = { startKey: encodeRawKey(from), endKey, rows: [], regions: 0 };
     slot.work = work;
     if (limit > SCAN_LIMIT_MAX) {
@@ -60,7 +60,7 @@ export const scan: OperationKind = {
     goOn(slot, host, ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: Failure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
     fail(slot, error, host, ctx);
   },
 };
@@ -86,7 +86,7 @@ function goOn(slot: Slot, host: OperationHost, ctx: Context): void {
   host.call(slot, { encodedKey, body, readOnly: true, tag: 0, pinned: 0 }, ctx);
 }
 
-function fail(slot: Slot, error: Failure, host: OperationHost, ctx: Context): void {
+function fail(slot: Slot, error: ClientFailure, host: OperationHost, ctx: Context): void {
   const { request } = slot;
   ctx.trace({ kind: 'client.scan-failed', client: host.process, request, error });
   host.tell(slot, ['answer.failed', error], ctx);

@@ -2,8 +2,8 @@ import type { StoreId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
-import type { ConsoleAnswer as Answered, Failure } from '../../../model/words/clients.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
+import type { ConsoleAnswer as Answered, ClientFailure } from '../../../model/words/clients.ts';
 import type { Context, Message } from '../../../sim/actor.ts';
 import type { RawGetResponse, RawPair, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
@@ -63,7 +63,7 @@ export const single: OperationKind = {
     host.end(slot, 'acked', ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: Failure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
     const { op, key } = specOf(slot);
     const { request } = slot;
     const how = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';
@@ -88,7 +88,7 @@ export function rawPair(key: string, value: string | null, ttlS?: number): RawPa
 
 /** What is sent, without its route. */
 function bodyOf({ op, key, value, ttlS }: SingleSpec): Message {
-  const bytes = REQUEST_BYTES + key.length + sizeOf(value);
+  const bytes = REQUEST_BYTES + key.length + simulatedSizeOf(value);
   if (op === 'get') return { kind: 'raw.get', bytes, ...{ key } };
   return { kind: 'raw.write', bytes, ...{ pairs: [rawPair(key, value, ttlS)] } };
 }

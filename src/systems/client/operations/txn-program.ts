@@ -1,7 +1,7 @@
 import { encodeJob } from '../../../model/catalogue.ts';
 import type { DdlJob } from '../../../model/catalogue.ts';
 import { encodeRawKey } from '../../../model/key.ts';
-import { ACCOUNTS, decodeRow, encodeRow, isRow } from '../../../model/table-row.ts';
+import { ACCOUNTS_TABLE, decodeRow, encodeRow, isEncodedRow } from '../../../model/table-row.ts';
 import { paddedValue } from '../../../model/value.ts';
 import type { TxnPurpose } from '../../../model/words/clients.ts';
 import type { Mutation } from '../../tikv/msg.ts';
@@ -90,7 +90,7 @@ export function mutationsOf(
       return value === null ? [] : [{ op: 'put', key: reads[0] ?? '', value }];
     }
     case 'open': {
-      const row = encodeRow(ACCOUNTS, [program.balance, program.note]);
+      const row = encodeRow(ACCOUNTS_TABLE, [program.balance, program.note]);
       return reads.filter((_key, i) => values[i] === null).map((key) => ({ op: 'insert', key, value: row }));
     }
     case 'rows':
@@ -118,7 +118,7 @@ export function mutationsOf(
       if (from === null || from === undefined || to === null || to === undefined) return [];
       if (from < program.amount) return [];
       const puts = [from - program.amount, to + program.amount].map((balance, i): Mutation => {
-        const value = encodeRow(ACCOUNTS, [balance, program.note]);
+        const value = encodeRow(ACCOUNTS_TABLE, [balance, program.note]);
         return { op: 'put', key: reads[i] ?? '', value };
       });
       // As out of TiDB's buffer: in key order, and the first one is the primary.
@@ -146,11 +146,11 @@ function updatedRows(
   return [...balances].map(([key, balance]) =>
     balance === null
       ? { op: 'delete', key, value: null }
-      : { op: 'put', key, value: encodeRow(ACCOUNTS, [balance, notes.get(key) ?? '']) },
+      : { op: 'put', key, value: encodeRow(ACCOUNTS_TABLE, [balance, notes.get(key) ?? '']) },
   );
 }
 
 function balanceOf(value: string | null): number | null {
-  const [cell] = value !== null && isRow(value) ? decodeRow(ACCOUNTS, value) : [];
+  const [cell] = value !== null && isEncodedRow(value) ? decodeRow(ACCOUNTS_TABLE, value) : [];
   return typeof cell === 'number' ? cell : null;
 }

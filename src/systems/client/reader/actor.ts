@@ -7,7 +7,7 @@ import { readableValue } from '../../../model/table-row.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Failure } from '../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { Context, Message, Timer } from '../../../sim/actor.ts';
 import type { GetReadState, GetReadStateResponse } from '../../pd/msg.ts';
 import type { Answer, Call, CallSpec } from '../../tikv-client/call.ts';
@@ -45,7 +45,7 @@ interface Tries {
 /** The keys at which a stale read has met a lock ride along in its transaction's record. */
 type ReadWork = TxnWork & { readonly locked?: readonly string[] };
 
-const LOCKED: Failure = ['failure.error', 'KeyIsLocked'];
+const LOCKED: ClientFailure = ['failure.error', 'KeyIsLocked'];
 const AT_LEADER = { replicaRead: 'leader', stalenessUs: 0 } as const;
 const POLL: Timer = { kind: 'client.poll' };
 /** The caller for whom a poll asks for its timestamp. It is no thread, and never gives up. */
@@ -227,7 +227,7 @@ export class ReaderActor extends ClientActor {
     );
   }
 
-  override onRetry(call: Call, failure: Failure, ctx: Context): void {
+  override onRetry(call: Call, failure: ClientFailure, ctx: Context): void {
     this.note(this.callerOf(call.caller), failure, ctx);
     if (failure[1] === 'DataIsNotReady') this.recent.update(call.caller, { refusedBy: call.store });
     const tries = call.tries as Tries | null;
@@ -291,14 +291,14 @@ export class ReaderActor extends ClientActor {
     super.onAnswered(call, answer, ctx);
   }
 
-  private whyNotVisible(ts: Ts, ctx: Context): Failure | null {
+  private whyNotVisible(ts: Ts, ctx: Context): ClientFailure | null {
     const failure = this.oracle.whyNotVisible(ts, this.options.config.reads.gcNoticeUs, ctx.monotonicUs());
     ctx.sometimes('read.below-safe-point', failure?.[0] === 'failure.gc-too-early');
     ctx.sometimes('read.safe-point-unknown', failure?.[0] === 'failure.safe-point-unknown');
     return failure;
   }
 
-  override onGaveUp(call: Call, error: Failure, ctx: Context): void {
+  override onGaveUp(call: Call, error: ClientFailure, ctx: Context): void {
     this.note(this.callerOf(call.caller), error, ctx);
     super.onGaveUp(call, error, ctx);
   }
@@ -323,7 +323,7 @@ export class ReaderActor extends ClientActor {
     super.end(slot, how, ctx);
   }
 
-  private note(slot: Slot, trouble: Failure, ctx: Context): void {
+  private note(slot: Slot, trouble: ClientFailure, ctx: Context): void {
     this.trouble = trouble;
     this.recent.update(slot.index, { trouble });
     if (slot.owner !== ONE_OFF) this.tally.onTrouble(trouble, ctx.monotonicUs());

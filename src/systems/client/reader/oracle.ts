@@ -2,7 +2,7 @@ import type { ReadPolicy } from '../../../model/reads.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { composeTs, maxTs, physicalMs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Failure } from '../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { GetReadStateResponse } from '../../pd/msg.ts';
 
 /** A reader stops this share of the notice before stores may collect, for clocks that drift: after 99 s of 100. */
@@ -46,7 +46,7 @@ export class Oracle {
   }
 
   /** Why what was read as of `ts` must not be believed (client-go: tikv/kv.go, CheckVisibility). */
-  whyNotVisible(ts: Ts, noticeUs: number, nowUs: number): Failure | null {
+  whyNotVisible(ts: Ts, noticeUs: number, nowUs: number): ClientFailure | null {
     if (this.askedUs === null || nowUs - this.askedUs > noticeUs - noticeUs / NOTICE_MARGIN)
       return ['failure.safe-point-unknown'];
     return ts < this.gcSafePoint ? ['failure.gc-too-early', this.gcSafePoint] : null;

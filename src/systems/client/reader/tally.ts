@@ -1,20 +1,20 @@
 import { QuantileSketch } from '../../../base/sketch.ts';
 import type { ReadMethod } from '../../../model/reads.ts';
-import type { Failure } from '../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../model/words/clients.ts';
 
 /** A time in which a reader wanted an answer and had none. */
 export interface Silence {
   readonly sinceUs: number;
   readonly lengthUs: number;
   /** What took most of that time; null if it only waited for a store. */
-  readonly cause: Failure | null;
+  readonly cause: ClientFailure | null;
 }
 
 /** A silence that is not over. Each trouble is blamed for the time since the one before. Frozen. */
 interface OpenSilence {
   readonly sinceUs: number;
   readonly troubledUs: number;
-  readonly blamed: readonly { readonly cause: Failure; readonly us: number }[];
+  readonly blamed: readonly { readonly cause: ClientFailure; readonly us: number }[];
 }
 
 /** What the reads of a workload came to. It outlives a crash of the reader, as the application's own figures would. */
@@ -22,7 +22,7 @@ export class Tally {
   issued = 0;
   failed = 0;
   /** Why the newest of those was given up. */
-  lastFailure: Failure | null = null;
+  lastFailure: ClientFailure | null = null;
   latency = new QuantileSketch();
   latencySumUs = 0;
   staleness = new QuantileSketch();
@@ -49,7 +49,7 @@ export class Tally {
     this.open ??= silenceFrom(nowUs);
   }
 
-  onTrouble(cause: Failure, nowUs: number): void {
+  onTrouble(cause: ClientFailure, nowUs: number): void {
     if (this.open === null) return;
     const { sinceUs, troubledUs, blamed } = this.open;
     const same = blamed.find((each) => nameOf(each.cause) === nameOf(cause));
@@ -69,7 +69,7 @@ export class Tally {
     this.open = this.waiting > 0 ? silenceFrom(nowUs) : null;
   }
 
-  onFailed(cause: Failure, nowUs: number): void {
+  onFailed(cause: ClientFailure, nowUs: number): void {
     this.failed++;
     this.lastFailure = cause;
     this.onTrouble(cause, nowUs);
@@ -112,6 +112,6 @@ function silenceFrom(nowUs: number): OpenSilence {
 }
 
 /** Without the timestamps and Regions that differ each time. */
-function nameOf(cause: Failure): string {
+function nameOf(cause: ClientFailure): string {
   return cause[0] === 'failure.error' ? cause[1] : cause[0];
 }

@@ -1,5 +1,5 @@
 import type { Rng } from '../../../base/rng.ts';
-import { LIST_TABLE, recordKey } from '../../../model/record-key.ts';
+import { APPEND_LIST_TABLE_ID, recordKey } from '../../../model/record-key.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { exponential } from '../../../sim/draw.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
@@ -43,7 +43,7 @@ export class AppendWorkload extends Workload {
     const chance = rng();
     const rotations = Math.floor(this.issued / spec.rotateAfter);
     const steps = Array.from({ length: 1 + chance.below(spec.steps) }, () => ({
-      key: recordKey(LIST_TABLE, chance.below(spec.lists) * SPACING + rotations),
+      key: recordKey(APPEND_LIST_TABLE_ID, chance.below(spec.lists) * SPACING + rotations),
       appends: chance.below(100) < spec.appendPercent,
     }));
     const appends = steps.filter((step) => step.appends).length;

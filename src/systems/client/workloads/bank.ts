@@ -1,6 +1,6 @@
 import { assert } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
-import { ACCOUNTS } from '../../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../../model/table-row.ts';
 import { recordKey } from '../../../model/record-key.ts';
 import type { TxnMode } from '../../../model/txn.ts';
 import { paddedValue } from '../../../model/value.ts';
@@ -113,5 +113,5 @@ function allAccounts({ accounts, firstAccount = 0 }: Pick<BankSpec, 'accounts' |
 }
 
 export function accountKey(account: number): string {
-  return recordKey(ACCOUNTS.id, account);
+  return recordKey(ACCOUNTS_TABLE.id, account);
 }

@@ -1,8 +1,8 @@
 import type { Rng } from '../../../base/rng.ts';
-import { decodeJob, lastVersionOf, tablesAfter } from '../../../model/catalogue.ts';
-import { jobKey, recordKey } from '../../../model/record-key.ts';
-import { chosenTables } from '../../../model/table-filter.ts';
-import { ACCOUNTS, encodeRow } from '../../../model/table-row.ts';
+import { decodeJob, lastSchemaVersionOf, tablesAfter } from '../../../model/catalogue.ts';
+import { ddlJobKey, recordKey } from '../../../model/record-key.ts';
+import { tablesPassingFilter } from '../../../model/table-filter.ts';
+import { ACCOUNTS_TABLE, encodeRow } from '../../../model/table-row.ts';
 import type { Table } from '../../../model/table-row.ts';
 import type { TxnMode } from '../../../model/txn.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
@@ -104,7 +104,7 @@ export class JournalWorkload extends Workload {
     // After one job it looks for the next at once.
     this.reloadAtUs = this.reloadedAtUs + (job === null ? this.spec.reloadUs : 0);
     if (job?.version !== this.version + 1) return;
-    this.version = lastVersionOf(job);
+    this.version = lastSchemaVersionOf(job);
     this.tables = tablesAfter(this.tables, job);
   }
 
@@ -119,7 +119,7 @@ export class JournalWorkload extends Workload {
 
   /** An application goes by names: it leaves a table that is renamed away, and takes one that gets the name. */
   private get ownTables(): readonly Table[] {
-    return chosenTables(this.spec.tables, this.tables).filter(({ id }) => id !== ACCOUNTS.id);
+    return tablesPassingFilter(this.spec.tables, this.tables).filter(({ id }) => id !== ACCOUNTS_TABLE.id);
   }
 
   private reload(nowUs: number): Move {
@@ -127,7 +127,7 @@ export class JournalWorkload extends Workload {
     this.reloadedAtUs = nowUs;
     return this.move({
       purpose: ['ddl.reload'],
-      reads: [jobKey(this.version + 1)],
+      reads: [ddlJobKey(this.version + 1)],
       program: { type: 'read' },
     });
   }

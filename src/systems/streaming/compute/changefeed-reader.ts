@@ -1,7 +1,7 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { Plan } from '../../../model/streaming/plan.ts';
 import type { Row } from '../../../model/streaming/spec.ts';
-import { ACCOUNTS } from '../../../model/table-row.ts';
+import { ACCOUNTS_TABLE } from '../../../model/table-row.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import { maxTs, minTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -35,7 +35,7 @@ interface CanalEvent {
  */
 export function upsertIn(
   { value, changes: [change] }: QueueRecord,
-  { source = ACCOUNTS.name, columns }: Plan,
+  { source = ACCOUNTS_TABLE.name, columns }: Plan,
 ): Upsert | null {
   if (change === undefined || !value.startsWith('{')) return null;
   const {

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../model/ids.ts';
-import { metaOf, NODE_HEARTBEAT_US, nodesOf } from '../../../model/streaming/spec.ts';
+import { metaProcessOf, NODE_HEARTBEAT_US, computeProcessesOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import type { Actor, Context, Message, Timer } from '../../../sim/actor.ts';
@@ -24,7 +24,7 @@ export class ComputeNode extends StreamServer implements Actor {
   private costs = new Map<number, number>();
   /** Null where meta keeps a stream open to this node. */
   private readonly calls =
-    this.env.spec.barrierRpc === 'unary' ? new BarrierCalls(metaOf(this.env.spec.id)) : null;
+    this.env.spec.barrierRpc === 'unary' ? new BarrierCalls(metaProcessOf(this.env.spec.id)) : null;
   private uploadFails = false;
   /** An actor has sent to another of this node. */
   private posted = false;
@@ -97,7 +97,7 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   disconnected(peer: ProcessId, ctx: Context): void {
-    if (peer === metaOf(this.env.spec.id)) this.fail([...this.actors.values()], 'node', ctx.self, ctx);
+    if (peer === metaProcessOf(this.env.spec.id)) this.fail([...this.actors.values()], 'node', ctx.self, ctx);
     for (const actor of this.actors.values())
       if (actor.outputs.some(({ to }) => to.process === peer)) actor.failure = 'channel';
     for (const { state } of this.actors.values()) state.storage.disconnected(peer, ctx);
@@ -113,7 +113,10 @@ export class ComputeNode extends StreamServer implements Actor {
 
   private beat(ctx: Context): void {
     const { spec } = this.env;
-    ctx.send(metaOf(spec.id), sized({ kind: 'stream.heartbeat', node: nodesOf(spec).indexOf(ctx.self) + 1 }));
+    ctx.send(
+      metaProcessOf(spec.id),
+      sized({ kind: 'stream.heartbeat', node: computeProcessesOf(spec).indexOf(ctx.self) + 1 }),
+    );
     ctx.setTimer(NODE_HEARTBEAT_US, BEAT);
   }
 
@@ -137,7 +140,7 @@ export class ComputeNode extends StreamServer implements Actor {
     const post = this.poster(ctx);
     const collected = (report: Collected) =>
       this.calls === null
-        ? ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.collected', ...report }))
+        ? ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.collected', ...report }))
         : this.calls.onCollected(report);
     do {
       this.posted = false;
@@ -167,7 +170,7 @@ export class ComputeNode extends StreamServer implements Actor {
       else this.calls.onFailed({ actor, view: opening.view.id, cause, culprit });
     }
     if (actors.length > 0)
-      ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.failed', actors, cause, culprit }));
+      ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.failed', actors, cause, culprit }));
     this.calls?.answer(this.actors, ctx);
   }
 }

@@ -1,7 +1,7 @@
 import { must } from '../../../base/assert.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId } from '../../../model/ids.ts';
-import { metaOf } from '../../../model/streaming/spec.ts';
+import { metaProcessOf } from '../../../model/streaming/spec.ts';
 import type { Epoch, RestartCause } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
@@ -171,7 +171,7 @@ export class StreamActor {
       if (changes.length > 0) this.inputs[i]?.items.push({ is: 'rows', changes });
     }
     this.phase = 'loaded';
-    ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.opened', actor: this.id }));
+    ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.opened', actor: this.id }));
   }
 
   /** A new receiver has this view as of its last checkpoint, so its channel begins with what has changed since. */

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SqlAnswer } from '../../../model/streaming/rows.ts';
-import { databaseOf, DEFAULT_DATABASE, metaOf } from '../../../model/streaming/spec.ts';
+import { databaseOfView, DEFAULT_DATABASE, metaProcessOf } from '../../../model/streaming/spec.ts';
 import type { Epoch, ViewName } from '../../../model/streaming/spec.ts';
 import { parseSql } from '../../../model/streaming/sql.ts';
 import type { Select } from '../../../model/streaming/sql.ts';
@@ -62,7 +62,7 @@ export class FrontendActor extends StreamServer implements Actor {
 
   start(ctx: Context): void {
     this.reconnecting = false;
-    ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.subscribe' }));
+    ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.subscribe' }));
   }
 
   receive(_from: ProcessId, received: Message, ctx: Context): void {
@@ -93,7 +93,7 @@ export class FrontendActor extends StreamServer implements Actor {
 
   disconnected(peer: ProcessId, ctx: Context): void {
     this.running?.storage.disconnected(peer, ctx);
-    if (peer !== metaOf(this.env.spec.id)) return;
+    if (peer !== metaProcessOf(this.env.spec.id)) return;
     if (!this.reconnecting) ctx.setTimer(RECONNECT_US, RECONNECT);
     this.reconnecting = true;
     if (this.running?.atMeta === true) this.running.outcome = said(false, ['sql.no-meta']);
@@ -111,7 +111,7 @@ export class FrontendActor extends StreamServer implements Actor {
     const before = (epoch: Epoch) =>
       version.views.flatMap(({ name, creating, committed }) => (!creating && committed < epoch ? name : []));
     if (running.flush !== null)
-      return before(running.flush).filter((name) => databaseOf(name) === DEFAULT_DATABASE);
+      return before(running.flush).filter((name) => databaseOfView(name) === DEFAULT_DATABASE);
     const parsed = parseSql(running.text);
     const read = parsed.ok && parsed.value.is === 'select' ? parsed.value.select.from : [];
     return before(session.seen).filter((name) => read.some(({ view }) => view === name));
@@ -163,7 +163,10 @@ export class FrontendActor extends StreamServer implements Actor {
       return said(true, ['sql.done']);
     }
     if (!running.atMeta)
-      ctx.send(metaOf(this.env.spec.id), sized({ kind: 'stream.statement', id: running.id, statement }));
+      ctx.send(
+        metaProcessOf(this.env.spec.id),
+        sized({ kind: 'stream.statement', id: running.id, statement }),
+      );
     running.atMeta = true;
     const { flush } = running;
     return flush !== null && this.awaitedViews().length === 0 ? said(true, ['sql.flushed', flush]) : null;

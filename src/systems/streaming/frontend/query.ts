@@ -1,6 +1,6 @@
 import { fail, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
-import { planOf } from '../../../model/streaming/plan.ts';
+import { planSelect } from '../../../model/streaming/plan.ts';
 import type { Plan } from '../../../model/streaming/plan.ts';
 import { STREAM_LIMITS } from '../../../model/streaming/spec.ts';
 import type { Row } from '../../../model/streaming/spec.ts';
@@ -24,7 +24,7 @@ export interface Query extends Choice {
 
 /** Null: it has to wait for a newer version. */
 export function prepare(select: Select, version: Version, session: Session): Result<Query | null, SqlError> {
-  const plan = planOf(select, version.views);
+  const plan = planSelect(select, version.views);
   if (!plan.ok) return plan;
   const views = plan.value.inputs.map((name) => viewOf(version, name));
   const unready = views.find((view) => !isReadable(view));

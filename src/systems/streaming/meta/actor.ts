@@ -1,11 +1,11 @@
 import { must } from '../../../base/assert.ts';
-import { samePlain } from '../../../base/same.ts';
+import { isDeepEqual } from '../../../base/same.ts';
 import type { ProcessId } from '../../../model/ids.ts';
-import { frontendOf, nodeOf } from '../../../model/streaming/spec.ts';
+import { frontendProcessOf, computeProcessOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause } from '../../../model/streaming/spec.ts';
 import type { SystemStatement } from '../../../model/streaming/sql.ts';
 import type { SqlOutcome } from '../../../model/words/streaming.ts';
-import type { Actor, Context, Message, Timer, Work } from '../../../sim/actor.ts';
+import type { Actor, Context, Message, Timer, QueuedWork } from '../../../sim/actor.ts';
 import type { ObjectResponse } from '../../object-store/msg.ts';
 import { sized } from '../msg.ts';
 import type { ToMeta } from '../msg.ts';
@@ -110,7 +110,7 @@ export class MetaActor extends StreamServer implements Actor {
     this.proceed(ctx);
   }
 
-  override written(work: Work, ctx: Context): void {
+  override written(work: QueuedWork, ctx: Context): void {
     if (work.kind === TERM.kind) this.beginTerm(ctx);
     else this.endCommit(ctx);
     this.proceed(ctx);
@@ -119,7 +119,7 @@ export class MetaActor extends StreamServer implements Actor {
   disconnected(peer: ProcessId, ctx: Context): void {
     const { state } = this;
     const failed = state.version.views.filter(
-      (view) => nodeOf(state.stream, view.node) === peer && state.job(view).phase !== 'closed',
+      (view) => computeProcessOf(state.stream, view.node) === peer && state.job(view).phase !== 'closed',
     );
     restart(state, namesOf(failed), 'node', peer, ctx);
     this.proceed(ctx);
@@ -232,7 +232,7 @@ export class MetaActor extends StreamServer implements Actor {
     const { params } = state.version;
     state.commit = null;
     publish(state, commit, ctx);
-    if (!samePlain(params, commit.version.params)) this.configure(ctx);
+    if (!isDeepEqual(params, commit.version.params)) this.configure(ctx);
     if (params.scope !== commit.version.params.scope) this.restartAll('regroup', ctx);
     if (commit.answer !== null) this.answer(commit.answer.id, true, commit.answer.says, ctx);
   }
@@ -242,6 +242,9 @@ export class MetaActor extends StreamServer implements Actor {
   }
 
   private answer(id: number, ok: boolean, says: SqlOutcome, ctx: Context): void {
-    ctx.send(frontendOf(this.state.stream), sized({ kind: 'stream.statement-response', id, ok, says }));
+    ctx.send(
+      frontendProcessOf(this.state.stream),
+      sized({ kind: 'stream.statement-response', id, ok, says }),
+    );
   }
 }

@@ -1,5 +1,5 @@
 import { ruleOn } from '../../../model/config.ts';
-import { nodeOf } from '../../../model/streaming/spec.ts';
+import { computeProcessOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause, ViewName } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
@@ -153,7 +153,7 @@ export function connect(meta: MetaState, view: StoredView, ctx: Context): void {
         ? [
             {
               view: reader.name,
-              process: nodeOf(meta.stream, reader.node),
+              process: computeProcessOf(meta.stream, reader.node),
               actor: meta.job(reader).actor,
               input,
             },

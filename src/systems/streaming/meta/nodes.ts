@@ -1,4 +1,4 @@
-import { nodeOf } from '../../../model/streaming/spec.ts';
+import { computeProcessOf } from '../../../model/streaming/spec.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { whoRestarts } from '../scope.ts';
 import type { Version } from '../version.ts';
@@ -59,7 +59,7 @@ export function dropNode(meta: MetaState, node: number, ctx: Context): void {
   if (!meta.heardUs.delete(node)) return;
   const stranded = namesOf(meta.version.views.filter((view) => view.node === node));
   for (const view of whoRestarts(stranded, meta.version).flat()) meta.job(view).attempts = 0;
-  restart(meta, stranded, 'node', nodeOf(meta.stream, node), ctx);
+  restart(meta, stranded, 'node', computeProcessOf(meta.stream, node), ctx);
 }
 
 export function hasViewsToMove({ heardUs, version }: MetaState): boolean {

@@ -1,4 +1,4 @@
-import { frontendOf, nodeOf, storageOf } from '../../../model/streaming/spec.ts';
+import { frontendProcessOf, computeProcessOf, storageProcessOf } from '../../../model/streaming/spec.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { DeleteObject } from '../../object-store/msg.ts';
@@ -45,8 +45,8 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Conte
       ctx.trace({
         kind: 'stream.moved',
         ...about,
-        from: nodeOf(stream, former.node),
-        to: nodeOf(stream, view.node),
+        from: computeProcessOf(stream, former.node),
+        to: computeProcessOf(stream, view.node),
       });
     ctx.sometimes('stream.view-created', former.creating && !view.creating);
     if (former.creating && !view.creating) ctx.trace({ kind: 'stream.created', ...about });
@@ -64,7 +64,7 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Conte
     .reduce(minTs, TS_MAX);
   const logBytes = version.views.reduce((sum, view) => sum + logBytesOf(view), 0);
   ctx.trace({ kind: 'stream.published', stream, version: version.id, logBytes, upToTs });
-  ctx.send(frontendOf(stream), sized({ kind: 'stream.version', version }));
+  ctx.send(frontendProcessOf(stream), sized({ kind: 'stream.version', version }));
 }
 
 export function traceDefined(
@@ -77,7 +77,7 @@ export function traceDefined(
     stream,
     view: name,
     sql,
-    process: nodeOf(stream, node),
+    process: computeProcessOf(stream, node),
     creating,
     snapshots: cursors,
   });
@@ -99,6 +99,6 @@ function vacuum(stream: string, { history }: StoredView, kept: string | undefine
   for (const { path } of history) {
     if (path === kept) return;
     const request: DeleteObject = { kind: 's3.delete', bytes: REQUEST_BYTES, id: 0, path };
-    ctx.send(storageOf(stream), request);
+    ctx.send(storageProcessOf(stream), request);
   }
 }

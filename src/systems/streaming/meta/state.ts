@@ -1,5 +1,5 @@
 import { must } from '../../../base/assert.ts';
-import { nodeOf } from '../../../model/streaming/spec.ts';
+import { computeProcessOf } from '../../../model/streaming/spec.ts';
 import type { Epoch, RestartCause, ViewName } from '../../../model/streaming/spec.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { sized } from '../msg.ts';
@@ -105,7 +105,7 @@ export class MetaState {
   }
 
   tell(view: StoredView, message: ToNode, ctx: Context): void {
-    ctx.send(nodeOf(this.stream, view.node), sized(message));
+    ctx.send(computeProcessOf(this.stream, view.node), sized(message));
   }
 }
 

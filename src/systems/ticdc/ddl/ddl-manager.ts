@@ -3,7 +3,7 @@ import {
   changefeedDdlFields,
   jobThatEndedTable,
   createsTableId,
-  nameOfJob,
+  ddlVerbAndTable,
   tableAt,
   tablesAfter,
   tablesAt,
@@ -12,7 +12,7 @@ import type { Catalogue, CommittedDdlJob } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { DdlRow } from '../../../model/frame.ts';
 import { DEFAULT_SINK } from '../../../model/sink-uri.ts';
-import { chosenTables, filterAccepts, filterAcceptsJob } from '../../../model/table-filter.ts';
+import { tablesPassingFilter, filterAccepts, filterAcceptsJob } from '../../../model/table-filter.ts';
 import type { Table } from '../../../model/table-row.ts';
 import { maxTs, minTs, TS_MAX, type Ts } from '../../../model/ts.ts';
 import type { HoldReason } from '../../../model/words/held.ts';
@@ -144,7 +144,7 @@ export class DdlManager {
     this.tablesNow =
       leftover?.job.ts === job.ts
         ? leftover.tables
-        : chosenTables(this.spec.filter, tablesAfter(tablesNow ?? [], job));
+        : tablesPassingFilter(this.spec.filter, tablesAfter(tablesNow ?? [], job));
   }
 
   barriers({ env: { rules } }: CaptureContext): DdlBarriers {
@@ -173,15 +173,16 @@ export class DdlManager {
   blame(nowUs: number): readonly HoldReason[] {
     const [job] = this.pending;
     if (job === undefined) return [['held.ddl-jobs', this.knownTs], ...this.jobsHeldBy];
-    if (this.sending === null && this.log !== null) return [['held.ddl-redo', ...nameOfJob(job)]];
-    if (this.sending === null || this.sending.done) return [['held.ddl-waits', ...nameOfJob(job), job.ts]];
+    if (this.sending === null && this.log !== null) return [['held.ddl-redo', ...ddlVerbAndTable(job)]];
+    if (this.sending === null || this.sending.done)
+      return [['held.ddl-waits', ...ddlVerbAndTable(job), job.ts]];
     return [this.sending.blame(nowUs)];
   }
 
   row(nowUs: number): DdlRow {
     const { sending } = this;
     const pending = this.pending.map((job) => {
-      const [verb, table] = nameOfJob(job);
+      const [verb, table] = ddlVerbAndTable(job);
       const runningUs = sending?.job.ts === job.ts ? sending.runningUs(nowUs) : null;
       return { verb, table, tableId: isGlobal(job) ? null : (job.before?.id ?? null), ts: job.ts, runningUs };
     });
@@ -210,7 +211,7 @@ export class DdlManager {
     this.jobsHeldBy = client.heldBy(ctx.monotonicUs());
     if (resolved <= this.takenTs || this.refused !== null) return;
     this.catalogue = catalogue;
-    this.tablesNow ??= chosenTables(this.spec.filter, tablesAt(catalogue, this.passedTs));
+    this.tablesNow ??= tablesPassingFilter(this.spec.filter, tablesAt(catalogue, this.passedTs));
     const jobs = catalogue.jobs.filter(
       (job) => job.ts > this.takenTs && job.ts <= resolved && carriesJob(this.spec, job),
     );

@@ -1,14 +1,14 @@
 import { assert, unreachable } from '../../../base/assert.ts';
 import { canalDdl } from '../../../formats/canal-json.ts';
-import { tableOfJob } from '../../../formats/ddl.ts';
-import { encodeOpenDdl, encodeOpenMessage, RECORD_OVERHEAD } from '../../../formats/open-protocol.ts';
+import { tableAfterDdlJob } from '../../../formats/ddl.ts';
+import { encodeOpenDdl, encodeOpenMessage, RECORD_OVERHEAD_BYTES } from '../../../formats/open-protocol.ts';
 import { schemaFile } from '../../../formats/storage-paths.ts';
 import type { AwaitedReply } from '../../../model/awaited.ts';
-import { changefeedDdlFields, encodeJob, nameOfJob } from '../../../model/catalogue.ts';
+import { changefeedDdlFields, encodeJob, ddlVerbAndTable } from '../../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
-import { jobKey } from '../../../model/record-key.ts';
-import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
+import { ddlJobKey } from '../../../model/record-key.ts';
+import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
 import type { QueueTarget } from '../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { HoldReason } from '../../../model/words/held.ts';
@@ -65,7 +65,7 @@ export class DdlSink {
   /** Why the changefeed is in the state `warning`; null if not for this, or if the error is over and the database at work. */
   get reason(): ChangefeedStateReason | null {
     if (this.statement?.isBusy === true) return null;
-    return this.warning && ['feed.ddl-failed', ...nameOfJob(this.job), this.warning];
+    return this.warning && ['feed.ddl-failed', ...ddlVerbAndTable(this.job), this.warning];
   }
 
   /** Null while it is held back, or waits to be sent again. */
@@ -75,7 +75,7 @@ export class DdlSink {
 
   /** Why it is not done. */
   blame(nowUs: number): HoldReason {
-    const name = nameOfJob(this.job);
+    const name = ddlVerbAndTable(this.job);
     if (this.traced === 'ddl.postponed') return ['held.ddl-index', ...name, nowUs - this.sentAtUs];
     const error = this.lastError ?? (this.reason && this.warning);
     if (error !== null) return ['held.ddl-error', ...name, error];
@@ -84,7 +84,7 @@ export class DdlSink {
 
   get waits(): OwnerWaits['ddl'] {
     if (this.done) return null;
-    const [verb, table] = nameOfJob(this.job);
+    const [verb, table] = ddlVerbAndTable(this.job);
     return {
       verb,
       table,
@@ -98,7 +98,7 @@ export class DdlSink {
     const attempt = this.request ?? this.statement ?? this.copier;
     if (attempt !== null) return attempt.awaited ?? [];
     const target = parseSinkUri(this.uri);
-    const server = target.ok ? serverOf(target.value) : null;
+    const server = target.ok ? sinkServerOf(target.value) : null;
     return server === null
       ? []
       : [{ on: 'target', server: server.id, error: this.warning, retryAt: this.retryAtUs }];
@@ -166,7 +166,7 @@ export class DdlSink {
       case 'kafka':
         return this.produce(target, id, context);
       case 's3': {
-        const file = schemaFile(tableOfJob(job), target.root, job);
+        const file = schemaFile(tableAfterDdlJob(job), target.root, job);
         const put: PutObject = {
           ...{ kind: 's3.put', bytes: REQUEST_BYTES + file.body.length, id, changefeed },
           ...{ ...file, changes: [], ddl: job },
@@ -176,7 +176,7 @@ export class DdlSink {
       case 'tikv': {
         const copier = makeSink(uri, { table: this.table, changefeed, span: '', token: 0 }, TS_ZERO, context);
         copier.enqueue(
-          { key: jobKey(job.version), value: encodeJob(job), ts: job.ts, startTs: job.ts },
+          { key: ddlJobKey(job.version), value: encodeJob(job), ts: job.ts, startTs: job.ts },
           context,
         );
         copier.tick(context);
@@ -203,7 +203,7 @@ export class DdlSink {
     const bytes = everywhere
       ? encodeOpenMessage([encodeOpenDdl(job)])
       : { key: '', value: canalDdl(job, context.ctx.wallMs(), extension) };
-    if (bytes.key.length + bytes.value.length + RECORD_OVERHEAD > target.messageBytesMax) {
+    if (bytes.key.length + bytes.value.length + RECORD_OVERHEAD_BYTES > target.messageBytesMax) {
       this.fail(['sink.error', 'ErrMessageTooLarge'], context);
       return;
     }

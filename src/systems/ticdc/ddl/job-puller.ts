@@ -1,8 +1,8 @@
-import { decodeJob, jobChangefeedOf, withJob } from '../../../model/catalogue.ts';
+import { decodeJob, ddlFeedIdOf, withCommittedJob } from '../../../model/catalogue.ts';
 import type { Catalogue } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId } from '../../../model/ids.ts';
-import { JOB_TABLE } from '../../../model/record-key.ts';
+import { DDL_JOB_TABLE_ID } from '../../../model/record-key.ts';
 import { TS_ZERO, type Ts } from '../../../model/ts.ts';
 import type { CdcEventBatch } from '../../tikv/msg.ts';
 import type { CaptureContext } from '../capture-context.ts';
@@ -25,7 +25,7 @@ export class JobPuller {
     private known: Catalogue,
   ) {
     // With a stream of its own: rows that wait for a slow sink must not hold up the job that would let them go.
-    this.kv = new KvClient(key, jobChangefeedOf(changefeed), spanOfTable(JOB_TABLE), 1 as Ts, {
+    this.kv = new KvClient(key, ddlFeedIdOf(changefeed), spanOfTable(DDL_JOB_TABLE_ID), 1 as Ts, {
       ownStream: true,
     });
   }
@@ -60,7 +60,7 @@ export class JobPuller {
       // Taken for a repeat, though jobs of different tables commit in any order (tiflow#11714).
       if (!ruleOn(rules, 'R-DDL-BY-TS') && this.known.jobs.some(({ version }) => version > job.version))
         continue;
-      this.known = withJob(this.known, job, row.ts);
+      this.known = withCommittedJob(this.known, job, row.ts);
     }
   }
 

@@ -1,8 +1,8 @@
-import { ddlFile, ddlJobText } from '../../../formats/redo-log.ts';
+import { ddlLogFilePath, ddlJobText } from '../../../formats/redo-log.ts';
 import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { CommittedDdlJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
-import { jobKey } from '../../../model/record-key.ts';
+import { ddlJobKey } from '../../../model/record-key.ts';
 import { TS_MAX, type Ts } from '../../../model/ts.ts';
 import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
@@ -48,8 +48,8 @@ export class DdlLog {
     const body = ddlJobText(job);
     const put: PutObject = {
       ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
-      path: ddlFile(context.env.capture, changefeed, job.ts, id),
-      changes: [{ key: jobKey(job.version), ts: job.ts }],
+      path: ddlLogFilePath(context.env.capture, changefeed, job.ts, id),
+      changes: [{ key: ddlJobKey(job.version), ts: job.ts }],
     };
     this.request.send(put, context);
   }

@@ -1,9 +1,9 @@
 import { must } from '../../../base/assert.ts';
 import {
   isMetaFile,
-  maxTsOf,
+  maxCommitTsOfFile,
   mergeMeta,
-  metaFile,
+  metaFilePath,
   metaText,
   readMeta,
   redoFolder,
@@ -129,7 +129,7 @@ export class MetaLog {
     if (unread !== undefined) return { do: 'read', path: unread };
     if (this.hasNews() && (this.putAtUs < 0 || nowUs >= this.putAtUs + this.spec.metaFlushUs)) {
       this.putAtUs = nowUs;
-      const path = metaFile(context.env.capture, this.changefeed, requestNumber(context));
+      const path = metaFilePath(context.env.capture, this.changefeed, requestNumber(context));
       return { do: 'put', path, meta: this.wanted };
     }
     const [obsolete] = this.obsolete;
@@ -206,7 +206,7 @@ export class MetaLog {
       return;
     }
     const needed = ruleOn(rules, 'R-REDO-KEEP') ? written.checkpointTs : written.resolvedTs;
-    const old = paths.filter((path) => (maxTsOf(path) ?? Infinity) < needed);
+    const old = paths.filter((path) => (maxCommitTsOfFile(path) ?? Infinity) < needed);
     this.obsolete = [...this.obsolete, ...old];
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
-import { maxTsOf, metaText, readRows } from '../../../formats/redo-log.ts';
+import { maxCommitTsOfFile, metaText, readRows } from '../../../formats/redo-log.ts';
 import { REDO_DEFAULTS, REDO_STORE } from '../../../model/recovery.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { ObjectRequest, ObjectResponse } from '../../object-store/msg.ts';
@@ -55,7 +55,7 @@ describe('the writer of a redo log', () => {
       expect(writer.durable('one')).toBe(0);
       const put = bench.asked;
       if (put.kind !== 's3.put') throw new Error(put.kind);
-      expect(maxTsOf(put.path)).toBe(ts);
+      expect(maxCommitTsOfFile(put.path)).toBe(ts);
       expect(readRows(put.body).map(({ commitTs }) => commitTs)).toEqual([ts]);
       bench.answer(writer);
     }

@@ -1,11 +1,11 @@
-import { logFile, rowsText } from '../../../formats/redo-log.ts';
+import { rowLogFilePath, rowsText } from '../../../formats/redo-log.ts';
 import type { RedoRow } from '../../../formats/redo-log.ts';
 import type { AwaitedReply } from '../../../model/awaited.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { RedoSpec } from '../../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { PutObject } from '../../object-store/msg.ts';
@@ -125,7 +125,7 @@ export class RedoWriter {
     const parts: RedoRow[][] = [];
     let bytes = 0;
     for (const row of rows) {
-      const size = row.key.length + sizeOf(row.value);
+      const size = row.key.length + simulatedSizeOf(row.value);
       const last = parts.at(-1);
       if (last === undefined || bytes + size > this.spec.fileBytesMax) {
         parts.push([row]);
@@ -151,7 +151,7 @@ export class RedoWriter {
     const body = rowsText(rows);
     const put: PutObject = {
       ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
-      path: logFile(context.env.capture, changefeed, maxTs, id),
+      path: rowLogFilePath(context.env.capture, changefeed, maxTs, id),
       changes: rows.map(({ key, commitTs: ts }) => ({ key, ts })),
     };
     this.request = storeRequest(

@@ -1,7 +1,7 @@
 import type { ClientConfig, TxnConfig } from '../../../model/config.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { CommitProtocol, TxnMode } from '../../../model/txn.ts';
-import type { Failure } from '../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { CallSpec } from '../call.ts';
@@ -66,9 +66,14 @@ export type TxnNews =
       readonly protocol: CommitProtocol;
     }
   /** It was rolled back because of another transaction, or on request. */
-  | { readonly type: 'conflict'; readonly startTs: Ts; readonly error: Failure; readonly isRetried: boolean }
+  | {
+      readonly type: 'conflict';
+      readonly startTs: Ts;
+      readonly error: ClientFailure;
+      readonly isRetried: boolean;
+    }
   /** It was given up. */
-  | { readonly type: 'aborted' | 'unknown'; readonly startTs: Ts; readonly error: Failure }
+  | { readonly type: 'aborted' | 'unknown'; readonly startTs: Ts; readonly error: ClientFailure }
   | { readonly type: 'blocked'; readonly key: string; readonly lockTs: Ts }
   | { readonly type: 'resolved'; readonly key: string; readonly lockTs: Ts; readonly commitTs: Ts };
 

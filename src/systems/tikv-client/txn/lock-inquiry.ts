@@ -1,4 +1,4 @@
-import { isExpired, maxTs, TS_ZERO } from '../../../model/ts.ts';
+import { isTtlExpired, maxTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { RESOLVE_LITE_KEYS } from '../../../model/txn.ts';
 import type { KvCheckSecondaryLocksResponse, KvCheckTxnStatusResponse, LockInfo } from '../../tikv/msg.ts';
@@ -50,7 +50,7 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
     callerStartTs,
     currentTs: nowTs,
     // A primary may still be on its way: only a lock whose time is over is rolled back for lack of one.
-    rollbackIfNotExist: isExpired(startTs, lock.ttlMs, nowTs),
+    rollbackIfNotExist: isTtlExpired(startTs, lock.ttlMs, nowTs),
     resolvesPessimistic: lock.isPessimistic === true,
   };
   const inquiry: Inquiry = { phase: 'status', lock, keys: [key], left: 1, locked: 0, commitTs: TS_ZERO };
@@ -61,7 +61,7 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
 export function onStatus(inquiry: Inquiry, status: KvCheckTxnStatusResponse, nowTs: Ts): Step | null {
   const { lock: primary, commitTs, rolledBack } = status;
   if (commitTs > TS_ZERO || rolledBack) return tellMet(inquiry, commitTs);
-  if (primary === null || !primary.asyncCommit || !isExpired(primary.startTs, primary.ttlMs, nowTs))
+  if (primary === null || !primary.asyncCommit || !isTtlExpired(primary.startTs, primary.ttlMs, nowTs))
     return null;
   const { secondaries, startTs, minCommitTs } = primary;
   const asked: Inquiry = {

@@ -1,5 +1,5 @@
 import { MIB } from '../../../model/settings/setting.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from './host.ts';
@@ -19,7 +19,7 @@ export type CommitOptions = Pick<TxnPlan, 'lockTtlMs' | 'asyncCommit' | 'keepAli
 };
 
 export function mutationBytes({ value }: Mutation): number {
-  return KEY_BYTES + sizeOf(value);
+  return KEY_BYTES + simulatedSizeOf(value);
 }
 
 export function totalBytes(mutations: readonly Mutation[]): number {

@@ -6,7 +6,7 @@ import { US_PER_MS } from '../../../model/time.ts';
 import { maxTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { CommitProtocol } from '../../../model/txn.ts';
-import type { Failure } from '../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { KeyError, KvPrewriteResponse, TxnResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../call.ts';
@@ -97,7 +97,7 @@ export const transaction = {
     }
   },
 
-  onGaveUp(caller: TxnCaller, call: Call, error: Failure, host: TxnHost, ctx: Context): void {
+  onGaveUp(caller: TxnCaller, call: Call, error: ClientFailure, host: TxnHost, ctx: Context): void {
     if (call.spec.body.kind === 'kv.txn-heart-beat') onHeartBeatEnded(caller);
     else giveUp(caller, error, host, ctx);
   },
@@ -106,7 +106,7 @@ export const transaction = {
     regroup(caller, call.spec.tag, range, host, ctx);
   },
 
-  onNoTs(caller: TxnCaller, error: Failure, host: TxnHost, ctx: Context): void {
+  onNoTs(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Context): void {
     giveUp(caller, error, host, ctx);
   },
 
@@ -342,7 +342,13 @@ function onKeyError(caller: TxnCaller, index: number, error: KeyError, host: Txn
   rollback(caller, ['failure.error', error.type], again, host, ctx);
 }
 
-function rollback(caller: TxnCaller, error: Failure, again: boolean, host: TxnHost, ctx: Context): void {
+function rollback(
+  caller: TxnCaller,
+  error: ClientFailure,
+  again: boolean,
+  host: TxnHost,
+  ctx: Context,
+): void {
   const work = workOf(caller);
   // Other keys may still wait for a prewrite or a lock's status, and the next attempt would take those answers for its own
   // (client-go: txnkv/transaction/2pc.go, batchExecutor.process cancels the other batches at the first error).
@@ -375,7 +381,7 @@ function abort(caller: TxnCaller, host: TxnHost, ctx: Context): void {
 }
 
 /** Its time is over. Whether it is committed is in doubt once the commit of its primary was sent. */
-function giveUp(caller: TxnCaller, error: Failure, host: TxnHost, ctx: Context): void {
+function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Context): void {
   const work = workOf(caller);
   const { phase, startTs } = work;
   caller.work = { ...work, queue: [] } satisfies TxnWork;

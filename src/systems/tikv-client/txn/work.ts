@@ -2,7 +2,7 @@ import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { TxnPhase } from '../../../model/txn.ts';
-import type { Failure } from '../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { TxnWrite } from './host.ts';
 import type { Inquiry } from './lock-inquiry.ts';
 import type { CommitOptions } from './sizes.ts';
@@ -66,7 +66,7 @@ export interface TxnWork {
   /** A heartbeat has no answer yet. */
   readonly isBeating: boolean;
   /** Why it rolls back, and whether the same is tried again. */
-  readonly error: Failure;
+  readonly error: ClientFailure;
   readonly again: boolean;
 }
 

@@ -2,7 +2,7 @@ import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context, Timer, Work } from '../../../sim/actor.ts';
+import type { Context, Timer, QueuedWork } from '../../../sim/actor.ts';
 import type {
   CdcDeregister,
   CdcError,
@@ -155,7 +155,7 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   /* ---- out of the FIFO -------------------------------------------------------------------------------------------- */
 
-  worked(work: Work, ctx: Context): void {
+  worked(work: QueuedWork, ctx: Context): void {
     const done = work as Queued | ScanWork | Question;
     if (done.kind === 'check-leader') this.rounds.answer(done.from, done.message, ctx);
     else if (done.kind === 'scan') onScan(this.c, done, ctx);

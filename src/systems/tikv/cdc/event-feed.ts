@@ -2,7 +2,7 @@ import type { RegionId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import { readableValue } from '../../../model/table-row.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CdcError, CdcEventBatch, CdcResolved, CdcRow, CdcTxnRow, RegionError } from '../msg.ts';
@@ -17,7 +17,7 @@ const ROW_OVERHEAD_BYTES = 24;
 /** What rows take on the wire and in memory. */
 export function rowBytes(rows: readonly CdcRow[]): number {
   let bytes = 16;
-  for (const row of rows) bytes += ROW_OVERHEAD_BYTES + row.key.length + sizeOf(row.value);
+  for (const row of rows) bytes += ROW_OVERHEAD_BYTES + row.key.length + simulatedSizeOf(row.value);
   return bytes;
 }
 
@@ -55,7 +55,7 @@ export function sendRows(
 export function txnBytes(txns: readonly CdcTxnRow[]): number {
   let bytes = 16;
   for (const { key, value, oldValue } of txns) {
-    bytes += ROW_OVERHEAD_BYTES + key.length + sizeOf(value) + sizeOf(oldValue);
+    bytes += ROW_OVERHEAD_BYTES + key.length + simulatedSizeOf(value) + simulatedSizeOf(oldValue);
   }
   return bytes;
 }

@@ -9,7 +9,7 @@ import {
 } from '../../../model/key.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { CdcRow, CdcTxnRow } from '../msg.ts';
 import type { KvSnapshot } from '../raftstore/observers.ts';
 import type { Scan } from './delegate.ts';
@@ -67,7 +67,7 @@ export function scanChunk(
       return false;
     }
     entries++;
-    bytes += storageKey.length + sizeOf(storageValue);
+    bytes += storageKey.length + simulatedSizeOf(storageValue);
     if (!newest) return true;
     lastKey = key;
     const ts = decodeTsSuffix(storageKey);
@@ -144,7 +144,7 @@ export function scanCommits(
     if (row === null) return true;
     txns.push(row);
     // A long value is read from the default column family, and TiKV charges all that a scan reads (tikv: components/cdc/src/initializer.rs).
-    if (decodeWrite(record).shortValue === null) bytes += sizeOf(row.value);
+    if (decodeWrite(record).shortValue === null) bytes += simulatedSizeOf(row.value);
     return true;
   });
   return { cf: 'write', rows: [], txns, bytes, next };

@@ -1,4 +1,4 @@
-import { regionTag } from '../../../model/effect.ts';
+import { regionWorkTag } from '../../../model/effect.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { readIndex } from '../raftstore/reads.ts';
@@ -66,7 +66,7 @@ function observeLate(c: CdcState, region: RegionId): void {
 }
 
 function work(next: ScanWork, costUs: number, ctx: Context): void {
-  ctx.enqueue(`${SCAN_LANE}/${next.scan.thread}`, next, costUs, regionTag(next.scan.region));
+  ctx.enqueue(`${SCAN_LANE}/${next.scan.thread}`, next, costUs, regionWorkTag(next.scan.region));
 }
 
 /** A piece is read, paid for, then sent: the scans of a store share one speed limit. */

@@ -1,4 +1,4 @@
-import { regionTag } from '../../../model/effect.ts';
+import { regionWorkTag } from '../../../model/effect.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Store } from '../raftstore/state.ts';
@@ -47,7 +47,7 @@ export class CdcState {
     const work: Queued = { kind: 'task', n: this.nextTask++, task };
     const region = regionOf(task);
     if (region !== null) this.waiting.set(work.n, region);
-    const tag = region === null ? '' : regionTag(region);
+    const tag = region === null ? '' : regionWorkTag(region);
     ctx.enqueue(TASK_LANE, work, this.s.options.config.cdc.endpointTaskUs, tag);
   }
 

@@ -1,5 +1,5 @@
-import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { entrySize } from '../../../raft/index.ts';
 import type { Entry } from '../../../raft/index.ts';
@@ -31,7 +31,7 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: Context): void {
   const next = known === -1 ? work.entries.length : known;
   const task = { entries: work.entries, responses: work.responses, next };
   if (peer.waitsFor === 0) runApply(s, peer, [task], ctx);
-  else peer.applying = pushed(peer.applying, task);
+  else peer.applying = appendedTo(peer.applying, task);
 }
 
 /** Applies up to a CommitMerge whose source is not ready; the rest waits with the peer. */
@@ -94,8 +94,8 @@ function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: nu
     peer.appliedIndex = entry.index;
     peer.appliedTerm = entry.term;
     peer.logBytes += entrySize(entry);
-    run.terms = pushed(run.terms, entry.term);
-    run.digests = pushed(run.digests, digestOf(entry));
+    run.terms = appendedTo(run.terms, entry.term);
+    run.digests = appendedTo(run.digests, digestOf(entry));
     if (command === null) {
       collectAnswers(peer, entry, null, run);
       continue;
@@ -107,11 +107,11 @@ function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: nu
         command.type === 'write' || command.type === 'txn',
         peer.region.id,
       );
-      run.observed = pushed(run.observed, { type: 'refused', index: entry.index, error });
+      run.observed = appendedTo(run.observed, { type: 'refused', index: entry.index, error });
       collectAnswers(peer, entry, error, run);
     } else if (command.type === 'write') {
       applyWrite(s, peer, command);
-      run.observed = pushed(run.observed, {
+      run.observed = appendedTo(run.observed, {
         type: 'write',
         index: entry.index,
         ts: command.ts,
@@ -123,7 +123,7 @@ function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: nu
       if (peer.memoryLocks !== null) onLocksWritten(s, peer, command, ctx);
       const { modifies, changes } = command;
       const isOnePc = changes[0]?.type === 'commit' && changes[0].onePc === true;
-      run.observed = pushed(run.observed, { type: 'txn', index: entry.index, modifies, isOnePc });
+      run.observed = appendedTo(run.observed, { type: 'txn', index: entry.index, modifies, isOnePc });
       collectAnswers(peer, entry, null, run);
     } else {
       collectAnswers(peer, entry, null, run);
@@ -142,7 +142,7 @@ function applyWrite(s: Store, peer: Peer, command: WriteCommand): void {
   for (const pair of command.pairs) {
     s.engine.put(pair.storageKey, pair.storageValue);
     peer.keys++;
-    peer.bytes += pair.storageKey.length + sizeOf(pair.storageValue);
+    peer.bytes += pair.storageKey.length + simulatedSizeOf(pair.storageValue);
   }
   peer.writesApplied += command.pairs.length;
   raiseMaxTs(peer, command.ts);
@@ -157,7 +157,7 @@ function applyTxn(s: Store, peer: Peer, command: TxnCommand): void {
     } else {
       s.engine.putCf(cf, key, value);
       peer.keys++;
-      peer.bytes += key.length + sizeOf(value);
+      peer.bytes += key.length + simulatedSizeOf(value);
     }
   }
   if (command.inFlashback !== undefined) peer.region = { ...peer.region, inFlashback: command.inFlashback };
@@ -174,14 +174,14 @@ function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run
     const mine = proposal.term === entry.term && proposal.index === entry.index;
     // A snapshot that has passed a proposal's index does not say which entry was there.
     const undetermined = proposal.index < entry.index;
-    run.answers = pushed(run.answers, {
+    run.answers = appendedTo(run.answers, {
       proposal,
       error: mine ? error : { type: 'StaleCommand', undetermined },
     });
     done++;
     if (mine) break;
   }
-  if (done > 0) peer.proposals = sliced(proposals, done);
+  if (done > 0) peer.proposals = sliceOrSharedEmpty(proposals, done);
 }
 
 function finishRun(s: Store, peer: Peer, run: Run, ctx: Context): void {

@@ -4,7 +4,7 @@ import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region, RegionEpoch } from '../../../model/region.ts';
 import { maxTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { Entry, Payload } from '../../../raft/index.ts';
 import type { Modify, TxnChange } from '../txn-changes.ts';
 import type { Caller } from '../msg.ts';
@@ -158,7 +158,7 @@ export function writeCommand(
   let bytes = COMMAND_OVERHEAD_BYTES;
   for (const pair of pairs) {
     digest = hash32(pair.storageKey, digest) ^ hash32(pair.storageValue);
-    bytes += pair.storageKey.length + sizeOf(pair.storageValue);
+    bytes += pair.storageKey.length + simulatedSizeOf(pair.storageValue);
   }
   return { type: 'write', version, request, ts, pairs, digest: digest >>> 0, bytes };
 }
@@ -174,7 +174,7 @@ export function txnCommand(
   let bytes = COMMAND_OVERHEAD_BYTES;
   for (const { cf, key, value } of modifies) {
     digest = hash32(key, digest) ^ hash32(`${cf}${value ?? ''}`);
-    bytes += 1 + key.length + sizeOf(value);
+    bytes += 1 + key.length + simulatedSizeOf(value);
   }
   let ts: Ts = TS_ZERO;
   for (const change of changes) if (change.type === 'commit') ts = maxTs(ts, change.commitTs);

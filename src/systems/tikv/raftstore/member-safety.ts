@@ -1,7 +1,7 @@
 import type { PeerId } from '../../../model/ids.ts';
 import type { PeerRole, Region } from '../../../model/region.ts';
-import { isJoint, isVoter } from '../../../model/region.ts';
-import type { StepFailure } from '../../../model/words/operators.ts';
+import { isInJointConsensus, isVoter } from '../../../model/region.ts';
+import type { OperatorStepFailure } from '../../../model/words/operators.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
@@ -10,12 +10,12 @@ import type { Store } from './state.ts';
  * What a change of peers must not do to a Region (TiKV `check_conf_change`): leave it with voters who cannot go on without
  * those who leave. `after` is the Region with the change. Returns why not, or null.
  */
-export function unsafeChange(s: Store, peer: Peer, after: Region, ctx: Context): StepFailure | null {
+export function unsafeChange(s: Store, peer: Peer, after: Region, ctx: Context): OperatorStepFailure | null {
   return unavailable(s, peer, after, ctx) ?? incomplete(peer, after);
 }
 
 /** More than half of the voters answer now, and not after the change. */
-function unavailable(s: Store, peer: Peer, after: Region, ctx: Context): StepFailure | null {
+function unavailable(s: Store, peer: Peer, after: Region, ctx: Context): OperatorStepFailure | null {
   const { tickUs, electionTicks } = s.options.config.raft;
   // Twice the longest election timeout.
   const since = ctx.monotonicUs() - 2 * 2 * electionTicks * tickUs;
@@ -29,10 +29,10 @@ function unavailable(s: Store, peer: Peer, after: Region, ctx: Context): StepFai
 }
 
 /** The voters that are left could not commit anything without log that is gone already. */
-function incomplete(peer: Peer, after: Region): StepFailure | null {
+function incomplete(peer: Peer, after: Region): OperatorStepFailure | null {
   if (peer.region.peers.filter(isVoter).length === 1) return null;
   const sets: PeerRole[][] = [['voter', 'incoming']];
-  if (isJoint(after)) sets.push(['voter', 'demoting']);
+  if (isInJointConsensus(after)) sets.push(['voter', 'demoting']);
   for (const roles of sets) {
     const matches = after.peers
       .filter(({ role }) => roles.includes(role))

@@ -1,9 +1,9 @@
 import { assert } from '../../../base/assert.ts';
-import { pushed } from '../../../base/lists.ts';
+import { appendedTo } from '../../../base/lists.ts';
 import type { PeerId } from '../../../model/ids.ts';
 import type { Peer as RegionPeer, PeerRole, Region } from '../../../model/region.ts';
-import { isJoint, peerOnStore, staysVoter } from '../../../model/region.ts';
-import type { StepFailure } from '../../../model/words/operators.ts';
+import { isInJointConsensus, peerOnStore, staysVoter } from '../../../model/region.ts';
+import type { OperatorStepFailure } from '../../../model/words/operators.ts';
 import type { AnyConfChange, ConfChangeType } from '../../../raft/index.ts';
 import { toConfState } from '../../../raft/index.ts';
 import type { Context } from '../../../sim/actor.ts';
@@ -72,11 +72,11 @@ function commandOfStep(region: Region, step: MemberStep): ChangePeersCommand {
 }
 
 /** Why the change cannot be made to the Region as it is, or null. */
-function refusal(peer: Peer, command: ChangePeersCommand): StepFailure | null {
+function refusal(peer: Peer, command: ChangePeersCommand): OperatorStepFailure | null {
   const { region } = peer;
   if (peer.mergeState !== null) return ['cancel.merging'];
-  if (isJoint(region) !== (command.mode === 'leave-joint'))
-    return [isJoint(region) ? 'cancel.joint-state' : 'cancel.no-joint-state'];
+  if (isInJointConsensus(region) !== (command.mode === 'leave-joint'))
+    return [isInJointConsensus(region) ? 'cancel.joint-state' : 'cancel.no-joint-state'];
   if (command.mode === 'leave-joint')
     return peer.peerById(peer.id)?.role === 'demoting' ? ['cancel.leader-demoted'] : null;
   for (const { change, peer: id, store } of command.changes) {
@@ -94,14 +94,14 @@ function refusal(peer: Peer, command: ChangePeersCommand): StepFailure | null {
   return after.peers.some(staysVoter) ? null : ['cancel.no-voter-left'];
 }
 
-function unsafe(s: Store, peer: Peer, command: ChangePeersCommand, ctx: Context): StepFailure | null {
+function unsafe(s: Store, peer: Peer, command: ChangePeersCommand, ctx: Context): OperatorStepFailure | null {
   return command.mode === 'leave-joint'
     ? null
     : unsafeChange(s, peer, changedRegion(peer.region, command), ctx);
 }
 
 /** Why it has to wait, or null. */
-function obstacleNow(s: Store, peer: Peer, command: ChangePeersCommand): StepFailure | null {
+function obstacleNow(s: Store, peer: Peer, command: ChangePeersCommand): OperatorStepFailure | null {
   if (peer.raft.leadTransferee !== 0) return ['cancel.transferring'];
   if (peer.raft.confChangePending || peer.raft.isForced) return ['cancel.peers-changing'];
   if (s.mergeWishes.has(peer.region.id)) return ['cancel.merging'];
@@ -179,7 +179,7 @@ export function applyChangePeers(
   peer.storage.setConfState(state);
   ctx.sometimes('raft.joint-state-entered', peer.isLeader && command.mode === 'enter-joint', peer.region.id);
   const gone = before.peers.filter((old) => peer.peerById(old.id) === null);
-  for (const { id, storeId } of gone) peer.removed = pushed(peer.removed, { id, store: storeId });
+  for (const { id, storeId } of gone) peer.removed = appendedTo(peer.removed, { id, store: storeId });
   announceRegion(s, peer, 'conf-change', index, ctx);
   if (peer.peerById(peer.id) === null) {
     destroyPeer(s, peer, ['gone.no-member'], ctx, 'removed');

@@ -1,7 +1,7 @@
-import { sliced } from '../../../base/lists.ts';
+import { sliceOrSharedEmpty } from '../../../base/lists.ts';
 import type { PeerId, RegionId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
-import type { StepFailure } from '../../../model/words/operators.ts';
+import type { OperatorStepFailure } from '../../../model/words/operators.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { OperatorStepFailed, RegionHeartbeat, ReportSplit, StoreHeartbeat } from '../../pd/msg.ts';
 import type { Peer } from './peer.ts';
@@ -29,7 +29,7 @@ export function heartbeatPd(s: Store, peer: Peer, ctx: Context): void {
     intervalUs: ctx.monotonicUs() - peer.reportedUs,
     pendingPeers: pendingPeers(s, peer),
   };
-  peer.reportedPending = sliced(message.pendingPeers);
+  peer.reportedPending = sliceOrSharedEmpty(message.pendingPeers);
   peer.reportedWrites = peer.writesApplied;
   peer.reportedReads = peer.readsServed;
   peer.reportedUs = ctx.monotonicUs();
@@ -83,7 +83,7 @@ export function failOperator(
   s: Store,
   operator: number,
   region: RegionId,
-  reason: StepFailure,
+  reason: OperatorStepFailure,
   ctx: Context,
 ): void {
   if (operator === NO_OPERATOR) return;

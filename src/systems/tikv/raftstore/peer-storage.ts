@@ -1,6 +1,6 @@
 import type { PeerId } from '../../../model/ids.ts';
 import type { PeerRole, Region } from '../../../model/region.ts';
-import { isJoint } from '../../../model/region.ts';
+import { isInJointConsensus } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { ConfState, Payload } from '../../../raft/index.ts';
 import { MemoryStorage } from '../../../raft/index.ts';
@@ -35,7 +35,7 @@ export function confStateOf(region: Region): ConfState {
   return {
     voters: ids('voter', 'incoming'),
     learners: ids('learner'),
-    votersOutgoing: isJoint(region) ? ids('voter', 'demoting') : [],
+    votersOutgoing: isInJointConsensus(region) ? ids('voter', 'demoting') : [],
     learnersNext: ids('demoting'),
     autoLeave: false,
   };

@@ -1,5 +1,5 @@
-import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
-import { needsZones } from '../../../model/config.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
+import { leadersNeedZones } from '../../../model/config.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Context } from '../../../sim/actor.ts';
@@ -44,7 +44,7 @@ export function poll(s: Store, ctx: Context): void {
 
 function pollPeer(s: Store, peer: Peer, ctx: Context): void {
   if (peer.writes.length + peer.reads.length > 0) wake(peer);
-  if (needsZones(s.options.config)) tellZones(s, peer);
+  if (leadersNeedZones(s.options.config)) tellZones(s, peer);
   if (peer.writes.length > 0) proposeWrites(s, peer, ctx);
   if (peer.storage.takeSnapshotWanted() && makeWantedSnapshot(s, peer)) peer.raft.snapshotMade();
   if (peer.raft.hasReady()) onReady(s, peer, peer.raft.ready(), ctx);
@@ -180,7 +180,7 @@ function renewLease(s: Store, peer: Peer): void {
     done++;
   }
   if (done === 0) return;
-  peer.leaseMarks = sliced(peer.leaseMarks, done);
+  peer.leaseMarks = sliceOrSharedEmpty(peer.leaseMarks, done);
   if (!standing) peer.leaseSuspect = false;
 }
 
@@ -240,7 +240,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
 
 function toOutbox(s: Store, to: StoreId, item: RegionRaftMessage): void {
   s.posted = true;
-  s.outbox.set(to, pushed(s.outbox.get(to) ?? EMPTY, item));
+  s.outbox.set(to, appendedTo(s.outbox.get(to) ?? EMPTY, item));
 }
 
 /** A snapshot has been read: it leaves with the next batch. */
@@ -273,7 +273,7 @@ function batchOf(s: Store, to: StoreId, items: readonly RegionRaftMessage[]): Ra
 /* ---- the disk ---------------------------------------------------------------------------------------------- */
 
 function queueWrite(s: Store, peer: Peer, message: RaftMessage): void {
-  s.writeQueue = pushed(s.writeQueue, {
+  s.writeQueue = appendedTo(s.writeQueue, {
     region: peer.region.id,
     peer: peer.id,
     entries: message.entries,

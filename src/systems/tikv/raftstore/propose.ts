@@ -1,4 +1,4 @@
-import { EMPTY, pushed } from '../../../base/lists.ts';
+import { EMPTY, appendedTo } from '../../../base/lists.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import { encodeTsSuffix } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -24,7 +24,7 @@ export function onStorageWork(s: Store, work: ProposalWork, ctx: Context): void 
     failWrite(s, work.region, work.write, { type: 'RegionNotFound', region: work.region }, ctx);
     return;
   }
-  peer.writes = pushed(peer.writes, work.write);
+  peer.writes = appendedTo(peer.writes, work.write);
   s.touch(peer, ctx);
 }
 
@@ -55,7 +55,7 @@ export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
   }
   const { term } = peer.raft;
   accepted.forEach((write, i) => {
-    peer.proposals = pushed(peer.proposals, { index: first + i, term, write });
+    peer.proposals = appendedTo(peer.proposals, { index: first + i, term, write });
     traceProposed(s, peer, write, first + i, term, ctx);
     if (write.task !== undefined) s.txnServer?.onTaskProposed(write.task, peer, ctx);
     if (write.command.type !== 'txn') {
@@ -196,7 +196,7 @@ function traceProposed(
 
 /** When this index commits, a quorum was with us at this moment. */
 export function markLease(peer: Peer, index: number, ctx: Context): void {
-  peer.leaseMarks = pushed(peer.leaseMarks, { index, atUs: ctx.monotonicUs() });
+  peer.leaseMarks = appendedTo(peer.leaseMarks, { index, atUs: ctx.monotonicUs() });
 }
 
 /** Proposes an admin command on the leader; false when raft refuses it now. */

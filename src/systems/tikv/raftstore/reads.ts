@@ -1,4 +1,4 @@
-import { EMPTY, pushed } from '../../../base/lists.ts';
+import { EMPTY, appendedTo } from '../../../base/lists.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { ReadState } from '../../../raft/index.ts';
 import { notLeader } from '../errors.ts';
@@ -58,7 +58,7 @@ export function traceLeaseRead(s: Store, peer: Peer, ctx: Context): void {
 /** Asks the quorum for a read index; `then` runs once this peer has applied it. */
 export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Context): void {
   const context = `${s.nextId++}`;
-  peer.reads = pushed(peer.reads, { context, startedUs: ctx.monotonicUs(), then });
+  peer.reads = appendedTo(peer.reads, { context, startedUs: ctx.monotonicUs(), then });
   peer.raft.readIndex(context);
   s.touch(peer, ctx);
 }
@@ -101,7 +101,7 @@ export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[],
     if (read === undefined) continue;
     peer.reads = peer.reads.toSpliced(at, 1);
     extendLease(s, peer, read.startedUs);
-    peer.confirmed = pushed(peer.confirmed, { index: state.index, read });
+    peer.confirmed = appendedTo(peer.confirmed, { index: state.index, read });
   }
   serveReads(s, peer, ctx);
 }

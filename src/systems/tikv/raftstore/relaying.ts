@@ -1,4 +1,4 @@
-import { regionTag } from '../../../model/effect.ts';
+import { regionWorkTag } from '../../../model/effect.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
 import type { Context } from '../../../sim/actor.ts';
@@ -50,7 +50,7 @@ export function readLog(s: Store, peer: Peer, ctx: Context): void {
   storage.setColdBelow(raft.role === 'leader' ? 0 : peer.appliedIndex + 1);
   for (const fetch of raft.takeLogFetches()) {
     const work: LogRead = { kind: 'log-read', region: region.id, peer: peer.id, fetch };
-    ctx.enqueue('log-read', work, s.options.config.replication.logReadUs, regionTag(region.id));
+    ctx.enqueue('log-read', work, s.options.config.replication.logReadUs, regionWorkTag(region.id));
   }
 }
 

@@ -1,6 +1,6 @@
 import { EMPTY } from '../../../base/lists.ts';
 import type { PeerId } from '../../../model/ids.ts';
-import { isJoint, rangeCovers, rangesOverlap } from '../../../model/region.ts';
+import { isInJointConsensus, rangeCovers, rangesOverlap } from '../../../model/region.ts';
 import type { KeyRange, Region } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Snapshot } from '../../../raft/index.ts';
@@ -75,7 +75,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: C
     peer.initialized && region.epoch.version !== peer.region.epoch.version,
     region.id,
   );
-  ctx.sometimes('raft.snapshot-on-joint-peer', isJoint(peer.region), region.id);
+  ctx.sometimes('raft.snapshot-on-joint-peer', isInJointConsensus(peer.region), region.id);
   ctx.sometimes('raft.snapshot-on-merge-target', peer.waitsFor !== 0, region.id);
   const stale = [...s.peers.values()].filter(
     (p) => p !== peer && p.initialized && rangesOverlap(p.region, region),

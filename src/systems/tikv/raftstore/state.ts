@@ -1,6 +1,6 @@
 import { must } from '../../../base/assert.ts';
 import { IdMap } from '../../../base/id-map.ts';
-import { EMPTY, pushed, sliced } from '../../../base/lists.ts';
+import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { StringPool } from '../../../base/string-pool.ts';
 import type { RuleSet, SystemConfig } from '../../../model/config.ts';
@@ -28,7 +28,7 @@ import { KvEngine } from '../engine.ts';
 import { ConcurrencyManager } from '../locks.ts';
 import type { RegionRaftMessage } from '../msg.ts';
 import { StoreTimestamps } from '../timestamps.ts';
-import { limitIn, type LoweredLimits } from '../../../model/server-limits.ts';
+import { serverLimitValue, type LoweredLimits } from '../../../model/server-limits.ts';
 import type { GivenAnswer } from './answers.ts';
 import { Meter } from './meter.ts';
 import { Peer } from './peer.ts';
@@ -291,7 +291,7 @@ export class Store {
 
   /** The next poll looks at it. */
   markDirty(peer: Peer): void {
-    if (!peer.dirty) this.dirty = pushed(this.dirty, peer.region.id);
+    if (!peer.dirty) this.dirty = appendedTo(this.dirty, peer.region.id);
     peer.dirty = true;
   }
 
@@ -347,12 +347,12 @@ export class Store {
     copy.reportToPd = this.reportToPd;
     copy.timestamps = this.timestamps.clone(copy.pd);
     copy.posted = this.posted;
-    copy.dirty = sliced(this.dirty);
+    copy.dirty = sliceOrSharedEmpty(this.dirty);
     copy.pollScheduled = this.pollScheduled;
-    for (const [store, messages] of this.outbox) copy.outbox.set(store, sliced(messages));
+    for (const [store, messages] of this.outbox) copy.outbox.set(store, sliceOrSharedEmpty(messages));
     copy.writing = this.writing;
     copy.slowScore = this.slowScore.clone();
-    copy.writeQueue = sliced(this.writeQueue);
+    copy.writeQueue = sliceOrSharedEmpty(this.writeQueue);
     for (const [region, message] of this.early) copy.early.set(region, message);
     for (const [id, ask] of this.splitAsks) copy.splitAsks.set(id, ask);
     for (const [id, wish] of this.mergeWishes) copy.mergeWishes.set(id, wish);
@@ -426,7 +426,7 @@ function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
     heartbeatTick: raft.heartbeatTicks,
     maxSizePerMsg: raft.maxSizePerMsgBytes,
     maxInflightMsgs: raft.maxInflightMsgs,
-    maxCommittedSizePerReady: limitIn(limits, 'raft.apply-bytes'),
+    maxCommittedSizePerReady: serverLimitValue(limits, 'raft.apply-bytes'),
     preVote: raft.preVote && ruleOn(rules, 'R-PREVOTE'),
     checkQuorum: raft.checkQuorum && ruleOn(rules, 'R-CHECK-QUORUM'),
     asyncStorageWrites: true,

@@ -1,5 +1,5 @@
 import { EMPTY } from '../../../base/lists.ts';
-import { isJoint } from '../../../model/region.ts';
+import { isInJointConsensus } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { TsReady } from '../timestamps.ts';
 import type { Peer } from './peer.ts';
@@ -33,7 +33,7 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: Context): void {
     peer.mergeState !== null || peer.waitsFor !== 0,
     peer.region.id,
   );
-  ctx.sometimes('raft.leader-elected-in-joint-state', isJoint(peer.region), peer.region.id);
+  ctx.sometimes('raft.leader-elected-in-joint-state', isInJointConsensus(peer.region), peer.region.id);
   peer.rollbackWishes = EMPTY;
   const nowUs = ctx.monotonicUs();
   peer.heardUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));

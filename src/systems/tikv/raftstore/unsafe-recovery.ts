@@ -1,5 +1,5 @@
 import { EMPTY } from '../../../base/lists.ts';
-import { hasQuorum, isJoint, isVoter, rangesOverlap } from '../../../model/region.ts';
+import { hasQuorum, isInJointConsensus, isVoter, rangesOverlap } from '../../../model/region.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type {
   AskPeers,
@@ -68,7 +68,7 @@ export function leadByForce(s: Store, peer: Peer, ctx: Context): void {
   const { raft, region, forcedWithout: without } = peer;
   // A merge ends when its target has changed its peers (`merge.ts`).
   if (peer.appliedIndex < raft.lastIndex || raft.confChangePending || peer.mergeState !== null) return;
-  if (isJoint(region)) {
+  if (isInJointConsensus(region)) {
     proposeChange(s, peer, changePeersCommand(region.epoch, 'leave-joint', []), ctx);
     return;
   }

@@ -7,7 +7,7 @@ import {
   stripTs,
 } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { epochNotMatch, NEVER_BYTES } from '../errors.ts';
@@ -75,13 +75,13 @@ export class ReadsOfMany {
     if (message.kind === 'raw.batch-get') {
       const found = message.keys.map((key) => this.raw.read(peer, key, ctx));
       let bytes = ANSWER_BYTES;
-      for (const { value } of found) bytes += ANSWER_BYTES + sizeOf(value);
+      for (const { value } of found) bytes += ANSWER_BYTES + simulatedSizeOf(value);
       ctx.send(from, { kind: 'raw.batch-get-response', bytes, ...{ request, call, found, error: null } });
       return;
     }
     const rows = this.scan(peer, message, ctx);
     let bytes = ANSWER_BYTES;
-    for (const { key, value } of rows) bytes += key.length + sizeOf(value);
+    for (const { key, value } of rows) bytes += key.length + simulatedSizeOf(value);
     ctx.send(from, { kind: 'raw.scan-response', bytes, ...{ request, call, rows, error: null } });
   }
 

@@ -1,7 +1,7 @@
 import { assert, unreachable } from '../../../base/assert.ts';
 import { EMPTY } from '../../../base/lists.ts';
 import { encodeRawKey, decodeRawKey } from '../../../model/key.ts';
-import { isExpired, maxTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
+import { isTtlExpired, maxTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { KvEngine } from '../engine.ts';
 import type { Modify, TxnChange } from '../txn-changes.ts';
@@ -379,7 +379,7 @@ export class Actions {
     const { callerStartTs, currentTs } = message;
     // Its secondaries may all be locked, and then it is committed: only they can tell.
     if (lock.asyncCommit) return status({ lock: lockInfo(key, lock) });
-    if (isExpired(lock.startTs, lock.ttlMs, currentTs)) {
+    if (isTtlExpired(lock.startTs, lock.ttlMs, currentTs)) {
       if (lock.type === 'pessimistic' && message.resolvesPessimistic === true) {
         this.unlock(key, lock.startTs);
         return status({ rolledBack: true, action: 'TTLExpirePessimisticRollback' });

@@ -7,7 +7,7 @@ import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { epochNotMatch } from '../errors.ts';
 import type { RegionError } from '../msg.ts';
@@ -110,7 +110,7 @@ export class TxnReads {
     }
     const found = readAt(s.engine, key, ts);
     const value = found?.value ?? null;
-    const bytes = ANSWER_BYTES + sizeOf(value);
+    const bytes = ANSWER_BYTES + simulatedSizeOf(value);
     const commitTs = found?.commitTs ?? TS_ZERO;
     answer(from, message, { bytes, value, commitTs, ...(message.mode && { way }) }, ctx);
   }

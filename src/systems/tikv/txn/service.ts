@@ -4,7 +4,7 @@ import { decodeRawKey, encodeRawKey } from '../../../model/key.ts';
 import { isRecordKey } from '../../../model/record-key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { sizeOf } from '../../../model/value.ts';
+import { simulatedSizeOf } from '../../../model/value.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
 import type { PendingWrite, StorageWork } from '../raftstore/command.ts';
@@ -16,7 +16,7 @@ import type { Store } from '../raftstore/state.ts';
 import { syncMaxTs } from '../raftstore/sync.ts';
 import type { TxnServer } from '../raftstore/observers.ts';
 import { STORAGE_LANE } from '../rawkv/service.ts';
-import { regionTag } from '../../../model/effect.ts';
+import { regionWorkTag } from '../../../model/effect.ts';
 import { flashback } from './flashback.ts';
 import { Actions, picksCommitTs, TXN_RULES, type TxnRules } from './percolator.ts';
 import { checkRequest, isFlashback, traceRefused } from './check.ts';
@@ -213,7 +213,7 @@ export class TxnService implements TxnServer, WaiterHost {
       write,
       lateGuardTs: TS_ZERO,
     };
-    ctx.enqueue(STORAGE_LANE, work, s.options.config.store.storageUs, regionTag(peer.region.id));
+    ctx.enqueue(STORAGE_LANE, work, s.options.config.store.storageUs, regionWorkTag(peer.region.id));
   }
 
   private lockInMemory(region: RegionId, result: Result, ctx: Context): string[] {
@@ -289,7 +289,7 @@ export class TxnService implements TxnServer, WaiterHost {
     }
     if (body.keyError !== null) traceRefused(s, message, body.keyError.type, ctx);
     const values = body.kind === 'kv.pessimistic-lock-response' ? body.values : [];
-    const bytes = values.reduce((sum, value) => sum + sizeOf(value), 48);
+    const bytes = values.reduce((sum, value) => sum + simulatedSizeOf(value), 48);
     const response = { bytes, request, call, error: null, ...body };
     ctx.send(from, response);
   }

@@ -13,17 +13,23 @@ import type { UiState } from '../../state/store.ts';
 import { say } from '../../strings/index.ts';
 import { ModalDialog } from '../../widgets/dialog.tsx';
 import {
-  actionOf,
+  actionFromFieldTexts,
   initialFieldTexts,
-  type Problems,
-  problemsOf,
+  type FieldErrors,
+  fieldErrorsForRefusal,
   parseTypedAction,
-  withFaultId,
+  withUniqueFaultId,
 } from './entries.ts';
-import { FieldRow, Problem } from './field-row.tsx';
-import { fieldsOf, kindOf, momentField, formStrings, actionKindStrings } from './fields.ts';
-import { optionsOf } from './options.ts';
-import { readValue, textOfValue } from './values.ts';
+import { FieldRow, FieldErrorMessage } from './field-row.tsx';
+import {
+  formFieldsForAction,
+  actionOrFaultKind,
+  commandTimeField,
+  formStrings,
+  actionKindStrings,
+} from './fields.ts';
+import { dropdownOptionsForField } from './options.ts';
+import { parseFieldValue, formatFieldValue } from './values.ts';
 import './form.css';
 
 interface Props {
@@ -41,21 +47,24 @@ interface Props {
 export function ActionForm({ question, at, onSubmit, onClose, children }: Props) {
   const { store, crashed } = usePage();
   const [frame] = useState(() => frameFor(question, store.getState()));
-  const moment = momentField(say.timeline.edit.at, store.getState().untilUs);
-  const [draft, setDraft] = useState(() => withFaultId(question.action, store.getState().commands));
+  const moment = commandTimeField(say.timeline.edit.at, store.getState().untilUs);
+  const [draft, setDraft] = useState(() => withUniqueFaultId(question.action, store.getState().commands));
   const [entries, setEntries] = useState(() => initialFieldTexts(draft, frame));
-  const [when, setWhen] = useState(textOfValue(moment, at ?? 0));
+  const [when, setWhen] = useState(formatFieldValue(moment, at ?? 0));
   // The command text that the user typed; null while that text is generated from the fields.
   const [typed, setTyped] = useState<string | null>(null);
-  const [problems, setProblems] = useState<Problems>({});
+  const [problems, setProblems] = useState<FieldErrors>({});
   const first = useRef<HTMLInputElement & HTMLSelectElement>(null);
   const isBusy = useRef(false);
   usePausedRun();
 
   const words = formStrings();
-  const rows = fieldsOf(draft).map((field) => ({ field, options: optionsOf(kindOf(draft), field, frame) }));
+  const rows = formFieldsForAction(draft).map((field) => ({
+    field,
+    options: dropdownOptionsForField(actionOrFaultKind(draft), field, frame),
+  }));
   const asks = question.asks ?? (rows.find(({ options }) => options === null) ?? rows[0])?.field.name;
-  const action = typed === null ? actionOf(draft, entries, frame) : typedAction(typed);
+  const action = typed === null ? actionFromFieldTexts(draft, entries, frame) : typedAction(typed);
   const forget = (name: string) => setProblems(({ [name]: _own, '': _whole, ...others }) => others);
 
   const type = (text: string) => {
@@ -66,11 +75,11 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
     setDraft(read.value);
     setEntries(initialFieldTexts(read.value, frame));
   };
-  const attempt = async (): Promise<Problems | null> => {
-    const us = readValue(moment, when);
+  const attempt = async (): Promise<FieldErrors | null> => {
+    const us = parseFieldValue(moment, when);
     if (!action.ok || !us.ok) return { ...(!action.ok && action.error), ...(!us.ok && { at: us.error }) };
     const refusal = await onSubmit(action.value, Number(us.value));
-    return refusal === null ? null : problemsOf(refusal, action.value, frame);
+    return refusal === null ? null : fieldErrorsForRefusal(refusal, action.value, frame);
   };
   const submit = async (form: HTMLFormElement) => {
     if (isBusy.current) return;
@@ -86,7 +95,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   return (
     <ModalDialog
       title={actionKindStrings(draft)[0]}
-      intro={words.notes[kindOf(draft)]}
+      intro={words.notes[actionOrFaultKind(draft)]}
       width="form"
       focus={first}
       onClose={onClose}
@@ -101,7 +110,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
       >
         {rows.map(({ field, options }) => (
           <FieldRow
-            key={`${kindOf(draft)}/${field.name}`}
+            key={`${actionOrFaultKind(draft)}/${field.name}`}
             ref={field.name === asks ? first : undefined}
             {...{ field, options }}
             text={entries[field.name] ?? ''}
@@ -117,7 +126,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
           <FieldRow field={moment} options={null} text={when} problem={problems['at']} onChange={setWhen} />
         )}
         <CommandText text={typed ?? (action.ok ? formatAction(action.value) : '')} onChange={type} />
-        <Problem words={problems['']} />
+        <FieldErrorMessage words={problems['']} />
         <footer>
           <button type="submit" className="btn btn-ink">
             {at === undefined ? words.submit : say.timeline.edit.save}
@@ -149,7 +158,7 @@ function CommandText({ text, onChange }: { text: string; onChange: (text: string
   );
 }
 
-function typedAction(text: string): Result<Action, Problems> {
+function typedAction(text: string): Result<Action, FieldErrors> {
   const read = parseTypedAction(text);
   return read.ok ? read : fail({ '': read.error });
 }

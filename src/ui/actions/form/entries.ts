@@ -5,19 +5,26 @@ import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { DraftAction } from '../../../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../../../scenario/actions/parse-action.ts';
-import { isMalformed } from '../../../scenario/actions/shapes.ts';
+import { isActionFieldInvalid } from '../../../scenario/actions/shapes.ts';
 import type { RefusalReason } from '../../../worker/protocol.ts';
 import { describeCause } from '../../base/cause-text.ts';
 import { tell } from '../../strings/index.ts';
-import { faultOf, type Field, fieldsOf, kindOf, type Value, formStrings } from './fields.ts';
-import { optionsOf } from './options.ts';
-import { expectedInputText, readValue, textOfValue } from './values.ts';
+import {
+  faultKindOfDraft,
+  type FormField,
+  formFieldsForAction,
+  actionOrFaultKind,
+  type FormFieldValue,
+  formStrings,
+} from './fields.ts';
+import { dropdownOptionsForField } from './options.ts';
+import { expectedInputText, parseFieldValue, formatFieldValue } from './values.ts';
 
 /** The text in each field of a form, by field name. */
 export type FieldTexts = Readonly<Record<string, string>>;
 
 /** Validation errors by field name. An error of the whole action has the name ''. */
-export type Problems = Readonly<Record<string, string>>;
+export type FieldErrors = Readonly<Record<string, string>>;
 
 /**
  * Returns the initial text of each field: the draft's value, or else the default. A required field with neither takes the declared example,
@@ -26,25 +33,29 @@ export type Problems = Readonly<Record<string, string>>;
 export function initialFieldTexts(draft: DraftAction, frame: Frame): FieldTexts {
   const given = valuesOf(draft);
   const parsed = parseAction(ACTION_DECLARATIONS[draft.do].example);
-  const example = faultOf(draft)?.example ?? (parsed.ok ? valuesOf(parsed.value) : {});
-  const suggested = (field: Field) => {
-    const options = optionsOf(kindOf(draft), field, frame)?.map(([value]) => value);
+  const example = faultKindOfDraft(draft)?.example ?? (parsed.ok ? valuesOf(parsed.value) : {});
+  const suggested = (field: FormField) => {
+    const options = dropdownOptionsForField(actionOrFaultKind(draft), field, frame)?.map(([value]) => value);
     const value = example[field.name] ?? '';
     return options === undefined || options.includes(value) ? value : (options[0] ?? '');
   };
   return Object.fromEntries(
-    fieldsOf(draft).map((field) => {
+    formFieldsForAction(draft).map((field) => {
       const value = given[field.name] ?? field.standard ?? (field.optional ? '' : suggested(field));
-      return [field.name, textOfValue(field, value)];
+      return [field.name, formatFieldValue(field, value)];
     }),
   );
 }
 
 /** Builds an action from the draft and the form's field texts, or returns the errors. Values that were not edited stay as in the draft. */
-export function actionOf(draft: DraftAction, entries: FieldTexts, frame: Frame): Result<Action, Problems> {
+export function actionFromFieldTexts(
+  draft: DraftAction,
+  entries: FieldTexts,
+  frame: Frame,
+): Result<Action, FieldErrors> {
   const given = valuesOf(draft);
-  const fields = fieldsOf(draft);
-  const values: Record<string, Value> = {};
+  const fields = formFieldsForAction(draft);
+  const values: Record<string, FormFieldValue> = {};
   const problems: Record<string, string> = {};
   for (const field of fields) {
     const { name } = field;
@@ -62,11 +73,13 @@ export function actionOf(draft: DraftAction, entries: FieldTexts, frame: Frame):
   return fail(name in entries ? { [name]: line } : { '': action.error });
 }
 
-function readField(draft: DraftAction, field: Field, text: string, frame: Frame): Result<Value> {
-  if (text === '' && optionsOf(kindOf(draft), field, frame) !== null)
+function readField(draft: DraftAction, field: FormField, text: string, frame: Frame): Result<FormFieldValue> {
+  if (text === '' && dropdownOptionsForField(actionOrFaultKind(draft), field, frame) !== null)
     return fail(formStrings().expected.choice);
-  const read = readValue(field, text);
-  return read.ok && isMalformed(draft.do, field.name, read.value) ? fail(expectedInputText(field)) : read;
+  const read = parseFieldValue(field, text);
+  return read.ok && isActionFieldInvalid(draft.do, field.name, read.value)
+    ? fail(expectedInputText(field))
+    : read;
 }
 
 /** Parses an action that the user typed. Unlike in a document, a fault must have the parameters that the catalogue declares. */
@@ -79,24 +92,26 @@ export function parseTypedAction(text: string): Result<Action> {
 }
 
 /** Puts the engine's refusal beside the last field whose value it names. Names come before numbers, which may be equal by chance. */
-export function problemsOf(refusal: RefusalReason, action: Action, frame: Frame): Problems {
+export function fieldErrorsForRefusal(refusal: RefusalReason, action: Action, frame: Frame): FieldErrors {
   if (typeof refusal === 'string') return { '': refusal };
   const values = valuesOf(action);
   const parts: readonly unknown[] = refusal;
-  const named = fieldsOf(action).filter(({ name }) => name in values && parts.includes(values[name]));
+  const named = formFieldsForAction(action).filter(
+    ({ name }) => name in values && parts.includes(values[name]),
+  );
   const field = named.findLast(({ name }) => typeof values[name] === 'string') ?? named.at(-1);
   return { [field?.name ?? '']: describeCause(refusal, frame) };
 }
 
 /** Gives a new fault an id that no other command has, so that the fault can be healed later. */
-export function withFaultId(draft: DraftAction, commands: readonly Action[]): DraftAction {
+export function withUniqueFaultId(draft: DraftAction, commands: readonly Action[]): DraftAction {
   if (draft.do !== 'fault' || draft.id !== undefined) return draft;
   for (let number = 1; ; number++) {
-    const id = `${kindOf(draft)}-${number}`;
+    const id = `${actionOrFaultKind(draft)}-${number}`;
     if (!commands.some((each) => 'id' in each && each.id === id)) return { ...draft, id };
   }
 }
 
-function valuesOf(draft: DraftAction): Readonly<Record<string, Value>> {
+function valuesOf(draft: DraftAction): Readonly<Record<string, FormFieldValue>> {
   return draft.do === 'fault' ? (draft.with ?? {}) : { ...draft };
 }

@@ -1,13 +1,13 @@
 import { type Ref, useId, useState } from 'react';
 import { useRealIds } from '../../widgets/use-ids.ts';
-import { type Field, formStrings } from './fields.ts';
-import type { Option } from './options.ts';
+import { type FormField, formStrings } from './fields.ts';
+import type { DropdownOption } from './options.ts';
 import { isBareNumber } from './values.ts';
 
 interface Props {
-  readonly field: Field;
+  readonly field: FormField;
   /** The choices of a dropdown; null for a free-text field. */
-  readonly options: readonly Option[] | null;
+  readonly options: readonly DropdownOption[] | null;
   readonly text: string;
   readonly problem: string | undefined;
   readonly ref?: Ref<HTMLInputElement & HTMLSelectElement> | undefined;
@@ -72,12 +72,12 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
         )}
         <span id={`${id}-unit`}>{(text === '' || isBareNumber(text)) && field.unit}</span>
       </div>
-      <Problem id={`${id}-problem`} words={problem} />
+      <FieldErrorMessage id={`${id}-problem`} words={problem} />
     </div>
   );
 }
 
-export function Problem({ id, words }: { id?: string; words: string | undefined }) {
+export function FieldErrorMessage({ id, words }: { id?: string; words: string | undefined }) {
   const named = useRealIds();
   return words === undefined ? null : (
     <p id={id} role="alert">

@@ -8,19 +8,19 @@ import type { FormStrings, ActionFormStrings } from '../../strings/form-strings.
 import { lazyStrings } from '../../strings/index.ts';
 
 /** A parameter of an action or of a fault, as the form shows it. */
-export interface Field extends Pick<Param, 'optional' | 'min' | 'max' | 'choices' | 'tso'> {
+export interface FormField extends Pick<Param, 'optional' | 'min' | 'max' | 'choices' | 'tso'> {
   readonly name: string;
   readonly type: ValueKind | FaultParam['type'];
   readonly label: string;
   /** Placeholder text that says what applies while an optional field is empty. */
   readonly ifEmpty: string;
   /** The default of a fault's parameter. */
-  readonly standard: Value | null;
+  readonly standard: FormFieldValue | null;
   /** The unit assumed for a number typed without one. */
   readonly unit: keyof typeof UNIT_SCALES;
 }
 
-export type Value = string | number;
+export type FormFieldValue = string | number;
 
 /** Factors from a form's units to those of actions, which are microseconds and parts per million. */
 export const UNIT_SCALES = { '': 1, ms: US_PER_MS, s: US_PER_S, '%': 10_000 } as const;
@@ -28,7 +28,7 @@ export const UNIT_SCALES = { '': 1, ms: US_PER_MS, s: US_PER_S, '%': 10_000 } as
 const LONG_DURATIONS = new Set(['forUs', 'targetTs', 'safeInterval', 'gcttl']);
 
 /** An empty draft of every action and fault. */
-export const EMPTY_DRAFTS: readonly DraftAction[] = ACTION_KINDS.flatMap((kind): DraftAction[] =>
+export const EMPTY_ACTION_DRAFTS: readonly DraftAction[] = ACTION_KINDS.flatMap((kind): DraftAction[] =>
   kind === 'fault' ? FAULTS.map(({ id }) => ({ do: kind, fault: id })) : [{ do: kind } as DraftAction],
 );
 
@@ -36,20 +36,20 @@ export function formStrings(): FormStrings {
   return lazyStrings('form', formEn);
 }
 
-export function faultOf(draft: DraftAction) {
+export function faultKindOfDraft(draft: DraftAction) {
   return draft.do === 'fault' ? FAULTS.find(({ id }) => id === draft.fault) : undefined;
 }
 
 /** Returns the draft's kind of action or, for a fault, its kind of fault. */
-export function kindOf(draft: DraftAction): string {
-  return faultOf(draft)?.id ?? draft.do;
+export function actionOrFaultKind(draft: DraftAction): string {
+  return faultKindOfDraft(draft)?.id ?? draft.do;
 }
 
 export function actionKindStrings(draft: DraftAction, { kinds } = formStrings()): ActionFormStrings {
-  return kinds[kindOf(draft)] ?? kinds[draft.do];
+  return kinds[actionOrFaultKind(draft)] ?? kinds[draft.do];
 }
 
-export function fieldsOf(draft: DraftAction): readonly Field[] {
+export function formFieldsForAction(draft: DraftAction): readonly FormField[] {
   const [, labels] = actionKindStrings(draft);
   return paramsOf(draft).map((param) => {
     const [label = '', ifEmpty = ''] = [labels[param.name]].flat();
@@ -57,9 +57,9 @@ export function fieldsOf(draft: DraftAction): readonly Field[] {
   });
 }
 
-function paramsOf(draft: DraftAction): readonly Omit<Field, 'label' | 'ifEmpty' | 'unit'>[] {
+function paramsOf(draft: DraftAction): readonly Omit<FormField, 'label' | 'ifEmpty' | 'unit'>[] {
   if (draft.do === 'fault')
-    return faultOf(draft)?.params.map((param) => ({ ...param, optional: false })) ?? [];
+    return faultKindOfDraft(draft)?.params.map((param) => ({ ...param, optional: false })) ?? [];
   // The engine fills in the only parameter of `continueRun`.
   if (draft.do === 'continueRun') return [];
   return Object.entries<Param>(ACTION_DECLARATIONS[draft.do].params).map(([name, param]) => ({
@@ -69,14 +69,14 @@ function paramsOf(draft: DraftAction): readonly Omit<Field, 'label' | 'ifEmpty' 
   }));
 }
 
-function unitOf({ name, type }: Pick<Field, 'name' | 'type'>): Field['unit'] {
+function unitOf({ name, type }: Pick<FormField, 'name' | 'type'>): FormField['unit'] {
   if (type === 'moment' || type === 'seconds' || LONG_DURATIONS.has(name)) return 's';
   if (type === 'duration' || type === 'offset') return 'ms';
   return name === 'lossPpm' ? '%' : '';
 }
 
 /** Returns the form field for the time at which a command runs. */
-export function momentField(label: string, untilUs: number): Field {
+export function commandTimeField(label: string, untilUs: number): FormField {
   return {
     name: 'at',
     type: 'duration',

@@ -1,17 +1,17 @@
 import type { Frame, ProcessRow } from '../../../model/frame.ts';
-import { errorsOf } from '../../../model/target-errors.ts';
+import { injectableErrorsOf } from '../../../model/target-errors.ts';
 import { describeCause } from '../../base/cause-text.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
-import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
+import { computeNodeNumberOf } from '../../narration/design-verbs/views.ts';
 import { processDisplayName } from '../../offers/process-offers.ts';
 import { say } from '../../strings/index.ts';
-import { type Field, type Value, formStrings } from './fields.ts';
+import { type FormField, type FormFieldValue, formStrings } from './fields.ts';
 
-export type Option = readonly [value: Value, words: string];
+export type DropdownOption = readonly [value: FormFieldValue, words: string];
 
 const isCapture = ({ kind }: ProcessRow) => kind === 'capture';
 const isStore = ({ kind }: ProcessRow) => kind === 'store';
-const isNode = ({ id }: ProcessRow) => nodeNumberOf(id) !== undefined;
+const isNode = ({ id }: ProcessRow) => computeNodeNumberOf(id) !== undefined;
 
 /** For each action or fault that applies only to some processes, the test for those processes. */
 const APPLIES_TO: Readonly<Record<string, (process: ProcessRow) => boolean>> = {
@@ -22,17 +22,21 @@ const APPLIES_TO: Readonly<Record<string, (process: ProcessRow) => boolean>> = {
   txnBegin: ({ kind }) => kind === 'client',
   'stall-lane': isStore,
   'lying-disk': isStore,
-  'target-error': (process) => errorsOf(process).length > 0,
+  'target-error': (process) => injectableErrorsOf(process).length > 0,
 };
 
 /** Returns the dropdown choices for a field of the action or fault `kind`, with their display names. Null for a free-text field. */
-export function optionsOf(kind: string, field: Field, frame: Frame): readonly Option[] | null {
+export function dropdownOptionsForField(
+  kind: string,
+  field: FormField,
+  frame: Frame,
+): readonly DropdownOption[] | null {
   const zones = (prefix: string) =>
-    frame.azs.map(({ id }): Option => [prefix + id, zoneInSentence(frame, id)]);
+    frame.azs.map(({ id }): DropdownOption => [prefix + id, zoneInSentence(frame, id)]);
   const processes = () =>
     frame.processes
       .filter((row) => APPLIES_TO[kind]?.(row) ?? true)
-      .map(({ id }): Option => [id, processDisplayName(frame, id)]);
+      .map(({ id }): DropdownOption => [id, processDisplayName(frame, id)]);
   switch (field.type) {
     case 'choice':
       return field.choices.map((choice) => [choice, choiceWords(choice)]);
@@ -56,7 +60,7 @@ export function optionsOf(kind: string, field: Field, frame: Frame): readonly Op
  * Returns the choices for a parameter that is declared as a plain name or number but refers to something in the run; null for other
  * parameters.
  */
-function existing(name: string, frame: Frame): readonly Option[] | null {
+function existing(name: string, frame: Frame): readonly DropdownOption[] | null {
   switch (name) {
     case 'changefeed':
       return plain(frame.changefeeds.map(({ id }) => id));
@@ -87,7 +91,7 @@ function existing(name: string, frame: Frame): readonly Option[] | null {
   }
 }
 
-function plain(names: readonly string[] = []): Option[] {
+function plain(names: readonly string[] = []): DropdownOption[] {
   return [...new Set(names)].map((name) => [name, name]);
 }
 
@@ -95,7 +99,7 @@ function choiceWords(choice: string): string {
   return formStrings().choices[choice] ?? choice;
 }
 
-function regionsOf({ regions }: Frame): Option[] {
+function regionsOf({ regions }: Frame): DropdownOption[] {
   return regions
     .filter(isUpstream)
     .map(({ id, startWords, endWords }) => [id, `Region ${id} (${startWords} … ${endWords})`]);

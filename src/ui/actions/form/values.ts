@@ -1,15 +1,15 @@
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { parseSignedDuration, US_PER_S } from '../../../model/time.ts';
-import { tsOfWire } from '../../../model/wire-time.ts';
+import { parseRealTso } from '../../../model/wire-time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
-import { type Field, UNIT_SCALES, type Value, formStrings } from './fields.ts';
+import { type FormField, UNIT_SCALES, type FormFieldValue, formStrings } from './fields.ts';
 
 /** Converts a form field's value to text in human units, and back. */
 
 const NUMBER = /^[-+]?(\d+\.?\d*|\.\d+)$/;
-const WHOLE: ReadonlySet<Field['type']> = new Set(['number', 'region', 'store']);
-const KEYS: ReadonlySet<Field['type']> = new Set(['key', 'boundary', 'typedKey']);
-const EXAMPLES: Partial<Record<Field['type'], string>> = {
+const WHOLE: ReadonlySet<FormField['type']> = new Set(['number', 'region', 'store']);
+const KEYS: ReadonlySet<FormField['type']> = new Set(['key', 'boundary', 'typedKey']);
+const EXAMPLES: Partial<Record<FormField['type'], string>> = {
   name: 'my-name-1',
   sqlName: 'fee',
   sqlNames: 'journal',
@@ -21,7 +21,7 @@ const EXAMPLES: Partial<Record<Field['type'], string>> = {
   storage: 's3://backup/monday',
 };
 
-export function textOfValue({ type, unit }: Field, value: Value): string {
+export function formatFieldValue({ type, unit }: FormField, value: FormFieldValue): string {
   return String(typeof value === 'string' || type === 'seconds' ? value : value / UNIT_SCALES[unit]);
 }
 
@@ -31,11 +31,11 @@ export function isBareNumber(text: string): boolean {
 }
 
 /** Parses a field's text, checking numbers and their ranges. The format of a text value is checked later, with the whole action. */
-export function readValue(field: Field, typed: string): Result<Value> {
+export function parseFieldValue(field: FormField, typed: string): Result<FormFieldValue> {
   const { type, unit, min, max } = field;
   if (unit === '' && !WHOLE.has(type)) return ok(type === 'text' || KEYS.has(type) ? typed : typed.trim());
   const text = tidied(typed);
-  if (field.choices.includes(text) || (field.tso === true && tsOfWire(text) !== null)) return ok(text);
+  if (field.choices.includes(text) || (field.tso === true && parseRealTso(text) !== null)) return ok(text);
   const value = numberOf(text, unit);
   if (value === null || !Number.isInteger(value) || (max > min && (value < min || value > max)))
     return fail(expectedInputText(field));
@@ -43,7 +43,7 @@ export function readValue(field: Field, typed: string): Result<Value> {
   return ok(type === 'seconds' ? value / US_PER_S : value + 0);
 }
 
-function numberOf(text: string, unit: Field['unit']): number | null {
+function numberOf(text: string, unit: FormField['unit']): number | null {
   const bare = unit === '%' ? text.replace(/ ?%$/, '') : text;
   if (NUMBER.test(bare)) return unit === '' ? Number(bare) : Math.round(Number(bare) * UNIT_SCALES[unit]);
   return unit === 'ms' || unit === 's' ? parseSignedDuration(text.replace(/^\+/, '')) : null;
@@ -61,7 +61,7 @@ function tidied(text: string): string {
 }
 
 /** Returns a sentence that says what input the field expects. */
-export function expectedInputText({ type, unit, min, max }: Field): string {
+export function expectedInputText({ type, unit, min, max }: FormField): string {
   const { expected } = formStrings();
   const example = EXAMPLES[type];
   if (example !== undefined) return expected.like(example);

@@ -15,7 +15,13 @@ const HEADS = { right: 'm-7 -4l7 4l-7 4', down: 'm-4 -7l4 7l4 -7' };
  * Draws the arrows for messages between an explanation's event cards, and from the cards to the outcomes with and without the rule. The
  * cards' sizes depend on their text, so they are measured.
  */
-export function Arrows({ arrows, hasMessages }: { arrows: readonly CardArrow[]; hasMessages: boolean }) {
+export function EventCardArrows({
+  arrows,
+  hasMessages,
+}: {
+  arrows: readonly CardArrow[];
+  hasMessages: boolean;
+}) {
   const svg = useRef<SVGSVGElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);
   useLayoutEffect(() => {

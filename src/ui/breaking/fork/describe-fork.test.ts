@@ -1,30 +1,39 @@
 import { describe, expect, test } from 'vitest';
-import { messageOf, ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
+import { testMessage, ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import type { EventCard, Fork, SentMessage } from '../../../model/fork.ts';
 import { composeTs } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
 import { equalityReceipt } from '../../causes/receipt-data.ts';
-import type { BreakResult } from '../run-both.ts';
-import { bothWith, forkWith } from '../testing.ts';
-import { laneName, formatSeconds, arrowLabel, describeFork } from './describe-fork.ts';
+import type { BrokenRuleResult } from '../run-both.ts';
+import { makeTestBrokenRuleResult, makeTestFork } from '../testing.ts';
+import { processLaneName, formatSeconds, arrowLabel, describeFailureFork } from './describe-fork.ts';
 
 const ts = (physical: number) => composeTs(physical, 0);
 const CRASH = '- process.crashed process=store-1';
 const READ = 'client-1 client.acked op=get key=a value=old';
 const write = (sourceTs: number) =>
   `store-1 raw.proposed key=a value=new region=1 ts=${ts(40)} sourceTs=${sourceTs}`;
-const SLOW = messageOf('raft.batch', 'store-2>store-1', 100, 600);
+const SLOW = testMessage('raft.batch', 'store-2>store-1', 100, 600);
 
 /** Describes the explanation made from `trace`. `first` overrides fields of its first event card. */
-function told(trace: string, first: Partial<EventCard> = {}, more: Partial<Fork> = {}, both = bothWith()) {
-  const cards = traceOf(trace).cards.map((card, i) => (i === 0 ? { ...card, ...first } : card));
-  return describeFork(forkWith(cards, more), both);
+function told(
+  trace: string,
+  first: Partial<EventCard> = {},
+  more: Partial<Fork> = {},
+  both = makeTestBrokenRuleResult(),
+) {
+  const cards = parseTestTrace(trace).cards.map((card, i) => (i === 0 ? { ...card, ...first } : card));
+  return describeFailureFork(makeTestFork(cards, more), both);
 }
 const textOf = (...given: Parameters<typeof told>) => told(...given).cards[0]?.text;
 
 test('times are in seconds, and lanes have the names that the stage shows', () => {
   expect(formatSeconds(ms(1250))).toBe('1.250 s');
-  expect(['', 'store-1', 'r-store-2'].map(laneName)).toEqual(['Network', 'Store 1', 'Downstream store 2']);
+  expect(['', 'store-1', 'r-store-2'].map(processLaneName)).toEqual([
+    'Network',
+    'Store 1',
+    'Downstream store 2',
+  ]);
 });
 
 describe('a card', () => {
@@ -39,7 +48,7 @@ describe('a card', () => {
         `* 10 ${CRASH}`,
         {},
         {},
-        bothWith({}, [
+        makeTestBrokenRuleResult({}, [
           { at: 0, do: 'get', key: 'a' },
           { at: ms(time), do: 'loseDisk', store },
         ]),
@@ -74,7 +83,7 @@ describe('a card', () => {
   });
 
   test('names the store that answered a read, and the capture that sent a copy', () => {
-    const from = (sender: string) => ({ messages: [messageOf('any', `${sender}>x`, 9, 10)] });
+    const from = (sender: string) => ({ messages: [testMessage('any', `${sender}>x`, 9, 10)] });
     const txnRead = (keys: string) => `* 10 client-1 txn.read startTs=${ts(30)} keys=${keys} values=${keys}`;
     expect(textOf(`* 10 ${READ}`, from('store-2'))).toMatch(/The answer is from store 2\.$/);
     expect(textOf(txnRead('["a"]'), from('store-2'))).toContain('answer');
@@ -98,7 +107,7 @@ describe('in the sentences', () => {
   const { names } = told(
     '',
     {},
-    { origin: violationOf(0, 'checkpoint-soundness.lacks', 'cf', ts(50), 'b', ts(40)) },
+    { origin: testViolation(0, 'checkpoint-soundness.lacks', 'cf', ts(50), 'b', ts(40)) },
   );
 
   test('transactions are numbered as they appear, and introduced once', () => {
@@ -137,7 +146,7 @@ test('two needed commands are named, and further ones and all requests are folde
     '',
     {},
     { needs: { all: [], commands: [0, 2, 3, 4], isProved: true } },
-    bothWith({}, commands),
+    makeTestBrokenRuleResult({}, commands),
   ).needs;
   expect(named).toEqual([expect.stringMatching(/store 1 \(0.003 s\)$/), expect.stringContaining('0.004 s')]);
   expect(folded).toEqual([
@@ -147,7 +156,7 @@ test('two needed commands are named, and further ones and all requests are folde
 });
 
 describe('after the first violation comes the total', () => {
-  const later = (more: Partial<BreakResult>) => told('', {}, {}, bothWith(more)).later;
+  const later = (more: Partial<BrokenRuleResult>) => told('', {}, {}, makeTestBrokenRuleResult(more)).later;
   const ROWS = { form: 'rows', claim: 'at-rest', differing: 3, rows: [], holds: false } as const;
 
   test('of wrong rows or of a wrong sum, or else a later violation of another kind', () => {
@@ -155,7 +164,9 @@ describe('after the first violation comes the total', () => {
     const sum = (label: 'sum' | 'copiedSum') =>
       equalityReceipt({ label: 'upstreamSum', at: 0, value: 100 }, { label, at: 0, value: 90 });
     expect(later({ receipt: sum('copiedSum') })).toContain('add up to 90 downstream, not 100');
-    expect(later({ damage: violationOf(1500, 'linearizability.swapped', 'a') })).toContain('A swap of key a');
+    expect(later({ damage: testViolation(1500, 'linearizability.swapped', 'a') })).toContain(
+      'A swap of key a',
+    );
     expect([later({}), later({ receipt: sum('sum') }), later({ receipt: { ...ROWS, holds: true } })]).toEqual(
       [null, null, null],
     );
@@ -168,10 +179,10 @@ describe('after the first violation comes the total', () => {
 });
 
 test.each<[string, SentMessage[]]>([
-  ['message', [messageOf('raw.get', 'a>b', 0, 1)]],
-  ['reply', [messageOf('raw.get-response', 'a>b', 0, 1)]],
-  ['resolved ts', [messageOf('cdc.resolved', 'a>b', 0, 1)]],
-  ['via store 1 · delayed by 700 ms', [SLOW, messageOf('any', 'store-1>c', 600, 800)]],
+  ['message', [testMessage('raw.get', 'a>b', 0, 1)]],
+  ['reply', [testMessage('raw.get-response', 'a>b', 0, 1)]],
+  ['resolved ts', [testMessage('cdc.resolved', 'a>b', 0, 1)]],
+  ['via store 1 · delayed by 700 ms', [SLOW, testMessage('any', 'store-1>c', 600, 800)]],
 ])('an arrow is labelled "%s"', (label, messages) => {
   expect(arrowLabel({ from: 0, to: 1, messages })).toBe(label);
 });

@@ -1,6 +1,6 @@
 import { must } from '../../../base/assert.ts';
 import {
-  isSlow,
+  isSlowMessage,
   type CardArrow,
   type EventCard,
   type CardEvent,
@@ -20,10 +20,10 @@ import type { ForkFormatters } from '../../strings/fork-strings.ts';
 import { lazyStrings, tell } from '../../strings/index.ts';
 import type { Receipt } from '../../causes/receipt-data.ts';
 import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
-import type { BreakResult } from '../run-both.ts';
+import type { BrokenRuleResult } from '../run-both.ts';
 import { shortTs } from '../../strings/format.ts';
 
-export interface DescribedCard extends EventCard {
+export interface DescribedEventCard extends EventCard {
   readonly lane: string;
   /** The sentence that says what the process does wrong without the rule; '' except on the card of the step where the rule would act. */
   readonly lapse: string;
@@ -44,17 +44,17 @@ export const forkStrings = (): ForkStrings => lazyStrings('fork', forkEn);
 export const formatSeconds = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 
 /** Returns the texts of an explanation (a fork) in the page's language. */
-export function describeFork(fork: Fork, both: BreakResult) {
+export function describeFailureFork(fork: Fork, both: BrokenRuleResult) {
   const rule = both.rule?.id ?? '';
   const quotes = new KeyValueFormatter(both, fork);
   const names = namesIn(fork, quotes);
-  const tellCard = (card: EventCard): DescribedCard => {
+  const tellCard = (card: EventCard): DescribedEventCard => {
     const who = card.process;
     const parts = [eventsOn(card, { ...names, who }, both.scenario), ...notesOn(card, fork)].filter(
       (part) => part !== '',
     );
     const text = parts.map(sentence).join(' ');
-    const lane = laneName(who);
+    const lane = processLaneName(who);
     const subject = text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${who} `;
     return { ...card, lane, text, lapse: card.isStep ? sentence(subject + forkStrings().lapses[rule]) : '' };
   };
@@ -74,7 +74,7 @@ export function describeFork(fork: Fork, both: BreakResult) {
   };
 }
 
-export const laneName = (who: string): string =>
+export const processLaneName = (who: string): string =>
   who === '' ? forkStrings().network : capitalized(named(who));
 
 /**
@@ -136,7 +136,7 @@ function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
   const sender = messages.at(-1)?.from ?? '';
   // Behind a slow link every message is late, so only those on an arrow to this card, or before the rule's step, are mentioned.
   const late = (arrows.find(({ to }) => to === index)?.messages ?? (isStep ? messages.slice(-1) : [])).filter(
-    isSlow,
+    isSlowMessage,
   );
   // A proposed write reads as if it were done, which misleads if the next card comes before the write is applied.
   const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
@@ -153,7 +153,7 @@ function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
  * two is mentioned, since it may be what made the loss permanent.
  */
 function laterIn(
-  { damage, receipt, receiptAt, crashes }: BreakResult,
+  { damage, receipt, receiptAt, crashes }: BrokenRuleResult,
   origin: TimedViolation,
   tellHarm: (harm: TimedViolation) => string,
 ): string | null {
@@ -178,7 +178,7 @@ export function arrowLabel({ messages }: CardArrow): string {
   const { kind, to } = must(messages[0], 'message of an arrow');
   const plain = kind.endsWith('response') ? kinds.reply : kinds.other;
   const name = kind === 'cdc.resolved' ? kinds.resolved : plain;
-  const delays = messages.filter(isSlow).map(({ at, sentAt }) => at - sentAt);
+  const delays = messages.filter(isSlowMessage).map(({ at, sentAt }) => at - sentAt);
   return [
     messages.length > 1 ? via(named(to)) : name,
     ...(delays.length === 0 ? [] : [slow(formatDuration(delays.reduce((a, b) => a + b)))]),

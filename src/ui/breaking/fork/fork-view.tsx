@@ -5,15 +5,15 @@ import type { Fork } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { translateRule } from '../../strings/index.ts';
 import { useDisplayMode, useWindowSize } from '../../widgets/use-display-mode.ts';
-import type { BreakResult } from '../run-both.ts';
-import { Arrows } from './arrows.tsx';
+import type { BrokenRuleResult } from '../run-both.ts';
+import { EventCardArrows } from './arrows.tsx';
 import { LEAD_IN_PX } from './history/extents.ts';
 import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
-import { HistoryPicture } from './history/history-picture.tsx';
+import { RaceHistoryDiagram } from './history/history-picture.tsx';
 import { misorderedValuesIn } from './misordered.ts';
-import { formatSeconds, describeFork, forkStrings, type DescribedCard } from './describe-fork.ts';
-import { labelHistory } from './history/labels.ts';
-import { useSteps } from './use-steps.ts';
+import { formatSeconds, describeFailureFork, forkStrings, type DescribedEventCard } from './describe-fork.ts';
+import { labelRaceHistory } from './history/labels.ts';
+import { useShownStepCount } from './use-steps.ts';
 import './fork.css';
 
 /** The width from which cards are laid out on lanes, as in `fork.css`. A narrower screen has a list of cards. */
@@ -21,7 +21,7 @@ const WIDE_PX = 900;
 
 interface ForkProps {
   readonly fork: Fork;
-  readonly both: BreakResult;
+  readonly both: BrokenRuleResult;
   readonly onOpen: (at: SimTime) => void;
 }
 
@@ -29,17 +29,17 @@ interface ForkProps {
  * The explanation of a failure: event cards on a lane for each process, and the outcomes with and without the rule. For a race the cards
  * are above the lanes, which show states as bars. Below the pictures of both runs the cards form a single row.
  */
-export function ForkView({ fork, both, onOpen }: ForkProps) {
+export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   const { title, leadUp, open, step: stepLabel } = forkStrings();
   const isWide = useWindowSize().w >= WIDE_PX;
   // On a large screen the diagram of the race grows with the text around it. It never shrinks, since its labels would be too small.
   const scale = Math.max(1, useDisplayMode().unit);
   const { told, race } = useMemo(() => {
-    const all = describeFork(fork, both);
-    return { told: all, race: fork.history && labelHistory(fork, fork.history, all.names) };
+    const all = describeFailureFork(fork, both);
+    return { told: all, race: fork.history && labelRaceHistory(fork, fork.history, all.names) };
   }, [fork, both]);
   const { cards, needs, keys } = told;
-  const [stepped, move] = useSteps(cards.length);
+  const [stepped, move] = useShownStepCount(cards.length);
   // A narrow screen always shows all cards, since it has no buttons to step through them.
   const shown = isWide ? stepped : cards.length;
   const without = both.rule === null ? forkStrings().asItRan : forkStrings().without;
@@ -102,13 +102,13 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
           ))}
         </ol>
       </div>
-      {layout === 'race' && race !== null && <HistoryPicture told={race} {...{ shown, scale }} />}
+      {layout === 'race' && race !== null && <RaceHistoryDiagram told={race} {...{ shown, scale }} />}
       <Endings {...{ fork, both, told, without, pair, onOpen }} />
       <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />
         <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>
       </div>
-      {layout !== 'race' && <Arrows arrows={fork.arrows} hasMessages={layout === 'lanes'} />}
+      {layout !== 'race' && <EventCardArrows arrows={fork.arrows} hasMessages={layout === 'lanes'} />}
     </section>
   );
 }
@@ -140,7 +140,7 @@ function StepButtons({ shown, count, move }: { shown: number; count: number; mov
   );
 }
 
-type Told = ReturnType<typeof describeFork>;
+type Told = ReturnType<typeof describeFailureFork>;
 
 function Endings(props: ForkProps & { told: Told; without: string; pair: readonly string[] | null }) {
   const { fork, both, told, without, pair, onOpen } = props;
@@ -214,7 +214,7 @@ function Needs({ named, folded, isProved }: Told['needs'] & { isProved: boolean 
 /** Returns the first sentence of a rule's description. The rest is about the rule's settings. */
 const firstSentence = (text: string): string => text.replace(/(\. |。).+/, '$1');
 
-function roleOf({ isStep, events }: DescribedCard): string {
+function roleOf({ isStep, events }: DescribedEventCard): string {
   if (isStep) return 'step';
   return events.some(({ kind }) => /^fault|crashed|paused/.test(kind)) ? 'fault' : 'event';
 }

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
-import { traceOf, violationOf } from '../../../model/fork-testing.ts';
+import { parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import { composeTs } from '../../../model/ts.ts';
-import { forkWith } from '../testing.ts';
+import { makeTestFork } from '../testing.ts';
 import { misorderedValuesIn } from './misordered.ts';
 
 const ts = (physical: number) => composeTs(physical, 0);
-const marked = (origin: ReturnType<typeof violationOf>, trace = '') =>
-  misorderedValuesIn(forkWith(traceOf(trace).cards, { origin }))?.map((text) => parseInt(text));
-const READ = violationOf(0, 'linearizability.read');
+const marked = (origin: ReturnType<typeof testViolation>, trace = '') =>
+  misorderedValuesIn(makeTestFork(parseTestTrace(trace).cards, { origin }))?.map((text) => parseInt(text));
+const READ = testViolation(0, 'linearizability.read');
 
 test('the two timestamps, bounds or epochs of a violation are marked, the smaller first', () => {
-  expect(marked(violationOf(0, 'checkpoint-soundness.lacks', 'cf', ts(50), 'a', ts(40)))).toEqual([40, 50]);
-  expect(marked(violationOf(0, 'tso-window.bound-fell', 'pd-2', 30, 'pd-1', 60))).toEqual([30, 60]);
-  expect(marked(violationOf(0, 'stream-epoch-order.not-next', 's', 'v', 7, 5))).toEqual([5, 7]);
+  expect(marked(testViolation(0, 'checkpoint-soundness.lacks', 'cf', ts(50), 'a', ts(40)))).toEqual([40, 50]);
+  expect(marked(testViolation(0, 'tso-window.bound-fell', 'pd-2', 30, 'pd-1', 60))).toEqual([30, 60]);
+  expect(marked(testViolation(0, 'stream-epoch-order.not-next', 's', 'v', 7, 5))).toEqual([5, 7]);
   expect(marked(READ)).toBeUndefined();
 });
 
 test('a row that is sent late is compared with the resolved ts, if its subscription had one', () => {
   const sent = (...state: unknown[]) =>
-    violationOf(0, 'resolved-ts-safety.sent', 1, 2, 'a', ts(40), 7, state);
+    testViolation(0, 'resolved-ts-safety.sent', 1, 2, 'a', ts(40), 7, state);
   expect(marked(sent('subscription.resolved', ts(50)))).toEqual([40, 50]);
   expect(marked(sent('subscription.closed'))).toBeUndefined();
 });

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { traceOf, violationOf } from '../../../model/fork-testing.ts';
-import { bothWith, forkWith } from '../testing.ts';
+import { parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
+import { makeTestBrokenRuleResult, makeTestFork } from '../testing.ts';
 import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
 
 const [FIRST, HARMED] = ['long-key-0001', 'long-key-0002'];
 
 function quotesOf(trace: string): KeyValueFormatter {
-  const origin = violationOf(0, 'linearizability.read', HARMED, 'a-long-client-name');
+  const origin = testViolation(0, 'linearizability.read', HARMED, 'a-long-client-name');
   return new KeyValueFormatter(
-    bothWith({}, [{ at: 0, do: 'get', key: 'j' }]),
-    forkWith(traceOf(trace).cards, { origin }),
+    makeTestBrokenRuleResult({}, [{ at: 0, do: 'get', key: 'j' }]),
+    makeTestFork(parseTestTrace(trace).cards, { origin }),
   );
 }
 

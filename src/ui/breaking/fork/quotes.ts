@@ -1,10 +1,10 @@
 import type { CardEvent, Fork } from '../../../model/fork.ts';
 import { formatStatement, type AnyStatement } from '../../../model/words/statement.ts';
-import { asBalance, keyInSentence, shortValue } from '../../base/short.ts';
+import { shortenToBalance, keyInSentence, shortValue } from '../../base/short.ts';
 import { withShortTs } from '../../../model/ts.ts';
 import { say, currentVocabulary } from '../../strings/index.ts';
 import { MARKUP_BOUNDARY } from '../../strings/marked.ts';
-import type { BreakResult } from '../run-both.ts';
+import type { BrokenRuleResult } from '../run-both.ts';
 
 /** Keys at least this long are replaced by a letter. It is the length of a workload's keys, such as `vd-t003k0000`. */
 const LONG_KEY = 12;
@@ -39,7 +39,7 @@ export class KeyValueFormatter {
   private readonly quoted: readonly string[];
   private readonly values: readonly string[];
 
-  constructor({ scenario, damage }: Pick<BreakResult, 'scenario' | 'damage'>, fork: Fork | null) {
+  constructor({ scenario, damage }: Pick<BrokenRuleResult, 'scenario' | 'damage'>, fork: Fork | null) {
     const textsOf = (says: readonly unknown[]) => says.flat().filter((each) => typeof each === 'string');
     const events = [...(fork?.cards ?? []), ...(fork?.instead ?? [])].flatMap((card) => card.events);
     const keyOf = (each: object) => ('key' in each && typeof each.key === 'string' ? each.key : []);
@@ -84,7 +84,7 @@ export class KeyValueFormatter {
     if (text === null) return say.breaking.nothing;
     // Two rows with the same balance may look alike on cards, but a violation that compares two rows must show how they differ.
     const compared = this.quoted.includes(text) ? this.quoted : [];
-    return asBalance(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
+    return shortenToBalance(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
   }
 
   /** Formats a violation with the log's wording, with its keys quoted. If a value equals its key, the first occurrence is the key. */

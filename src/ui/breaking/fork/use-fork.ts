@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react';
 import type { Fork } from '../../../model/fork.ts';
 import { usePage } from '../../state/context.ts';
-import type { BreakResult } from '../run-both.ts';
+import type { BrokenRuleResult } from '../run-both.ts';
 
 const BUDGET_MS = 100;
 
 /** Caches the explanations found, so that returning to the screen does not repeat the search. */
-const found = new WeakMap<BreakResult, Fork>();
+const found = new WeakMap<BrokenRuleResult, Fork>();
 
 /**
  * Returns the explanation (fork) of a broken run, or the search's progress from 0 to 1 until it is found. Leaving the screen ends the
  * search.
  */
-export function useFork(both: BreakResult | null): Fork | number {
+export function useFailureForkSearch(both: BrokenRuleResult | null): Fork | number {
   const page = usePage();
   const [state, setState] = useState<Fork | number>(0);
   useEffect(() => {

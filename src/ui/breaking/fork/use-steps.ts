@@ -3,7 +3,7 @@ import { tinykeys } from 'tinykeys';
 import { clamp } from '../../base/geometry.ts';
 
 /** Returns how many of an explanation's steps are shown, at first all, and a function to change that. The arrow keys remove or add one. */
-export function useSteps(count: number): readonly [shown: number, move: (by: number) => void] {
+export function useShownStepCount(count: number): readonly [shown: number, move: (by: number) => void] {
   const [hidden, setHidden] = useState(0);
   const move = useCallback(
     (by: number) => setHidden((before) => clamp(before - by, 0, Math.max(0, count - 1))),

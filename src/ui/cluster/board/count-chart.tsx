@@ -1,20 +1,20 @@
 import { useRef } from 'react';
-import { formatMoment, US_PER_MS } from '../../../model/time.ts';
+import { formatTimeToMs, US_PER_MS } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { rect } from '../../base/geometry.ts';
 import { ChartSvg } from '../../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, TimeAxis } from '../../chart/chart.ts';
-import { stepped } from '../../chart/samples.ts';
+import { toStepLine } from '../../chart/samples.ts';
 import { linearScale } from '../../chart/scales.ts';
-import { Seeker } from '../../chart/seeker.tsx';
-import { xOf } from '../../chart/time-scale.ts';
+import { ChartScrubber } from '../../chart/seeker.tsx';
+import { xOfTime } from '../../chart/time-scale.ts';
 import { useColours } from '../../chart/use-colours.ts';
 import { usePage } from '../../state/context.ts';
-import { count } from '../../strings/format.ts';
+import { formatCount } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Palette } from '../../theme/palette.ts';
 import { useSize } from '../../widgets/canvas-layer.tsx';
-import type { Curve } from './imported-curves.ts';
+import type { StepCurve } from './imported-curves.ts';
 
 /** The height of the time axis in pixels. `imported.css` repeats this value. */
 const AXIS_H = 20;
@@ -24,7 +24,7 @@ const MARK_WORDS_PX = 170;
 interface Props {
   readonly title: string;
   readonly tone: 'water' | 'accent';
-  readonly curve: Curve;
+  readonly curve: StepCurve;
   /** The total, shown after the count as "of N". */
   readonly of: number;
   /** `top` is the count at the chart's top edge. `goal` is the count that gets a dashed line. */
@@ -71,15 +71,15 @@ export function CountChart(props: Props) {
         <h2>{title}</h2>
         <small>{note}</small>
         <p>
-          <b>{count(value)}</b> {words.of(of)}
+          <b>{formatCount(value)}</b> {words.of(of)}
         </p>
       </header>
       <div ref={area} data-tone={top > 0 ? tone : undefined}>
         <ChartSvg size={size} chart={{ plots: [plot], axis }} />
-        <Seeker
+        <ChartScrubber
           box={box}
           label={`${title}: ${words.seek}`}
-          valueText={formatMoment(now)}
+          valueText={formatTimeToMs(now)}
           at={now}
           range={axis.window}
           stepUs={100 * US_PER_MS}
@@ -98,7 +98,7 @@ function layersOf(props: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
   const colour = top > 0 ? colours[tone] : colours.ink;
   const fill = tone === 'water' ? colours.waterBottom : colours.accentSoft;
   const shown = curve.map(({ at, value }) => ({ at: Math.min(at, end), value }));
-  const samples = stepped([{ at: 0, value: 0 }, ...shown]);
+  const samples = toStepLine([{ at: 0, value: 0 }, ...shown]);
   return [
     { is: 'area', samples, base: 0, colour: fill, data: { 'data-part': 'area' } },
     { is: 'level', value: 0, colour: colours.ink3 },
@@ -118,7 +118,7 @@ function planLayers({ goal, mark = null, top, end }: Props, axis: TimeAxis, colo
   return [
     ...level,
     { is: 'mark', at, ...dashed },
-    xOf(axis, at) > MARK_WORDS_PX
+    xOfTime(axis, at) > MARK_WORDS_PX
       ? { ...label, sample: { at, value: 0 }, offset: { x: -6, y: -11 }, align: 'right' }
       : { ...label, sample: { at, value: top }, offset: { x: 6, y: 11 } },
   ];

@@ -1,6 +1,6 @@
 import type { Action } from '../../../model/command.ts';
 import { acceptsActions } from '../../base/playable.ts';
-import { refTo, storeOf } from '../../base/refs.ts';
+import { refTo, storeOfRef } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { applyClick } from '../../state/apply-click.ts';
 import { usePage, useUi } from '../../state/context.ts';
@@ -9,7 +9,7 @@ import type { Strings } from '../../strings/index.ts';
 import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
 import { MoreVerbs } from '../../actions/verbs.tsx';
 import { useImportedCluster } from './use-imported.ts';
-import { tryEveryFailure } from '../../state/navigate.ts';
+import { compareLayoutsWithOpenRun } from '../../state/navigate.ts';
 
 type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }, target: string];
 
@@ -29,7 +29,7 @@ export function ImportedActionButtons() {
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
   // Without a selection, the target store depends only on the document, so that an action and its opposite hit the same store.
   const store =
-    stores.find(({ id }) => id === storeOf(selection)) ??
+    stores.find(({ id }) => id === storeOfRef(selection)) ??
     stores.find(({ az: zone }) => refTo.zone(zone) === selection) ??
     stores.find(({ id }) => scenario.cluster.stores[id - 1]?.offline === true) ??
     stores[0];
@@ -58,7 +58,11 @@ export function ImportedActionButtons() {
           <b>{say.offers.labels[action.do]}</b> <small className="truncate">{target}</small>
         </button>
       ))}
-      <button type="button" className="story-verb max-sm:hidden!" onClick={() => void tryEveryFailure(page)}>
+      <button
+        type="button"
+        className="story-verb max-sm:hidden!"
+        onClick={() => void compareLayoutsWithOpenRun(page)}
+      >
         <b>{say.layouts.tryEveryFailure}</b>
       </button>
       <MoreVerbs target={selection ?? refTo.store(id)} />

@@ -7,7 +7,7 @@ import './imported.css';
  * The main view of a cluster imported from real output: a bar for each store, beside charts of the planned change and of unavailable
  * Regions.
  */
-export function ImportedBoard() {
+export function ImportedClusterBoard() {
   return (
     <ActionsMenu>
       <div className="census imported-board">

@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import type { ImportedCounts } from '../../../model/imported-counts.ts';
+import type { ImportedRegionCounts } from '../../../model/imported-counts.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { rehearsesRestart, realRegionCountOf } from '../../../scenario/document/imported.ts';
 import { showTool } from '../../state/tools.ts';
-import { count } from '../../strings/format.ts';
+import { formatCount } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
-import { curvesAt } from './imported-curves.ts';
+import { outageAndProgressCurves } from './imported-curves.ts';
 import { realRegionCount, plannedStepCount, realRegionName } from '../../subjects/imported.ts';
 import { CountChart } from './count-chart.tsx';
 import { useImportedCluster } from './use-imported.ts';
@@ -27,7 +27,7 @@ export function ImportedCharts() {
   if (shown === null) return null;
   const { scenario, frame, counts } = shown;
   const words = say.board;
-  const { stopped, done, end, leastAt } = curvesAt(scenario, counts, points ?? [], at, newest);
+  const { stopped, done, end, leastAt } = outageAndProgressCurves(scenario, counts, points ?? [], at, newest);
   const { rehearsal } = scenario;
   const planned = plannedStepCount(scenario, counts);
   const state = frame.rehearsal?.state ?? progressOf(counts, planned);
@@ -76,7 +76,10 @@ function titleOf(scenario: ScenarioDoc): string {
   return replicas === 0 ? words.removed : words.changed;
 }
 
-function progressOf({ obstacle, done }: ImportedCounts, planned: number): 'stalled' | 'moving' | 'done' {
+function progressOf(
+  { obstacle, done }: ImportedRegionCounts,
+  planned: number,
+): 'stalled' | 'moving' | 'done' {
   if (obstacle !== null) return 'stalled';
   return done < planned ? 'moving' : 'done';
 }
@@ -95,7 +98,7 @@ function StoppedRegions({
   stopped,
 }: {
   scenario: ScenarioDoc;
-  stopped: ImportedCounts['stopped'];
+  stopped: ImportedRegionCounts['stopped'];
 }) {
   const { controller } = usePage();
   const selection = useUi((state) => state.selection);
@@ -125,7 +128,7 @@ function StoppedRegions({
             {stopped.length > 4
               ? (scenario.cluster.regions?.[id - 1]?.realId ?? realRegionName(scenario, id))
               : realRegionName(scenario, id)}
-            {others > 0 && <small>+{count(others)}</small>}
+            {others > 0 && <small>+{formatCount(others)}</small>}
           </button>
         );
       })}

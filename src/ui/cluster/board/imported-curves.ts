@@ -1,4 +1,4 @@
-import type { ImportedCounts, CountPoint } from '../../../model/imported-counts.ts';
+import type { ImportedRegionCounts, OutageProgressPoint } from '../../../model/imported-counts.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
@@ -6,20 +6,20 @@ import type { Sample } from '../../chart/chart.ts';
 import { realRegionCount } from '../../subjects/imported.ts';
 
 /** A step function of time: each value holds until the next sample. The last sample is the current value. */
-export type Curve = readonly Sample[];
+export type StepCurve = readonly Sample[];
 
 const SPAN_MIN_US = 5 * US_PER_S;
 /** The time axis grows in jumps of this factor, so that a growing curve is not rescaled on every frame. */
 const GROWTH = 1.5;
 
 /** Returns the curves of unavailable Regions and of finished work up to `now`, and an axis end that fits the plan and all computed time. */
-export function curvesAt(
+export function outageAndProgressCurves(
   scenario: ScenarioDoc,
-  counts: ImportedCounts,
-  points: readonly CountPoint[],
+  counts: ImportedRegionCounts,
+  points: readonly OutageProgressPoint[],
   now: SimTime,
   newest: SimTime,
-): { stopped: Curve; done: Curve; end: SimTime; leastAt: SimTime | null } {
+): { stopped: StepCurve; done: StepCurve; end: SimTime; leastAt: SimTime | null } {
   const { rehearsal, untilUs } = scenario;
   const leastAt = rehearsal === undefined ? null : (rehearsal.leastS * US_PER_S) / rehearsal.speedup;
   let end = Math.max(SPAN_MIN_US, GROWTH * (leastAt ?? 0));

@@ -1,8 +1,8 @@
-import type { ImportedCounts } from '../../../model/imported-counts.ts';
+import type { ImportedRegionCounts } from '../../../model/imported-counts.ts';
 import type { ZoneRow, Frame, StoreRow } from '../../../model/frame.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { storesAtStart } from '../../../scenario/document/imported.ts';
-import { storeZones } from '../../base/lookup.ts';
+import { initialStoreCounts } from '../../../scenario/document/imported.ts';
+import { zonesWithStores } from '../../base/lookup.ts';
 import { upstreamStores } from '../../subjects/imported.ts';
 
 export interface StoreBar {
@@ -24,15 +24,19 @@ export interface StoreBarsByZone {
 }
 
 /** Returns a bar for each store of an imported cluster, grouped by zone. */
-export function storeBarsAt(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): StoreBarsByZone {
-  const start = storesAtStart(scenario);
+export function storeBarsAt(
+  scenario: ScenarioDoc,
+  frame: Frame,
+  counts: ImportedRegionCounts,
+): StoreBarsByZone {
+  const start = initialStoreCounts(scenario);
   const bars = upstreamStores(frame).map((row): StoreBar => {
     const realId = scenario.cluster.stores[row.id - 1]?.realId ?? null;
     const { replicas = 0, leaders = 0 } = counts.stores.find(({ id }) => id === row.id) ?? {};
     const is = standingOf(row, realId);
     return { row, realId, is, began: start[row.id - 1]?.replicas ?? 0, replicas, leaders };
   });
-  const zones = storeZones(frame).map((zone) => ({
+  const zones = zonesWithStores(frame).map((zone) => ({
     zone,
     bars: bars.filter(({ row }) => row.az === zone.id),
   }));

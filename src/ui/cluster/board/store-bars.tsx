@@ -2,8 +2,8 @@ import { useRef } from 'react';
 import type { MouseEvent } from 'react';
 import type { EntityRef } from '../../../model/inspection.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { count, sentenceCase } from '../../strings/format.ts';
-import { refTo, regionOf } from '../../base/refs.ts';
+import { formatCount, sentenceCase } from '../../strings/format.ts';
+import { refTo, regionOfRef } from '../../base/refs.ts';
 import { zoneCutFault } from '../../base/cut-zones.ts';
 import { zoneName } from '../../base/zone-name.ts';
 import { usePage, useUi } from '../../state/context.ts';
@@ -41,7 +41,7 @@ export function StoreBars() {
   const most = Math.min(Math.floor(w / TILE_MIN), Math.max(...zones.map(({ bars }) => bars.length)));
   let columns = 1;
   while (columns < most && heightOf(columns) > h) columns++;
-  const holders = frame.regions.find(({ id }) => id === regionOf(selection))?.stores ?? [];
+  const holders = frame.regions.find(({ id }) => id === regionOfRef(selection))?.stores ?? [];
   // As in the drawing of the cluster, the first click selects a store or zone, and a second click opens its menu of actions.
   const choose = (target: EntityRef, { currentTarget }: MouseEvent) => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
@@ -152,8 +152,8 @@ function Bar({
         <i data-part="leaders" style={length(leaders)} />
       </span>
       <span className="imported-figure">
-        <b>{count(replicas)}</b>
-        <small>{change === 0 ? '' : `${change > 0 ? '+' : '−'}${count(Math.abs(change))}`}</small>
+        <b>{formatCount(replicas)}</b>
+        <small>{change === 0 ? '' : `${change > 0 ? '+' : '−'}${formatCount(Math.abs(change))}`}</small>
       </span>
     </button>
   );

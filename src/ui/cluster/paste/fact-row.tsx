@@ -1,11 +1,11 @@
 import { Check, ChevronDown, CircleHelp, Info, OctagonX, Play, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
-import type { Fact, Outage } from '../../../dump/questions/fact.ts';
+import type { ClusterFact, Outage } from '../../../dump/questions/fact.ts';
 import type { Region } from '../../../dump/read/reading.ts';
-import { num } from '../../../dump/words/format.ts';
+import { formatInteger } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
-import { Sentences } from './sentences.tsx';
+import { LocalizedSentences } from './sentences.tsx';
 import { RegionTable, ExpandableTable, StoreTable } from './tables.tsx';
 
 const LOOKS = {
@@ -17,7 +17,7 @@ const LOOKS = {
 } as const;
 
 interface Props {
-  readonly fact: Fact;
+  readonly fact: ClusterFact;
   readonly imported: ImportedCluster;
   readonly regionsById: ReadonlyMap<number, Region>;
   /** Starts a simulation of an outage. Null if the pasted texts are not enough for a simulation. */
@@ -55,18 +55,18 @@ export function FactRow({ fact, imported, regionsById, run }: Props) {
       <div className="flex items-start gap-x-4 max-md:flex-col">
         <div className="min-w-0 flex-1 py-1 wrap-anywhere">
           <p className={`text-sm ${fact.state === 'broken' || fact.state === 'risk' ? 'font-semibold' : ''}`}>
-            <Sentences of={[fact.says]} />
+            <LocalizedSentences of={[fact.says]} />
           </p>
           {fact.more.length > 0 && (
             <p className="mt-1 text-xs leading-[18px] text-ink-2">
-              <Sentences of={fact.more} />
+              <LocalizedSentences of={fact.more} />
             </p>
           )}
         </div>
         <div className="flex flex-wrap gap-1">
-          {regions.length > 0 && toggle('regions', say.paste.regions(num(regions.length)))}
+          {regions.length > 0 && toggle('regions', say.paste.regions(formatInteger(regions.length)))}
           {fact.pairs === undefined
-            ? stores.length > 0 && toggle('stores', say.paste.stores(num(stores.length)))
+            ? stores.length > 0 && toggle('stores', say.paste.stores(formatInteger(stores.length)))
             : toggle('pairs', say.paste.pairs)}
           {fact.outage !== undefined && whatIf(fact.outage)}
         </div>
@@ -80,7 +80,7 @@ export function FactRow({ fact, imported, regionsById, run }: Props) {
             pair: (pair) => pair.stores.join(' + '),
             stop: (pair) => (
               <span className="flex items-center justify-between gap-4">
-                {num(pair.stop)}
+                {formatInteger(pair.stop)}
                 {whatIf(pair)}
               </span>
             ),

@@ -1,13 +1,13 @@
 import { FolderOpen, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { addExample, addFiles, pastedClusterStore } from '../../state/pasted.ts';
+import { addExampleClusterDump, addClusterDumpFiles, pastedClusterStore } from '../../state/pasted.ts';
 import { say } from '../../strings/index.ts';
 
 let pastes = 0;
 
 function addText(text: string): void {
-  if (text.trim() !== '') void addFiles([new File([text], say.paste.pasted(++pastes))]);
+  if (text.trim() !== '') void addClusterDumpFiles([new File([text], say.paste.pasted(++pastes))]);
 }
 
 /** The box that accepts every kind of text from a real cluster, with a list of the texts added so far. */
@@ -26,7 +26,7 @@ export function PasteBox() {
         return;
       event.preventDefault();
       const text = event.clipboardData.getData('text/plain');
-      if (text === '') void addFiles([...event.clipboardData.files]);
+      if (text === '') void addClusterDumpFiles([...event.clipboardData.files]);
       else addText(`${typed}${typed === '' ? '' : '\n'}${text}`);
       setTyped('');
     };
@@ -69,12 +69,12 @@ export function PasteBox() {
           hidden
           aria-label={say.paste.files}
           onChange={({ target }) => {
-            void addFiles([...(target.files ?? [])]);
+            void addClusterDumpFiles([...(target.files ?? [])]);
             target.value = '';
           }}
         />
         {isEmpty && (
-          <button type="button" className="btn" onClick={() => addExample(say.paste.exampleName)}>
+          <button type="button" className="btn" onClick={() => addExampleClusterDump(say.paste.exampleName)}>
             {say.paste.example}
           </button>
         )}

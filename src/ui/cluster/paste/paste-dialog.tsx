@@ -2,12 +2,12 @@ import { Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../../base/assert.ts';
-import { simulationOf } from '../../../dump/document/index.ts';
+import { scenarioOfImportedCluster } from '../../../dump/document/index.ts';
 import { importCluster } from '../../../dump/cluster.ts';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
 import { withoutFalse } from '../../../dump/questions/fact.ts';
 import type { Outage } from '../../../dump/questions/fact.ts';
-import { findingsOf } from '../../../dump/questions/index.ts';
+import { diagnoseCluster } from '../../../dump/questions/index.ts';
 import { trafficFacts, USD_PER_GB } from '../../../dump/questions/traffic.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { usePage } from '../../state/context.ts';
@@ -18,7 +18,7 @@ import { ModalDialog } from '../../widgets/dialog.tsx';
 import { FactRow } from './fact-row.tsx';
 import { PasteBox } from './paste-box.tsx';
 import { PlanSection } from './plan-section.tsx';
-import { Sentences, useImportStrings } from './sentences.tsx';
+import { LocalizedSentences, useImportStrings } from './sentences.tsx';
 import { StoryLinks, SymptomList } from './symptoms.tsx';
 
 /** The dialog that reads pasted output of a real cluster, lists findings about the cluster, and offers to simulate it. */
@@ -46,7 +46,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
   const page = usePage();
   const keepNames = useStore(pastedClusterStore, (state) => state.keepNames);
   const [price, setPrice] = useState(USD_PER_GB);
-  const findings = useMemo(() => findingsOf(imported), [imported]);
+  const findings = useMemo(() => diagnoseCluster(imported), [imported]);
   const { summary, problems, sections } = findings;
   const priced = useMemo(() => withoutFalse(trafficFacts(imported, price)), [imported, price]);
   const regionsById = useMemo(
@@ -55,7 +55,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
   );
   const words = useImportStrings();
   const simulation = useMemo(
-    () => simulationOf(imported, { keepNames, words }),
+    () => scenarioOfImportedCluster(imported, { keepNames, words }),
     [imported, keepNames, words],
   );
   const watch = (scenario: ScenarioDoc) => {
@@ -64,14 +64,14 @@ function Facts({ imported }: { imported: ImportedCluster }) {
   };
   const run = (outage?: Outage) => {
     const { scenario } =
-      outage === undefined ? simulation : simulationOf(imported, { keepNames, words, outage });
+      outage === undefined ? simulation : scenarioOfImportedCluster(imported, { keepNames, words, outage });
     watch(must(scenario, 'the scenario of a cluster that can run'));
   };
   return (
     <>
       <div className="mt-4 flex flex-wrap items-center gap-x-4 gap-y-2 text-xs text-ink-2">
         <p className="flex-1 basis-72">
-          <Sentences of={summary} between=" · " />
+          <LocalizedSentences of={summary} between=" · " />
         </p>
         {imported.labels.some((label) => label !== imported.zoneLabel) && (
           <ZoneLabelChoice imported={imported} />
@@ -85,7 +85,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
       </div>
       {problems.map((problem, i) => (
         <p key={i} role="alert" className="mt-2 rounded-lg bg-warn-soft px-3 py-2 text-xs wrap-anywhere">
-          <Sentences of={[problem]} />
+          <LocalizedSentences of={[problem]} />
         </p>
       ))}
       {imported.whole.has('store') && imported.whole.has('region') && (
@@ -101,7 +101,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
         <section key={topic} aria-labelledby={`topic-${topic}`} className="mt-4">
           <div className="mb-1 flex flex-wrap items-center justify-between gap-x-4">
             <h3 id={`topic-${topic}`} className="chart-voice text-[19px]">
-              <Sentences of={[[`topic.${topic}`]]} />
+              <LocalizedSentences of={[[`topic.${topic}`]]} />
             </h3>
             {facts[0]?.says[0] === 'all.traffic' && (
               <label className="flex items-center gap-2 text-xs text-ink-2">
@@ -164,7 +164,7 @@ function SimulationNotes({
   simulation,
   keepNames,
 }: {
-  simulation: ReturnType<typeof simulationOf>;
+  simulation: ReturnType<typeof scenarioOfImportedCluster>;
   keepNames: boolean;
 }) {
   return (
@@ -173,7 +173,7 @@ function SimulationNotes({
       <ul className="list-disc pl-4 wrap-anywhere">
         {(simulation.scenario === null ? [simulation.why] : simulation.notes).map((note) => (
           <li key={note[0]}>
-            <Sentences of={[note]} />
+            <LocalizedSentences of={[note]} />
           </li>
         ))}
       </ul>

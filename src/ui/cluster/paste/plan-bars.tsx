@@ -1,6 +1,6 @@
 import { groupBy } from '../../../dump/lists.ts';
 import type { PlanReport } from '../../../dump/plan/report.ts';
-import { num, formatMib } from '../../../dump/words/format.ts';
+import { formatInteger, formatMib } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 
 /** A bar for each store, grouped by zone, with the data that a plan keeps, adds and removes there. All bars share one scale. */
@@ -39,8 +39,8 @@ export function PlanBars({ stores }: Pick<PlanReport, 'stores'>) {
                     )}
                   </span>
                   <span className="num text-right text-2xs text-ink-2">
-                    {before.replicas === after.replicas ? '' : `${num(before.replicas)} → `}
-                    {after.replicas === null ? '?' : num(after.replicas)}
+                    {before.replicas === after.replicas ? '' : `${formatInteger(before.replicas)} → `}
+                    {after.replicas === null ? '?' : formatInteger(after.replicas)}
                   </span>
                 </div>
               );

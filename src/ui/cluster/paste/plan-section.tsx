@@ -1,12 +1,12 @@
 import { Play } from 'lucide-react';
 import { type ComponentProps, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { simulationOf } from '../../../dump/document/index.ts';
-import { type ImportedCluster, zoneOf } from '../../../dump/cluster.ts';
+import { scenarioOfImportedCluster } from '../../../dump/document/index.ts';
+import { type ImportedCluster, zoneOfStore } from '../../../dump/cluster.ts';
 import { planFacts } from '../../../dump/plan/facts.ts';
-import { type Plan, planOf } from '../../../dump/plan/index.ts';
+import { type ClusterChangePlan, planClusterChange } from '../../../dump/plan/index.ts';
 import { planReportOf } from '../../../dump/plan/report.ts';
-import type { Findings } from '../../../dump/questions/index.ts';
+import type { ClusterFindings } from '../../../dump/questions/index.ts';
 import { LABEL_TEXT } from '../../../model/placement/labels.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
@@ -14,11 +14,11 @@ import { pastedClusterStore } from '../../state/pasted.ts';
 import { say } from '../../strings/index.ts';
 import { FactRow } from './fact-row.tsx';
 import { PlanBars } from './plan-bars.tsx';
-import { Sentences, useImportStrings } from './sentences.tsx';
+import { LocalizedSentences, useImportStrings } from './sentences.tsx';
 
 interface Props {
   readonly imported: ImportedCluster;
-  readonly findings: Findings;
+  readonly findings: ClusterFindings;
   readonly regionsById: ComponentProps<typeof FactRow>['regionsById'];
   /** The price of cross-zone traffic, in US dollars per GB. */
   readonly price: number;
@@ -33,7 +33,7 @@ export function PlanSection(props: Props) {
   const { imported } = props;
   const asked = useStore(pastedClusterStore, (state) => state.plan);
   const [text, setText] = useState(asked);
-  const plan = useMemo(() => (asked === '' ? null : planOf(imported, asked)), [imported, asked]);
+  const plan = useMemo(() => (asked === '' ? null : planClusterChange(imported, asked)), [imported, asked]);
   const words = say.paste.plan;
   const ask = (next: string) => {
     setText(next);
@@ -66,7 +66,7 @@ export function PlanSection(props: Props) {
           words.remove,
           [...imported.stores.values()]
             .filter(({ id, state }) => state !== 'Tombstone' && state !== 'Offline' && !removed.includes(id))
-            .map(({ id }) => [`remove ${id}`, words.store(id, zoneOf(id, imported))]),
+            .map(({ id }) => [`remove ${id}`, words.store(id, zoneOfStore(id, imported))]),
         )}
         {menu(words.add, [
           ...zones.map((zone) => [`add 1 zone=${zone}`, words.addIn(zone)] as const),
@@ -109,7 +109,7 @@ export function PlanSection(props: Props) {
       </form>
       {plan?.ok === false && (
         <p role="alert" className="mt-2 rounded-lg bg-warn-soft px-3 py-2 text-xs wrap-anywhere">
-          <Sentences of={[plan.error]} />
+          <LocalizedSentences of={[plan.error]} />
         </p>
       )}
       {plan?.ok === true && <Answer {...props} plan={plan.value} />}
@@ -117,11 +117,18 @@ export function PlanSection(props: Props) {
   );
 }
 
-function Answer({ plan, imported, findings, regionsById, price, watch }: Props & { plan: Plan }) {
+function Answer({
+  plan,
+  imported,
+  findings,
+  regionsById,
+  price,
+  watch,
+}: Props & { plan: ClusterChangePlan }) {
   const keepNames = useStore(pastedClusterStore, (state) => state.keepNames);
   const words = useImportStrings();
   const simulation = useMemo(
-    () => simulationOf(imported, { keepNames, words, plan }),
+    () => scenarioOfImportedCluster(imported, { keepNames, words, plan }),
     [imported, keepNames, words, plan],
   );
   const { scenario } = simulation;
@@ -141,7 +148,7 @@ function Answer({ plan, imported, findings, regionsById, price, watch }: Props &
       </ul>
       <div className="flex flex-wrap items-center gap-x-4 gap-y-2 border-t border-hairline pt-3 text-xs text-ink-2">
         <p className="flex-1 basis-72">
-          <Sentences
+          <LocalizedSentences
             of={
               simulation.scenario === null
                 ? [simulation.why]

@@ -8,7 +8,7 @@ export const useImportStrings = (): SentenceCatalogue =>
   useUi((state) => state.language) === 'zh' ? importedZh : english;
 
 /** Renders sentences about an imported cluster in the page's language, with text in backquotes set as code. */
-export function Sentences({ of, between }: { of: readonly Sentence[]; between?: string }) {
+export function LocalizedSentences({ of, between }: { of: readonly Sentence[]; between?: string }) {
   const words = useImportStrings();
   return splitAtCode(of, words, between ?? (words === importedZh ? '' : ' ')).map((piece, i) =>
     i % 2 === 0 ? (

@@ -1,4 +1,4 @@
-import { SYMPTOMS } from '../../../dump/questions/fact.ts';
+import { STORIES_BY_SYMPTOM } from '../../../dump/questions/fact.ts';
 import type { Symptom } from '../../../dump/questions/fact.ts';
 import { unique } from '../../../dump/lists.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
@@ -44,7 +44,7 @@ export function SymptomList() {
 
 export function StoryLinks({ symptoms }: { symptoms: readonly Symptom[] }) {
   const page = usePage();
-  const stories = unique(symptoms.flatMap((symptom) => SYMPTOMS[symptom])).flatMap(
+  const stories = unique(symptoms.flatMap((symptom) => STORIES_BY_SYMPTOM[symptom])).flatMap(
     (id) => libraryDoc(id) ?? [],
   );
   if (stories.length === 0) return null;

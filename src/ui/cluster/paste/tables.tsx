@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { zoneOf } from '../../../dump/cluster.ts';
+import { zoneOfStore } from '../../../dump/cluster.ts';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
 import { describeKey } from '../../../dump/keys.ts';
 import type { Region, Store } from '../../../dump/read/reading.ts';
-import { formatBytes, num, formatMib } from '../../../dump/words/format.ts';
+import { formatBytes, formatInteger, formatMib } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
 import { HorizontalScroll } from '../../widgets/horizontal-scroll.tsx';
@@ -43,7 +43,7 @@ export function ExpandableTable<T>({ rows, columns }: { rows: readonly T[]; colu
       </table>
       {rows.length > shown && (
         <button type="button" className="btn m-2" onClick={() => setShown(2 * shown)}>
-          {say.paste.showMore(num(rows.length - shown))}
+          {say.paste.showMore(formatInteger(rows.length - shown))}
         </button>
       )}
     </HorizontalScroll>
@@ -58,8 +58,9 @@ export function RegionTable({
   imported: ImportedCluster;
 }) {
   const placed = (stores: readonly number[]): string =>
-    stores.map((id) => (zoneOf(id, imported) === '' ? id : `${id} (${zoneOf(id, imported)})`)).join(', ') ||
-    '—';
+    stores
+      .map((id) => (zoneOfStore(id, imported) === '' ? id : `${id} (${zoneOfStore(id, imported)})`))
+      .join(', ') || '—';
   return (
     <ExpandableTable
       rows={regions}
@@ -83,10 +84,10 @@ export function StoreTable({ stores, imported }: { stores: readonly Store[]; imp
       columns={{
         store: ({ id }) => id,
         address: ({ address }) => address,
-        zone: ({ id }) => zoneOf(id, imported) || '—',
+        zone: ({ id }) => zoneOfStore(id, imported) || '—',
         state: ({ state, lacks }) => (lacks?.state ? '?' : state),
-        leaders: ({ leaders }) => (leaders === null ? '?' : num(leaders)),
-        replicas: ({ replicas }) => (replicas === null ? '?' : num(replicas)),
+        leaders: ({ leaders }) => (leaders === null ? '?' : formatInteger(leaders)),
+        replicas: ({ replicas }) => (replicas === null ? '?' : formatInteger(replicas)),
         size: ({ replicaMib }) => (replicaMib === null ? '?' : formatMib(replicaMib)),
       }}
     />

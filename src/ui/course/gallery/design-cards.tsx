@@ -1,16 +1,16 @@
 import { Check } from 'lucide-react';
 import { DESIGN_IDS, DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
-import { stepsOf, type PathId } from '../../../scenario/library/paths.ts';
+import { stepsOfLearningPath, type LearningPathId } from '../../../scenario/library/paths.ts';
 import { usePage } from '../../state/context.ts';
-import { isFinished, nextStep } from '../../state/progress.ts';
+import { isLessonFinished, firstUnfinishedLesson } from '../../state/progress.ts';
 import { say } from '../../strings/index.ts';
-import { RECORDING } from '../../subjects/recorded.ts';
+import { RECORDED_RESULTS } from '../../subjects/recorded.ts';
 import { DesignSource } from '../../widgets/design-source.tsx';
-import { PathLink } from '../../widgets/path-link.tsx';
+import { LessonPathLink } from '../../widgets/path-link.tsx';
 
 import { Thumbnail } from './thumbnail.tsx';
-import { formatFigure } from '../../narration/format-figure.ts';
+import { formatMetric } from '../../narration/format-figure.ts';
 import { HEADLINE_FIGURES } from '../../../scenario/library/design-of.ts';
 
 const SIDES = ['own', 'baseline'] as const;
@@ -28,7 +28,7 @@ export function DesignCards(handlers: Handlers) {
     <section aria-labelledby="designs-title">
       <div className="gallery-heading">
         <h3 id="designs-title">{title}</h3>
-        <p>{nextStep() === undefined ? finished : about}</p>
+        <p>{firstUnfinishedLesson() === undefined ? finished : about}</p>
       </div>
       <ol className="design-cards">
         <li>
@@ -62,7 +62,7 @@ export function DesignCards(handlers: Handlers) {
 function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
   const words = say.stories.designs[design];
   const [story] = DESIGNS[design].stories;
-  const figures = RECORDING.cards[design];
+  const figures = RECORDED_RESULTS.cards[design];
   const largest = Math.max(figures.own, figures.baseline);
   return (
     <li data-design={design}>
@@ -77,7 +77,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
               <span key={side} data-side={side}>
                 <span>{words[side]}</span>
                 <i style={{ width: `${(100 * figures[side]) / largest}%` }} />
-                <b>{formatFigure(HEADLINE_FIGURES[design], figures[side])}</b>
+                <b>{formatMetric(HEADLINE_FIGURES[design], figures[side])}</b>
               </span>
             ))}
           </span>
@@ -95,18 +95,18 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
 }
 
 /** The button that opens a series of lessons (a path), with the count of finished lessons. It is yellow if the series has the next lesson. */
-function Progress({ path, label }: { path: PathId; label: string }) {
-  const steps = stepsOf(path);
-  const [done, all] = [steps.filter(isFinished).length, steps.length];
-  const look = nextStep()?.design === path ? 'explain' : 'btn-ink';
+function Progress({ path, label }: { path: LearningPathId; label: string }) {
+  const steps = stepsOfLearningPath(path);
+  const [done, all] = [steps.filter(isLessonFinished).length, steps.length];
+  const look = firstUnfinishedLesson()?.design === path ? 'explain' : 'btn-ink';
   const onward = done === all ? say.lesson.again : say.lesson.go;
   return (
-    <PathLink design={path} className={`btn design-path ${done === all ? '' : look}`}>
+    <LessonPathLink design={path} className={`btn design-path ${done === all ? '' : look}`}>
       {done === 0 ? label : onward}
       <small aria-hidden="true">
         {done === all ? <Check size={15} className="text-ok" /> : `${done}/${all}`}
       </small>
       <span className="sr-only">{say.course.progress(done, all)}</span>
-    </PathLink>
+    </LessonPathLink>
   );
 }

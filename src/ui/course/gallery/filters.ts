@@ -1,4 +1,4 @@
-import { GROUPS } from '../../../scenario/library/catalogue.ts';
+import { STORY_TOPICS } from '../../../scenario/library/catalogue.ts';
 import { DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
@@ -6,7 +6,7 @@ import { REAL_BUGS } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 
 /** A subset of the story library that the gallery's list can show. */
-export interface Filter {
+export interface StoryFilter {
   readonly name: string;
   readonly about: string;
   readonly stories: readonly StoryMatch[];
@@ -17,8 +17,8 @@ export interface Filter {
 }
 
 /** Returns a filter for each topic of the library, with the Real bugs filter in second place. */
-export function topicFilters(all: readonly StoryMatch[]): readonly Filter[] {
-  const topics = GROUPS.map((id): Filter => ({
+export function topicFilters(all: readonly StoryMatch[]): readonly StoryFilter[] {
+  const topics = STORY_TOPICS.map((id): StoryFilter => ({
     name: say.stories.groups[id],
     about: say.stories.about[id],
     stories: all.filter(({ group }) => group === id),
@@ -33,7 +33,7 @@ export function topicFilters(all: readonly StoryMatch[]): readonly Filter[] {
   });
 }
 
-export function designFilter(all: readonly StoryMatch[], design: DesignId): Filter {
+export function designFilter(all: readonly StoryMatch[], design: DesignId): StoryFilter {
   return {
     name: say.stories.designs[design].name,
     about: say.stories.inOrder,

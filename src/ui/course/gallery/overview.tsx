@@ -4,7 +4,7 @@ import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { say } from '../../strings/index.ts';
 import { DesignCards } from './design-cards.tsx';
 import { designFilter, topicFilters } from './filters.ts';
-import type { Filter } from './filters.ts';
+import type { StoryFilter } from './filters.ts';
 import { StoryList } from './story-list.tsx';
 import { foldVariations } from './variations.ts';
 
@@ -20,7 +20,7 @@ export function Overview({ all, onOpen, onOpenBug }: OverviewProps) {
   const [chosen, setChosen] = useState(topics[0]);
   const library = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLElement>(null);
-  const chooseTopic = (topic: Filter) => {
+  const chooseTopic = (topic: StoryFilter) => {
     setChosen(topic);
     // The topic buttons stay in view while a long list scrolls, so scroll back to show the new list from its top.
     const { current } = library;

@@ -6,7 +6,7 @@ import { actionNamedBy } from '../../../scenario/library/search.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { localizedStorySearch } from '../../base/story-search.ts';
 import { usePage } from '../../state/context.ts';
-import { openBuilder, openLayouts } from '../../state/navigate.ts';
+import { openBuilder, openLayoutComparison } from '../../state/navigate.ts';
 import { bugHref, realBugOf } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 import { ModalDialog } from '../../widgets/dialog.tsx';
@@ -70,7 +70,7 @@ export function StoriesDialog() {
         <button type="button" className="btn" onClick={() => openBuilder(page.store, 'open-run')}>
           {say.header.editScenario}
         </button>
-        <button type="button" className="btn" onClick={() => openLayouts(page.store)}>
+        <button type="button" className="btn" onClick={() => openLayoutComparison(page.store)}>
           {say.layouts.compare}
         </button>
       </fieldset>

@@ -1,4 +1,4 @@
-import type { Picture } from '../../subjects/picture.ts';
+import type { PictureData } from '../../subjects/picture.ts';
 
 /** Recorded facts of a story's run, which the gallery shows without computing the run. `tests/stories/thumbnails.test.ts` records them. */
 export interface StoryRecording {
@@ -6,7 +6,7 @@ export interface StoryRecording {
   readonly seconds: number;
   /** `at` is the simulated time of the story's key moment, and `picture` is the story's thumbnail, taken at that moment. */
   readonly at: number;
-  readonly picture: Picture;
+  readonly picture: PictureData;
 }
 
 export type Recordings = Readonly<Record<string, StoryRecording>>;

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
-import { CATALOGUE, GROUPS } from '../../../scenario/library/catalogue.ts';
+import { CATALOGUE, STORY_TOPICS } from '../../../scenario/library/catalogue.ts';
 import { foldVariations } from './variations.ts';
 
 test('the topics list every story once, 30 of them under another', () => {
-  const rows = GROUPS.flatMap((topic) => foldVariations(CATALOGUE.filter(({ group }) => group === topic)));
+  const rows = STORY_TOPICS.flatMap((topic) =>
+    foldVariations(CATALOGUE.filter(({ group }) => group === topic)),
+  );
   expect(rows).toHaveLength(CATALOGUE.length - 30);
   const listed = rows.flatMap((row) => [row, ...row.variations]).map(({ id }) => id);
   expect(listed.sort()).toEqual(CATALOGUE.map(({ id }) => id).sort());

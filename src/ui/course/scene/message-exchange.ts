@@ -4,7 +4,7 @@ import type { SimTime } from '../../../model/time.ts';
 import type { VoterAnswer, QuorumRoundRow } from '../../../model/waits.ts';
 import { clamp } from '../../base/geometry.ts';
 import { storeIdOf } from '../../base/server-name.ts';
-import type { Write } from '../../subjects/replicas.ts';
+import type { KeyWrite } from '../../subjects/replicas.ts';
 import type { WriteProgress } from './writes.ts';
 
 export interface Message {
@@ -19,14 +19,14 @@ export interface Message {
 /** An exchange of messages: what one store sends to the other stores, and their answers. */
 export interface MessageExchange {
   readonly speaker: StoreId;
-  readonly says: 'heartbeat' | 'vote' | Write;
+  readonly says: 'heartbeat' | 'vote' | KeyWrite;
   readonly messages: readonly Message[];
   /** The answers to a vote request, including the candidate's own vote. Empty outside an election. */
   readonly answers: readonly VoterAnswer[];
 }
 
 /** Returns the most important exchange of messages at `now`: an election, else a write that a store has missed, else heartbeats. */
-export function exchangeAt(
+export function messageExchangeAt(
   frame: Frame,
   puts: readonly WriteProgress[],
   now: SimTime,

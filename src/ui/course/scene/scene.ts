@@ -5,9 +5,9 @@ import type { TraceRecord } from '../../../model/trace.ts';
 import type { TimerRow } from '../../../model/waits.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
 import type { VoteDot } from '../../causes/dots.tsx';
-import type { Write } from '../../subjects/replicas.ts';
-import { exchangeAt, type MessageExchange } from './message-exchange.ts';
-import { writesAt, type WriteProgress } from './writes.ts';
+import type { KeyWrite } from '../../subjects/replicas.ts';
+import { messageExchangeAt, type MessageExchange } from './message-exchange.ts';
+import { writeProgressAt, type WriteProgress } from './writes.ts';
 
 export interface ElectionTimer {
   /** The fraction of the election timeout that is left, from 0 to 1. */
@@ -33,7 +33,7 @@ export interface MajorityTally {
 }
 
 /** The picture that the first steps of the Basics course draw, as plain data. */
-export interface Scene {
+export interface BasicsScene {
   readonly now: SimTime;
   readonly stores: readonly SceneStore[];
   /** The newest writes, as many as the scene has room for. */
@@ -41,7 +41,7 @@ export interface Scene {
   readonly talk: MessageExchange | null;
   readonly count: MajorityTally;
   /** The value that a read returned instead of the newest acknowledged write; null if no read was stale. */
-  readonly staleRead: Write | null;
+  readonly staleRead: KeyWrite | null;
 }
 
 /** The state of a run with one Region at one time. `records` are the trace records of the Region's Raft log. */
@@ -53,11 +53,14 @@ export interface SceneInput {
 }
 
 /** Builds the scene for a moment of the run. It shows three writes, or two if an election's timers and messages need room. */
-export function sceneOf({ frame, records, commands, now }: SceneInput, showsElection: boolean): Scene {
+export function buildBasicsScene(
+  { frame, records, commands, now }: SceneInput,
+  showsElection: boolean,
+): BasicsScene {
   const ids = frame.stores.map(({ id }) => id);
-  const puts = writesAt(records, commands, ids, now).slice(showsElection ? -2 : -3);
+  const puts = writeProgressAt(records, commands, ids, now).slice(showsElection ? -2 : -3);
   const stores = frame.stores.map((store) => storeIn(frame, store));
-  const talk = showsElection ? exchangeAt(frame, puts, now) : null;
+  const talk = showsElection ? messageExchangeAt(frame, puts, now) : null;
   const newest = puts.at(-1);
   const disks = ids.map((_, row) => (typeof newest?.copies[row]?.savedUs === 'number' ? 'yes' : 'none'));
   const isSettled = showsElection && !disks.includes('none') && typeof talk?.says !== 'object';
@@ -100,7 +103,7 @@ function votesIn(talk: MessageExchange | null, stores: readonly StoreId[]): Majo
   return { of: 'votes', dots };
 }
 
-function staleReadOf(put: WriteProgress | undefined, records: readonly TraceRecord[]): Write | null {
+function staleReadOf(put: WriteProgress | undefined, records: readonly TraceRecord[]): KeyWrite | null {
   if (put === undefined || put.answeredUs === null) return null;
   const toldAt = put.at + put.answeredUs;
   for (const { at, event } of records)

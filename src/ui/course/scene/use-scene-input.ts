@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { useReportReady } from '../../breaking/use-break-result.ts';
+import { useSignalRuleScreenReady } from '../../breaking/use-break-result.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { drawnStop, stopsOf, type Lesson } from '../../state/lesson.ts';
 import type { SceneInput } from './scene.ts';
@@ -27,7 +27,7 @@ function useBrokenEnd(lesson: Lesson): SceneInput | null {
   const { without: rule, at = 0 } = stopsOf(lesson).find(({ without }) => without !== undefined) ?? {};
   const [end, setEnd] = useState<{ rule: string; moment: SceneInput } | null>(null);
   const moment = end !== null && end.rule === rule ? end.moment : null;
-  useReportReady(rule ?? '', moment !== null);
+  useSignalRuleScreenReady(rule ?? '', moment !== null);
   useEffect(() => {
     if (rule === undefined) return undefined;
     const work = new AbortController();

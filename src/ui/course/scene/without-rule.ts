@@ -1,7 +1,7 @@
 import type { Frame } from '../../../model/frame.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { withRule } from '../../../scenario/rules/index.ts';
+import { withRuleSwitched } from '../../../scenario/rules/index.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
 import { traceKindsFor } from '../../subjects/trace-kinds.ts';
 import { fetchSubjectRecords, type Subject } from '../../subjects/subject.ts';
@@ -20,7 +20,7 @@ export async function runToEndWithoutRule(
   rule: string,
   stopAt: SimTime,
 ): Promise<SceneInput> {
-  const broken = { ...run, rules: withRule(run.rules, rule, false), stopOnViolation: false };
+  const broken = { ...run, rules: withRuleSwitched(run.rules, rule, false), stopOnViolation: false };
   const loaded = await engine.load(broken, null, traceKindsFor(LOG));
   if (!loaded.ok) throw new Error(loaded.error);
   const frameAt = async (at: SimTime): Promise<Frame> => {

@@ -6,10 +6,10 @@ import { useIsSpoilerHidden } from '../../pictures/use-is-spoiler-hidden.ts';
 import type { Lesson } from '../../state/lesson.ts';
 import { briefDuration } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
-import type { Write } from '../../subjects/replicas.ts';
+import type { KeyWrite } from '../../subjects/replicas.ts';
 import { MessageArrows, SpeechBubble, ElectionTimerDial } from './election.tsx';
 import { positionStyle } from './position-style.ts';
-import { sceneOf, type Scene, type SceneStore } from './scene.ts';
+import { buildBasicsScene, type BasicsScene, type SceneStore } from './scene.ts';
 import { useSceneInput } from './use-scene-input.ts';
 import type { WriteProgress } from './writes.ts';
 import './write-scene.css';
@@ -18,12 +18,12 @@ import './write-scene.css';
 const timeOf = (us: number) => briefDuration(us).replace(' ', '\u00a0');
 
 /** The picture of the cluster in the Basics lessons: the client's writes, each store's role, disk and log, and the tally towards a majority. */
-export function WriteScene({ lesson }: { lesson: Lesson }) {
+export function BasicsSceneView({ lesson }: { lesson: Lesson }) {
   const moment = useSceneInput(lesson);
   if (moment === null) return null;
   const words = say.course.scene;
   const { showsElection = false, showsTimers = false } = lesson.panes;
-  const scene = sceneOf(moment, showsElection);
+  const scene = buildBasicsScene(moment, showsElection);
   const { now, stores, puts, talk, staleRead } = scene;
   const newest = puts.at(-1);
   const committed = puts.findLastIndex(({ isCommitted }) => isCommitted);
@@ -82,7 +82,7 @@ function Request({ put, slot, now, isNewest }: RequestProps) {
 }
 
 interface StoreProps {
-  readonly scene: Scene;
+  readonly scene: BasicsScene;
   readonly store: SceneStore;
   readonly row: number;
   readonly panes: PaneOptions;
@@ -142,7 +142,7 @@ function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: numb
 }
 
 /** The tally of stores towards a majority. For a committed write it also draws the OK's path back to the client. */
-function Count({ scene: { count, puts }, put }: { scene: Scene; put: WriteProgress }) {
+function Count({ scene: { count, puts }, put }: { scene: BasicsScene; put: WriteProgress }) {
   const words = say.course.scene.counts[count.of];
   const { dots } = count;
   const yes = dots.filter((dot) => dot === 'yes').length;
@@ -169,7 +169,7 @@ function Count({ scene: { count, puts }, put }: { scene: Scene; put: WriteProgre
 }
 
 /** Shown instead of the majority tally when a read did not return an acknowledged write. */
-function Loss({ put, found }: { put: Write; found: Write }) {
+function Loss({ put, found }: { put: KeyWrite; found: KeyWrite }) {
   const words = say.course.scene;
   return (
     <p className="write-count" data-parts="write:loss">

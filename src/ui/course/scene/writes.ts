@@ -2,8 +2,8 @@ import type { StoreId } from '../../../model/ids.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
-import { replicasAt } from '../../subjects/replicas.ts';
-import type { Entry, Write } from '../../subjects/replicas.ts';
+import { replicaLogsAt } from '../../subjects/replicas.ts';
+import type { ReplicaLogEntry, KeyWrite } from '../../subjects/replicas.ts';
 
 /** How long a follower's late copy of a write stays highlighted. The message itself takes only half a millisecond. */
 const FRESH_US = 300_000;
@@ -22,7 +22,7 @@ export interface WriteCopy {
 }
 
 /** One of the client's writes, on its way from the client to the disks and back. */
-export interface WriteProgress extends Write {
+export interface WriteProgress extends KeyWrite {
   readonly at: SimTime;
   /** Each store's copy of the write, in the order of the stores; null if the write has not reached that store. */
   readonly copies: readonly (WriteCopy | null)[];
@@ -36,20 +36,20 @@ function putsOf(commands: readonly ScenarioCommand[]) {
 }
 
 /** Returns the progress of each write in the only Region's log. Entries are grouped by write, not by index, so a retried write appears once. */
-export function writesAt(
+export function writeProgressAt(
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],
   stores: readonly StoreId[],
   now: SimTime,
 ): WriteProgress[] {
-  const { replicas, told } = replicasAt(records, 1, now);
+  const { replicas, told } = replicaLogsAt(records, 1, now);
   const logs = stores.map((store) => replicas.get(store));
   const leader = logs.find((log) => log?.role === 'leader');
-  const isIgnored = ({ index, term }: Entry) =>
+  const isIgnored = ({ index, term }: ReplicaLogEntry) =>
     index <= (leader?.commit ?? 0) && (leader?.entries.get(index)?.term ?? term) > term;
-  const follow = ({ at, key, value }: Write & { at: SimTime }): WriteProgress => {
-    const isSame = (write: Write | null) => write?.key === key && write.value === value;
-    const among = (entries?: ReadonlyMap<number, Entry>) =>
+  const follow = ({ at, key, value }: KeyWrite & { at: SimTime }): WriteProgress => {
+    const isSame = (write: KeyWrite | null) => write?.key === key && write.value === value;
+    const among = (entries?: ReadonlyMap<number, ReplicaLogEntry>) =>
       [...(entries?.values() ?? [])].findLast(({ write, appendedAt }) => appendedAt >= at && isSame(write));
     const held = logs.map((log) => among(log?.entries));
     // Only copies of the newest term count towards the majority: a copy from an earlier leader is a different log entry.

@@ -1,13 +1,13 @@
 import type { Action } from '../../../model/command.ts';
 import type { ExperimentState, CommandWriteProgress } from '../../../model/experiment.ts';
 import type { Flow, FlowSpec } from '../../../model/flow.ts';
-import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
+import { computeNodeNumberOf } from '../../narration/design-verbs/views.ts';
 import type { Episode } from '../../narration/episode.ts';
-import type { Step } from '../../narration/evidence.ts';
+import type { ProtocolStep } from '../../narration/evidence.ts';
 import { stripMarkup } from '../../narration/markup.ts';
 import { describeEpisode } from '../../narration/describe-episode.ts';
 import type { EpisodeContext } from '../../narration/describe-episode.ts';
-import { followOwnWrite } from '../../narration/write-steps.ts';
+import { followUserWrite } from '../../narration/write-steps.ts';
 
 /**
  * Limits for the sequence diagram of an action's messages. A finished action with fewer arrows would mislead, and a diagram with more
@@ -20,7 +20,7 @@ const LANES_MAX = 10;
 export interface DescribedAction {
   readonly title: string;
   /** The steps that have happened, in the order of `spec.steps`, followed by the steps that are still expected. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ProtocolStep[];
   readonly spec: FlowSpec;
   readonly isFinished: boolean;
 }
@@ -31,7 +31,9 @@ export interface DescribedAction {
  */
 function isBeyondRule(action: Action): boolean {
   return (
-    'txn' in action || 'view' in action || ('process' in action && nodeNumberOf(action.process) !== undefined)
+    'txn' in action ||
+    'view' in action ||
+    ('process' in action && computeNodeNumberOf(action.process) !== undefined)
   );
 }
 
@@ -45,7 +47,7 @@ export function describeLastAction(
   moment: EpisodeContext & { readonly ownWrite: CommandWriteProgress | null; readonly isDurable: boolean },
 ): DescribedAction | null {
   const told = describeEpisode(episode, experiment, moment);
-  const write = followOwnWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
+  const write = followUserWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
   // After a later click, the sentence keeps showing the steps of the user's write, but the flow must follow the click.
   const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
   const command = episode.commands.at(-1);
@@ -61,7 +63,7 @@ export function describeLastAction(
 }
 
 /** True if an action's sequence diagram has a readable number of arrows and lanes. Otherwise the diagram of all messages is shown instead. */
-export function isWorthDrawing({ isFinished }: DescribedAction, flow: Flow | null): flow is Flow {
+export function isFlowWorthDrawing({ isFinished }: DescribedAction, flow: Flow | null): flow is Flow {
   if (flow === null || flow.arrows.length > ARROWS.most || flow.lanes.length > LANES_MAX) return false;
   return flow.arrows.length >= ARROWS.least || !isFinished;
 }

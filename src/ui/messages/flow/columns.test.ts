@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts';
 import { buildFlowDiagram } from './columns.ts';
-import { message } from './testing.ts';
+import { makeTestMessage } from './testing.ts';
 
 /** Returns the text of each column of a flow whose only step happened at `stepAt`, or is still expected if that is null. */
 function wordsOf(arrows: readonly FlowArrow[], stepAt: number | null = null, roles: FlowLane['roles'] = []) {
@@ -19,8 +19,8 @@ function wordsOf(arrows: readonly FlowArrow[], stepAt: number | null = null, rol
 }
 
 test('a broadcast is one line, and so are the answers to it', () => {
-  const votes = [message(0, 1, 2, 'MsgVote'), message(0, 1, 3, 'MsgVote')];
-  expect(wordsOf([...votes, message(200, 2, 1, 'yes'), message(300, 3, 1, 'yes')])).toEqual([
+  const votes = [makeTestMessage(0, 1, 2, 'MsgVote'), makeTestMessage(0, 1, 3, 'MsgVote')];
+  expect(wordsOf([...votes, makeTestMessage(200, 2, 1, 'yes'), makeTestMessage(300, 3, 1, 'yes')])).toEqual([
     'vote?',
     'yes',
     'done',
@@ -28,11 +28,11 @@ test('a broadcast is one line, and so are the answers to it', () => {
 });
 
 test('arrows stay apart if they share no end, are far apart, or have a step or a cause between them', () => {
-  const first = message(0, 1, 2, 'yes');
-  expect(wordsOf([first, message(10, 3, 1, 'yes')])).toEqual(['yes', 'yes', 'done']);
-  expect(wordsOf([first, message(900, 1, 3, 'yes')])).toEqual(['yes', 'yes', 'done']);
-  expect(wordsOf([first, message(600, 1, 3, 'yes')], 500)).toEqual(['yes', 'done +0.5 ms', 'yes']);
-  expect(wordsOf([first, message(50, 3, 1, 'no'), message(200, 1, 3, 'yes')])).toEqual([
+  const first = makeTestMessage(0, 1, 2, 'yes');
+  expect(wordsOf([first, makeTestMessage(10, 3, 1, 'yes')])).toEqual(['yes', 'yes', 'done']);
+  expect(wordsOf([first, makeTestMessage(900, 1, 3, 'yes')])).toEqual(['yes', 'yes', 'done']);
+  expect(wordsOf([first, makeTestMessage(600, 1, 3, 'yes')], 500)).toEqual(['yes', 'done +0.5 ms', 'yes']);
+  expect(wordsOf([first, makeTestMessage(50, 3, 1, 'no'), makeTestMessage(200, 1, 3, 'yes')])).toEqual([
     'yes',
     'no',
     'yes',
@@ -41,8 +41,8 @@ test('arrows stay apart if they share no end, are far apart, or have a step or a
 });
 
 test('repeats are counted, and a pause is a wait with its timer', () => {
-  const retries = message(101_000, 1, 2, 'cdc.register', { count: 15, timer: 'ticdc.kv-retry' });
-  expect(wordsOf([message(1_000, 2, 1, 'no'), retries])).toEqual([
+  const retries = makeTestMessage(101_000, 1, 2, 'cdc.register', { count: 15, timer: 'ticdc.kv-retry' });
+  expect(wordsOf([makeTestMessage(1_000, 2, 1, 'no'), retries])).toEqual([
     'no',
     '100 ms, retry timer',
     'subscribe ×15',

@@ -4,7 +4,7 @@ import type { SimTime } from '../../../model/time.ts';
 import { serverName } from '../../base/server-name.ts';
 import { formatStepTime } from '../../narration/step-time.ts';
 import { briefDuration } from '../../strings/format.ts';
-import { labelOf, timerName, messageStrings } from '../labels.ts';
+import { messageContentLabel, timerName, messageStrings } from '../labels.ts';
 import type { DescribedAction } from './action.ts';
 
 /** A pause longer than this between two events of a sequence diagram is drawn as a wait column. */
@@ -70,7 +70,13 @@ export function buildFlowDiagram({ title, steps, spec: { from } }: DescribedActi
     ),
     ...flow.arrows.map((message): FlowColumn => {
       const arrows = [{ from: laneOf(message.from), to: laneOf(message.to), message }];
-      return { is: 'arrows', at: message.at, timer: message.timer, words: labelOf(message.content), arrows };
+      return {
+        is: 'arrows',
+        at: message.at,
+        timer: message.timer,
+        words: messageContentLabel(message.content),
+        arrows,
+      };
     }),
   ];
   const ordered = events.toSorted((a, b) => (a.at === b.at ? 0 : a.at - b.at));

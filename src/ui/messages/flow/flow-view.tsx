@@ -4,12 +4,12 @@ import type { Flow } from '../../../model/flow.ts';
 import { copyText } from '../../base/clipboard.ts';
 import { saveFile } from '../../base/file.ts';
 import { exportImage } from '../../image/picture.ts';
-import { attributionOf } from '../../image/attribution.ts';
+import { imageAttributionFor } from '../../image/attribution.ts';
 import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
-import { Lanes } from '../../lanes/lanes.tsx';
+import { LaneDiagram } from '../../lanes/lanes.tsx';
 import { rectStyle } from '../../stage/stage-button.tsx';
 import { usePage, useUi } from '../../state/context.ts';
-import { count } from '../../strings/format.ts';
+import { formatCount } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import { coloursFor, useSize } from '../../widgets/canvas-layer.tsx';
 import { familyColour } from '../families.tsx';
@@ -20,8 +20,8 @@ import { buildFlowDiagram } from './columns.ts';
 import type { FlowDiagram } from './columns.ts';
 import './flow.css';
 import { layoutFlow, minFlowHeight } from './layout.ts';
-import type { FlowLayout } from './layout.ts';
-import { mermaidOf } from './mermaid.ts';
+import type { FlowDiagramLayout } from './layout.ts';
+import { flowToMermaid } from './mermaid.ts';
 import { FONT } from './place.ts';
 
 interface Props {
@@ -64,7 +64,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
       <header className="tool-head flow-head">
         {children}
         <span className="min-w-0 flex-1 truncate text-xs text-ink-2 max-sm:invisible">
-          {messageStrings().flow.count(drawn, count(flow.sent))}
+          {messageStrings().flow.count(drawn, formatCount(flow.sent))}
         </span>
         <Exports told={told} figure={figure} />
       </header>
@@ -83,7 +83,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
             fontSize={FONT.px}
             fontWeight={FONT.weight}
           >
-            <Lanes drawing={layout.drawing} edge={reached} />
+            <LaneDiagram drawing={layout.drawing} edge={reached} />
           </svg>
           {playhead < layout.w && (
             <div className="flow-ahead" data-not-pictured="" style={{ left: playhead }} />
@@ -96,7 +96,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
 }
 
 /** A button over each column of arrows. Hovering shows the message's card, and a click seeks to the message's time. */
-function Arrows({ told, layout, edge }: { told: FlowDiagram; layout: FlowLayout; edge: number }) {
+function Arrows({ told, layout, edge }: { told: FlowDiagram; layout: FlowDiagramLayout; edge: number }) {
   const { controller } = usePage();
   const id = useId();
   const [pointed, point] = useState<number | null>(null);
@@ -149,12 +149,12 @@ function Exports({ told, figure }: { told: FlowDiagram; figure: RefObject<HTMLEl
   const { controller, store } = usePage();
   const said = messageStrings().flow;
   const copy = async () => {
-    const isCopied = await copyText(mermaidOf(told));
-    if (!isCopied) saveFile('raftide-flow.mmd', mermaidOf(told), 'text/plain');
+    const isCopied = await copyText(flowToMermaid(told));
+    if (!isCopied) saveFile('raftide-flow.mmd', flowToMermaid(told), 'text/plain');
     controller.toast('info', isCopied ? said.copied : said.notCopied);
   };
   const save = async (pane: HTMLElement) => {
-    const source = attributionOf(store.getState(), pane);
+    const source = imageAttributionFor(store.getState(), pane);
     try {
       saveFile(
         'raftide-flow.svg',

@@ -1,8 +1,8 @@
-import type { FlightFamily } from '../../../model/frame.ts';
+import type { MessageFamily } from '../../../model/frame.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { clamp, overlaps, rect } from '../../base/geometry.ts';
 import type { Rect, Size } from '../../base/geometry.ts';
-import type { Drawing, Label } from '../../lanes/drawing.ts';
+import type { LaneDiagramLayout, PlacedLabel } from '../../lanes/drawing.ts';
 import type { FlowDiagram } from './columns.ts';
 import { DOT_PX, laneGapsCrossed, INSET_PX, placeColumns, labelWidth } from './place.ts';
 import type { PlacedColumn } from './place.ts';
@@ -17,8 +17,8 @@ const MARGIN_PX = 11;
 const SEAM_PX = 2;
 const TARGET_PX = 24;
 
-export interface FlowLayout extends Size {
-  readonly drawing: Drawing;
+export interface FlowDiagramLayout extends Size {
+  readonly drawing: LaneDiagramLayout;
   readonly placed: readonly PlacedColumn[];
   /** Returns the clickable areas of a column of arrows: its label, which is large enough for a finger, and its line. */
   targetsOf(placed: PlacedColumn): { readonly label: Rect; readonly line: Rect };
@@ -30,7 +30,7 @@ export function minFlowHeight(lanes: number): number {
   return HEAD_PX + 2 * MARGIN_PX + Math.max(0, lanes - 1) * PITCH_PX.least;
 }
 
-const labelAt = (words: string, x: number, y: number): Label => ({
+const labelAt = (words: string, x: number, y: number): PlacedLabel => ({
   words,
   box: rect(x, y - TEXT_PX / 2, labelWidth(words), TEXT_PX),
 });
@@ -42,8 +42,8 @@ const labelAt = (words: string, x: number, y: number): Label => ({
 export function layoutFlow(
   told: FlowDiagram,
   room: Size,
-  colourOf: (family: FlightFamily) => string,
-): FlowLayout {
+  colourOf: (family: MessageFamily) => string,
+): FlowDiagramLayout {
   const { placed, width } = placeColumns(told, room.w);
   const gaps = Math.max(1, told.lanes.length - 1);
   const pitch = clamp((room.h - HEAD_PX - 2 * MARGIN_PX) / gaps, PITCH_PX.least, PITCH_PX.most);
@@ -118,8 +118,8 @@ export function layoutFlow(
 function stepsOf(
   placed: readonly PlacedColumn[],
   yOf: (lane: number) => number,
-  labels: readonly Label[],
-): Pick<Drawing, 'guides' | 'marks'> {
+  labels: readonly PlacedLabel[],
+): Pick<LaneDiagramLayout, 'guides' | 'marks'> {
   const steps = placed.flatMap(({ column, x }) => (column.is === 'step' ? { ...column, x } : []));
   const marks = steps.flatMap(({ at, lane, words, number, x }) => {
     const markAt = (y: number, said: string) => {
@@ -145,7 +145,7 @@ function barsOf(
   placed: readonly PlacedColumn[],
   yOf: (lane: number) => number,
   right: number,
-): Drawing['bars'] {
+): LaneDiagramLayout['bars'] {
   return placed.flatMap(({ column, x }, i) => {
     if (column.is !== 'role' || column.words === '') return [];
     const { lane, words, look } = column;

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { mermaidOf } from './mermaid.ts';
-import { arrow, role, step, testDiagram } from './testing.ts';
+import { flowToMermaid } from './mermaid.ts';
+import { makeArrowColumn, makeRoleColumn, makeStepColumn, testDiagram } from './testing.ts';
 
 test('messages keep their fates and counts, steps and waits are notes, and what is still expected is left out', () => {
   const flow = testDiagram(
-    role(-1, 0, 'leads'),
-    arrow(0, 0, 1, 'MsgVote'),
-    arrow(1, 0, 2, 'MsgVote', { fate: 'lost', count: 4 }),
-    arrow(2, 1, 0, 'yes', { fate: 'waits' }),
+    makeRoleColumn(-1, 0, 'leads'),
+    makeArrowColumn(0, 0, 1, 'MsgVote'),
+    makeArrowColumn(1, 0, 2, 'MsgVote', { fate: 'lost', count: 4 }),
+    makeArrowColumn(2, 1, 0, 'yes', { fate: 'waits' }),
     { is: 'wait', at: 3, timer: '', lines: ['1 s', 'Raft tick'] },
-    step(3, 1, 'elected'),
-    step(4, null, 'caught up'),
-    step(Infinity, null, 'expected'),
+    makeStepColumn(3, 1, 'elected'),
+    makeStepColumn(4, null, 'caught up'),
+    makeStepColumn(Infinity, null, 'expected'),
   );
-  expect(mermaidOf(flow)).toBe(`sequenceDiagram
+  expect(flowToMermaid(flow)).toBe(`sequenceDiagram
   participant store_0 as Store 0
   participant store_1 as Store 1
   participant store_2 as Store 2
@@ -28,11 +28,11 @@ test('messages keep their fates and counts, steps and waits are notes, and what 
 });
 
 test('a key in the title can neither end its line nor become HTML', () => {
-  expect(mermaidOf({ ...testDiagram(), title: 'a;<b>\n%%' })).toContain(': a#59;#60;b#62;#10;#37;#37;\n');
+  expect(flowToMermaid({ ...testDiagram(), title: 'a;<b>\n%%' })).toContain(': a#59;#60;b#62;#10;#37;#37;\n');
 });
 
 test('a flow that has no lane yet is only its title', () => {
-  expect(mermaidOf({ ...testDiagram(step(0, null, 'cut')), lanes: [] })).toBe(
+  expect(flowToMermaid({ ...testDiagram(makeStepColumn(0, null, 'cut')), lanes: [] })).toBe(
     'sequenceDiagram\n  title You did it\n',
   );
 });

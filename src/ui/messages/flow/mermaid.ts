@@ -1,4 +1,4 @@
-import { labelOf } from '../labels.ts';
+import { messageContentLabel } from '../labels.ts';
 import type { FlowColumn, FlowDiagram } from './columns.ts';
 
 /**
@@ -10,7 +10,7 @@ function escaped(text: string): string {
 }
 
 /** Returns the steps that have happened and their messages as the source of a Mermaid sequence diagram. */
-export function mermaidOf({ title, lanes, columns }: FlowDiagram): string {
+export function flowToMermaid({ title, lanes, columns }: FlowDiagram): string {
   // Before its first message a flow may have no lane. A Mermaid note needs a participant, so write only the title.
   if (lanes.length === 0) return `sequenceDiagram\n  title ${escaped(title)}\n`;
   const ids = lanes.map(({ id }) => id.replaceAll(/\W/g, '_'));
@@ -22,7 +22,7 @@ export function mermaidOf({ title, lanes, columns }: FlowDiagram): string {
       return [`Note over ${ids[column.lane ?? -1] ?? everyLane}: ${column.number}. ${escaped(column.words)}`];
     return column.arrows.map(({ from, to, message: { content, count, fate } }) => {
       const arrow = { arrives: '->>', lost: '--x', waits: '-->' }[fate];
-      return `${ids[from]}${arrow}${ids[to]}: ${escaped(labelOf(content))}${count > 1 ? ` ×${count}` : ''}`;
+      return `${ids[from]}${arrow}${ids[to]}: ${escaped(messageContentLabel(content))}${count > 1 ? ` ×${count}` : ''}`;
     });
   };
   const lines = [

@@ -2,7 +2,7 @@ import type { FlowArrow } from '../../../model/flow.ts';
 import type { FlowColumn, FlowDiagram } from './columns.ts';
 
 /** Builds a test message between two stores that takes 100 µs. */
-export function message(
+export function makeTestMessage(
   at: number,
   from: number,
   to: number,
@@ -16,22 +16,22 @@ export function message(
   };
 }
 
-export function arrow(
+export function makeArrowColumn(
   at: number,
   from: number,
   to: number,
   words: string,
   more: Partial<FlowArrow> = {},
 ): FlowColumn {
-  const arrows = [{ from, to, message: message(at, from, to, words, more) }];
+  const arrows = [{ from, to, message: makeTestMessage(at, from, to, words, more) }];
   return { is: 'arrows', at, timer: '', words, arrows };
 }
 
-export function role(at: number, lane: number, words: string): FlowColumn {
+export function makeRoleColumn(at: number, lane: number, words: string): FlowColumn {
   return { is: 'role', at, timer: '', lane, words, look: 'role' };
 }
 
-export function step(at: number, lane: number | null, words: string): FlowColumn {
+export function makeStepColumn(at: number, lane: number | null, words: string): FlowColumn {
   return { is: 'step', at, timer: '', lane, words, number: 1 };
 }
 

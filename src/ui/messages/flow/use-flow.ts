@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ExperimentState } from '../../../model/experiment.ts';
 import type { Flow } from '../../../model/flow.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { isImported } from '../../../scenario/document/imported.ts';
+import { isImportedScenario } from '../../../scenario/document/imported.ts';
 import { designOf } from '../../../scenario/library/design-of.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
 import { episodeAt, episodesOf } from '../../narration/episode.ts';
@@ -11,7 +11,7 @@ import { areCommitsDurable } from '../../narration/write-steps.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
 import { useShownState } from '../../transport/use-narrative.ts';
-import { isWorthDrawing, describeLastAction } from './action.ts';
+import { isFlowWorthDrawing, describeLastAction } from './action.ts';
 import type { DescribedAction } from './action.ts';
 
 const BUDGET_MS = 12;
@@ -39,7 +39,7 @@ interface Question<T> {
 }
 
 /** Returns the message flow of the last action before the playhead. While an update is computed, the previous flow of the same action stays. */
-export function useFlow(): FlowState {
+export function useLastActionFlow(): FlowState {
   const state = useShownState();
   const { scenario, frame, marks, cursor: now, ownWrite, commands } = state;
   const { episode, experiment, isAsking } = useEpisode(state);
@@ -60,7 +60,7 @@ export function useFlow(): FlowState {
   if (action === null) return experiment === null ? PENDING : { is: 'too-little', isBehind };
   if (answer?.action.spec.from !== action.spec.from) return PENDING;
   const told = isDue || experiment === null ? answer.action : action;
-  return isWorthDrawing(told, answer.flow)
+  return isFlowWorthDrawing(told, answer.flow)
     ? { is: 'drawn', action: told, flow: answer.flow, isBehind }
     : { is: 'too-little', isBehind };
 }
@@ -102,7 +102,7 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
   const scripted = episode === null ? episodeAt(episodes, now) : null;
   const { answer, isDue } = useAnswer(scripted && experimentQuestion(scripted, now), commands);
   // Actions on an imported cluster have no narrated steps, and so no sequence diagram.
-  if (isImported(scenario)) return { episode: null, experiment: null, isAsking: false };
+  if (isImportedScenario(scenario)) return { episode: null, experiment: null, isAsking: false };
   if (scripted === null) return { episode, experiment, isAsking: false };
   return {
     episode: scripted,

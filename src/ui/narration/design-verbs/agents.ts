@@ -1,6 +1,6 @@
 import type { Frame, RegionRow, StoreRow } from '../../../model/frame.ts';
 import type { StoreId } from '../../../model/ids.ts';
-import { refTo, storeOf } from '../../base/refs.ts';
+import { refTo, storeOfRef } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
 import { disabledVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
@@ -9,7 +9,7 @@ import type { VerbContext } from './context.ts';
 export function agentVerbs({ scenario, frame, region, selection, usual }: VerbContext): Verb[] {
   const usualVerb = (wanted: Verb['id']) => usual.filter(({ id }) => id === wanted);
   const hasAgents = region !== undefined && scenario.config.replication.mode !== 'leader';
-  const agents = hasAgents ? agentsOf(frame, region, storeOf(selection)) : [];
+  const agents = hasAgents ? agentsOf(frame, region, storeOfRef(selection)) : [];
   return [
     ...usualVerb('move'),
     restartVerb(frame, region) ?? killVerb(region, agents),

@@ -1,11 +1,11 @@
 import type { CaptureRow, Frame } from '../../../model/frame.ts';
 import type { EntityRef } from '../../../model/inspection.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
-import { deliveryOf, storeZones } from '../../base/lookup.ts';
-import { processOf, refTo } from '../../base/refs.ts';
+import { changefeedDeliveryOf, zonesWithStores } from '../../base/lookup.ts';
+import { processOfRef, refTo } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { say } from '../../strings/index.ts';
-import { spansAt } from '../../subjects/spans.ts';
+import { spansPictureAt } from '../../subjects/spans.ts';
 import { disabledVerb, killVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import type { VerbContext } from './context.ts';
@@ -23,7 +23,7 @@ export function spanVerbs({ frame, selection, changefeed = null }: VerbContext):
 function addVerb(frame: Frame): Verb {
   const running = (zone: string) =>
     frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;
-  const [zone] = storeZones(frame).toSorted((a, b) => running(a.id) - running(b.id));
+  const [zone] = zonesWithStores(frame).toSorted((a, b) => running(a.id) - running(b.id));
   if (zone === undefined || frame.captures.length >= LIMITS.captures)
     return disabledVerb('add-capture', say.story.verbs.why.captureLimit);
   return {
@@ -37,10 +37,10 @@ function addVerb(frame: Frame): Verb {
 /** Returns the button that moves a span from the capture with the most spans to the selected capture, or else to the one with the fewest. */
 function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | null): Verb {
   const { why, target } = say.story.verbs;
-  const { changefeed, columns } = spansAt(frame, chosen);
+  const { changefeed, columns } = spansPictureAt(frame, chosen);
   const name = frame.tables === null ? {} : ({ name: 'move-table' } as const);
   const refused = (reason: string) => ({ ...disabledVerb('move-span', reason), ...name });
-  const state = deliveryOf(frame, changefeed)?.state ?? 'removed';
+  const state = changefeedDeliveryOf(frame, changefeed)?.state ?? 'removed';
   if (state === 'stopped') return refused(why.changefeedPaused);
   if (state === 'failed') return refused(why.changefeedFailed);
   if (state !== 'following' && state !== 'behind') return refused(why.noChangefeed);
@@ -50,7 +50,7 @@ function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | nu
     .sort((a, b) => a.spans.length - b.spans.length);
   if (byLoad.length < 2) return refused(why.oneCapture);
   const open = byLoad.filter(({ drained }) => !drained);
-  const selected = open.filter(({ process }) => process === processOf(selection, frame));
+  const selected = open.filter(({ process }) => process === processOfRef(selection, frame));
   const settled = columns.filter(({ holdings }) =>
     holdings.every((each) => each === null || each === 'writes'),
   );

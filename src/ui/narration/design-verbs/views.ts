@@ -1,9 +1,9 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { StreamRow, ViewRow } from '../../../model/streaming/rows.ts';
-import { DEFAULT_VIEW, frontendOf, nodeOf } from '../../../model/streaming/spec.ts';
+import { DEFAULT_VIEW, frontendProcessOf, computeProcessOf } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import { refTo, viewOf } from '../../base/refs.ts';
+import { refTo, viewOfRef } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
 import { disabledVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
@@ -11,19 +11,19 @@ import type { VerbContext } from './context.ts';
 
 export const SLOW_VIEW_ROW_US = 150 * US_PER_MS;
 
-export function isSlow({ rowUs }: Pick<ViewRow, 'rowUs'>): boolean {
+export function isSlowView({ rowUs }: Pick<ViewRow, 'rowUs'>): boolean {
   return rowUs > US_PER_MS;
 }
 
 /** The number of a compute node; undefined for any other process. */
-export function nodeNumberOf(process: string): string | undefined {
+export function computeNodeNumberOf(process: string): string | undefined {
   return /-compute-(\d+)$/.exec(process)?.[1];
 }
 
 /** Returns when a view will be moved off its unresponsive compute node; null if the view is not waiting for that timeout. */
 export function pendingViewMove({ cause, process }: ViewRow) {
   if (cause?.end !== 'timeout' || cause.endsAtMs === null || !cause.who.includes(process)) return null;
-  return { process, node: nodeNumberOf(process) ?? '', endsAtMs: cause.endsAtMs };
+  return { process, node: computeNodeNumberOf(process) ?? '', endsAtMs: cause.endsAtMs };
 }
 
 interface Placed {
@@ -37,7 +37,7 @@ interface Placed {
  */
 export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'selection'>): Verb[] {
   const all = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
-  const chosen = viewOf(selection, frame) ?? all.find(({ view }) => isSlow(view)) ?? all.at(-1);
+  const chosen = viewOfRef(selection, frame) ?? all.find(({ view }) => isSlowView(view)) ?? all.at(-1);
   const { why } = say.story.verbs;
   if (chosen === undefined)
     return (['slow-view', 'fail-view', 'kill-node', 'query'] as const).map((id) =>
@@ -49,19 +49,19 @@ export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'sel
   const where = copies.length === frame.streams.length ? {} : { stream: chosen.stream.id };
   const verb = (id: Verb['id'], action: Action): Verb => ({ id, action, target: name, about });
   const stopped = copies.find(({ view }) => !isUp(view.process, frame));
-  const obstacle = stopped && why.nodeDown(nodeNumberOf(stopped.view.process) ?? '');
+  const obstacle = stopped && why.nodeDown(computeNodeNumberOf(stopped.view.process) ?? '');
   const isRestarting = copies.some(({ view }) => view.state === 'restarting' || view.lacksActor === true);
-  const rowUs = isSlow(chosen.view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US;
+  const rowUs = isSlowView(chosen.view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US;
   const slow = verb('slow-view', { do: 'slowView', view: name, rowUs, ...where });
   return [
     obstacle === undefined
-      ? { ...slow, ...(isSlow(chosen.view) && { name: 'restore-speed' }) }
+      ? { ...slow, ...(isSlowView(chosen.view) && { name: 'restore-speed' }) }
       : disabledVerb('slow-view', obstacle),
     obstacle === undefined && !isRestarting
       ? verb('fail-view', { do: 'failActor', view: name, ...where })
       : disabledVerb('fail-view', obstacle ?? why.restarting(name)),
     nodeVerb(stopped ?? chosen, copies, frame),
-    copies.every(({ stream }) => isUp(frontendOf(stream.id), frame))
+    copies.every(({ stream }) => isUp(frontendProcessOf(stream.id), frame))
       ? verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...where })
       : disabledVerb('query', why.noFrontend),
   ];
@@ -75,7 +75,7 @@ function nodeVerb(placed: Placed, copies: readonly Placed[], { processes }: Fram
   const healthOf = (id: string) => processes.find((row) => row.id === id)?.health ?? 'up';
   // A node that its views have left can still be restarted.
   const nodeFor = ({ stream, view: { process: own, movedFrom } }: Placed) => {
-    const former = movedFrom === undefined ? own : nodeOf(stream.id, movedFrom);
+    const former = movedFrom === undefined ? own : computeProcessOf(stream.id, movedFrom);
     return healthOf(own) === 'up' && healthOf(former) !== 'up' ? former : own;
   };
   const process = nodeFor(placed);
@@ -86,7 +86,7 @@ function nodeVerb(placed: Placed, copies: readonly Placed[], { processes }: Fram
     id: 'kill-node',
     action: { do: signal, process },
     also: others.map((id) => ({ do: signal, process: id })),
-    target: nodeNumberOf(process) ?? process,
+    target: computeNodeNumberOf(process) ?? process,
     about: [],
     ...(health !== 'up' && { name: 'restart-node' }),
   };

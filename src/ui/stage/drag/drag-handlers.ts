@@ -10,7 +10,7 @@ import type { Point } from '../../base/geometry.ts';
 import { isInDetailMode } from '../../state/tools.ts';
 import type { StageLayout } from '../layout.ts';
 import type { DragState } from './drag-state.ts';
-import { strokeEndZones, linkBetweenZones, zoneDragAction, storeAt } from './drag-state.ts';
+import { zonesAtDragEnds, linkBetweenZones, zoneDragAction, storeAtPoint } from './drag-state.ts';
 import { say } from '../../strings/index.ts';
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
@@ -34,7 +34,7 @@ export function dragHandlers(
   const move = (grab: DragState, at: Point, from: Point): DragState => {
     switch (grab.what) {
       case 'replica':
-        return { ...grab, at, over: storeAt(layout, at) };
+        return { ...grab, at, over: storeAtPoint(layout, at) };
       case 'stroke':
         return { ...grab, at };
       case 'zone':
@@ -59,7 +59,7 @@ export function dragHandlers(
         return;
       }
       case 'stroke': {
-        const link = linkBetweenZones(strokeEndZones(layout, grab.from, grab.at));
+        const link = linkBetweenZones(zonesAtDragEnds(layout, grab.from, grab.at));
         if (link !== null) carryOut(cutLinkOffers(frame, link));
         return;
       }

@@ -6,12 +6,12 @@ import { dropTargetsFor } from '../../offers/drops.ts';
 import type { DropTarget } from '../../offers/drops.ts';
 import type { ReadyOffer } from '../../offers/offer.ts';
 import { cutLinkOffers, readyOffersOfKind } from '../../offers/offers.ts';
-import { refTo, regionOf } from '../../base/refs.ts';
+import { refTo, regionOfRef } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import type { StageLayout } from '../layout.ts';
 import type { DragState } from './drag-state.ts';
-import { strokeEndZones, linkBetweenZones, zoneDragAction, storeRowRect } from './drag-state.ts';
+import { zonesAtDragEnds, linkBetweenZones, zoneDragAction, storeRowRect } from './drag-state.ts';
 import { say } from '../../strings/index.ts';
 
 /** The overlay during a drag on the stage: what is dragged, where it can be dropped, and what a drop there would do. */
@@ -38,7 +38,7 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
   );
   const drops = dropTargetsFor(frame, grab.ref, useCheckedOffers(offers));
   const over = drops.find((drop) => drop.store === grab.over);
-  const region = regionOf(grab.ref) ?? 0;
+  const region = regionOfRef(grab.ref) ?? 0;
   return (
     <>
       {drops.map((drop) => {
@@ -81,7 +81,7 @@ function wordsOf(drop: DropTarget): string {
 }
 
 function Stroke({ grab, frame, layout }: Of<'stroke'>) {
-  const ends = strokeEndZones(layout, grab.from, grab.at);
+  const ends = zonesAtDragEnds(layout, grab.from, grab.at);
   return (
     <>
       <svg aria-hidden="true" className="absolute inset-0 size-full">

@@ -42,13 +42,13 @@ export function storeRowRect({ bands }: StageLayout, store: StoreId): Rect | nul
   return null;
 }
 
-export function storeAt({ bands }: StageLayout, point: Point): StoreId | null {
+export function storeAtPoint({ bands }: StageLayout, point: Point): StoreId | null {
   const band = bands.find(({ box, isFolded }) => !isFolded && contains(box, point));
   return band?.lines.findLast(({ y }) => y <= point.y)?.stores[0]?.id ?? null;
 }
 
 /** Returns the two zones in which a dragged stroke begins and ends; null unless they are two different zones. */
-export function strokeEndZones(
+export function zonesAtDragEnds(
   { bands }: StageLayout,
   from: Point,
   to: Point,

@@ -1,4 +1,4 @@
-import { OfferItems } from '../../actions/offer-items.tsx';
+import { OfferMenuItems } from '../../actions/offer-items.tsx';
 import type { DropTarget } from '../../offers/drops.ts';
 import type { Point } from '../../base/geometry.ts';
 import { centre } from '../../base/geometry.ts';
@@ -26,7 +26,7 @@ export function DropChoice({
       className="offer-menu"
       onClose={onClose}
     >
-      <OfferItems offers={drop.offers} />
+      <OfferMenuItems offers={drop.offers} />
     </Menu>
   );
 }

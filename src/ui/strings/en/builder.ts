@@ -1,4 +1,4 @@
-import { counted } from './hunt.ts';
+import { countWithNoun } from './hunt.ts';
 import { marked } from '../marked.ts';
 
 export const builder = {
@@ -16,9 +16,9 @@ export const builder = {
     sentence: {
       whole: (cluster: string, load: string, changefeeds: string) => `${cluster}; ${load}; ${changefeeds}.`,
       cluster: (zones: number, farthest: string, regions: number) =>
-        marked`[[zones|${counted(zones, 'zone').replace(/^./, (first) => first.toUpperCase())}]]${farthest === '' ? '' : `, up to ${farthest} apart,`} ${zones === 1 ? 'holds' : 'hold'} [[data|${counted(regions, 'Region')}]]`,
+        marked`[[zones|${countWithNoun(zones, 'zone').replace(/^./, (first) => first.toUpperCase())}]]${farthest === '' ? '' : `, up to ${farthest} apart,`} ${zones === 1 ? 'holds' : 'hold'} [[data|${countWithNoun(regions, 'Region')}]]`,
       load: (threads: number, does: string) =>
-        marked`[[load|${counted(threads, 'thread')}]] ${threads === 1 ? does.replace(/^\w+/, '$&s') : does}`,
+        marked`[[load|${countWithNoun(threads, 'thread')}]] ${threads === 1 ? does.replace(/^\w+/, '$&s') : does}`,
       does: {
         none: '',
         mixed: 'use raw keys',
@@ -28,10 +28,11 @@ export const builder = {
         other: 'run the story’s load',
       },
       withReaders: (load: string, readers: number) =>
-        marked`${load} beside [[readers|${counted(readers, 'reader')}]]`,
+        marked`${load} beside [[readers|${countWithNoun(readers, 'reader')}]]`,
       idle: marked`there is [[load|no load]]`,
       copied: (target: string) => marked`changes go to [[feeds|${target}]]`,
-      changefeeds: (count: number) => marked`[[feeds|${counted(count, 'changefeed')}]] copy the changes`,
+      changefeeds: (count: number) =>
+        marked`[[feeds|${countWithNoun(count, 'changefeed')}]] copy the changes`,
       uncopied: marked`there is [[feeds|no changefeed]]`,
       targets: {
         tikv: 'a downstream cluster',
@@ -68,7 +69,7 @@ export const builder = {
     cityOf: (zone: string) => `City of ${zone}`,
     replicasIn: (city: string) => `replicas in ${city}`,
     inCities: (replicas: number) => `${replicas}, by city`,
-    secondCluster: (stores: number) => `downstream, ${counted(stores, 'store')}`,
+    secondCluster: (stores: number) => `downstream, ${countWithNoun(stores, 'store')}`,
     clients: 'clients',
     dragCity: 'Drag a city to set its round trip to the clients.',
     dragZone: 'Drag a zone to set its round trip to the clients.',

@@ -1,7 +1,7 @@
 import { marked } from '../marked.ts';
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
-export const counted = (count: number, noun: string): string =>
+export const countWithNoun = (count: number, noun: string): string =>
   `${NUMBERS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
 const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'}`;
 
@@ -24,12 +24,12 @@ export const hunt = {
       stoppedAgain: 'Stopped before another run had finished.',
       nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
       shrinking: (run: number, steps: number) =>
-        marked`Run ${run} fails after ${counted(steps, 'step')}. [[|How few will do?]]`,
+        marked`Run ${run} fails after ${countWithNoun(steps, 'step')}. [[|How few will do?]]`,
       failsUnchanged: marked`The scenario fails as it is. [[|How few steps will do?]]`,
       enough: (steps: number): string =>
         steps === 0
           ? 'The load alone is enough.'
-          : `${counted(steps, 'step').replace(/^./, (first) => first.toUpperCase())} ${steps === 1 ? 'is' : 'are'} enough.`,
+          : `${countWithNoun(steps, 'step').replace(/^./, (first) => first.toUpperCase())} ${steps === 1 ? 'is' : 'are'} enough.`,
       inevitable: (moment: string, all: number) => marked`[[|From ${moment} on, all ${all} futures fail.]]`,
       always: (all: number) => marked`[[|All ${all} futures fail from the start.]]`,
       chance: marked`[[|Some futures escape until the last moment.]]`,
@@ -56,11 +56,11 @@ export const hunt = {
       name: 'Shrink',
       waiting: 'no failing run yet',
       note: (run: number, all: number, left: number) =>
-        `run ${run}: ${counted(all, 'step')}, ${left === 0 ? 'none' : (NUMBERS[left] ?? left)} left`,
+        `run ${run}: ${countWithNoun(all, 'step')}, ${left === 0 ? 'none' : (NUMBERS[left] ?? left)} left`,
       steps: 'Steps of the failing run',
       folded: (count: number) => `${count} more steps`,
       loadAlone: 'This run fails without any fault or action.',
-      tried: (kinds: number) => `Tried so far: ${counted(kinds, 'kind')} of fault or action.`,
+      tried: (kinds: number) => `Tried so far: ${countWithNoun(kinds, 'kind')} of fault or action.`,
     },
     damage: {
       name: 'Damage',
@@ -80,7 +80,7 @@ export const hunt = {
       none: (count: number) =>
         `No harm that a client or target could notice was found in ${runs(count)}. That proves nothing.`,
       found: (steps: number, moment: string) =>
-        `Yes. In another run, with ${counted(steps, 'step')}, a client or target could notice at ${moment}.`,
+        `Yes. In another run, with ${countWithNoun(steps, 'step')}, a client or target could notice at ${moment}.`,
       watch: 'Watch the harm',
     },
     futures: {

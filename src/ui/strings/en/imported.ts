@@ -1,15 +1,15 @@
 import { formatMib } from '../../../dump/words/format.ts';
-import { count, formatLongDuration, sentenceCase, secondsWithTenths } from '../format.ts';
+import { formatCount, formatLongDuration, sentenceCase, secondsWithTenths } from '../format.ts';
 import { marked } from '../marked.ts';
 
-const some = (amount: number, noun: string) => `${count(amount)} ${noun}${amount === 1 ? '' : 's'}`;
+const some = (amount: number, noun: string) => `${formatCount(amount)} ${noun}${amount === 1 ? '' : 's'}`;
 const list = (items: readonly string[]) =>
   items.length === 1 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 const are = (amount: number) => (amount === 1 ? 'is' : 'are');
 const after = (cause: string | null, link: string, rest: string) =>
   cause === null ? sentenceCase(rest) : `${cause}${link}${rest}`;
 const steps = (done: number, planned: number, isRestart: boolean) =>
-  `${count(done)} of ${some(planned, isRestart ? 'store' : 'replica')}`;
+  `${formatCount(done)} of ${some(planned, isRestart ? 'store' : 'replica')}`;
 const MIB = 1_048_576;
 
 /** English sentences that narrate an imported cluster's run. */
@@ -26,14 +26,14 @@ export const imported = {
       after(
         cause,
         ': ',
-        marked`[[|${count(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'is' : 'are'} unavailable]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${count(lost)} of them `}without a majority`}.`,
+        marked`[[|${formatCount(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'is' : 'are'} unavailable]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${formatCount(lost)} of them `}without a majority`}.`,
       ),
     unharmed: (cause: string) => `${cause}, but every Region is available.`,
     recovered: (cause: string | null, peak: number, us: number) =>
       after(
         cause,
         ', but ',
-        `every Region works again. Up to ${count(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${secondsWithTenths(us)} of the run.`,
+        `every Region works again. Up to ${formatCount(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${secondsWithTenths(us)} of the run.`,
       ),
 
     emptying: (who: string, many: number, percent: number, replicas: number) =>
@@ -41,7 +41,7 @@ export const imported = {
     emptied: (who: string, many: number, replicas: number, us: number) =>
       marked`[[|${sentenceCase(who)} ${are(many)} empty]] at ${secondsWithTenths(us)} of the run, which is not your clock: PD moved ${some(replicas, 'replica')}.`,
     notEmptied: (who: string, left: number, all: number) =>
-      marked`The run ends with [[|${count(left)} of ${some(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
+      marked`The run ends with [[|${formatCount(left)} of ${some(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
     stalledEmptying: (who: string, left: number) =>
       marked`[[|Stalled]] with ${some(left, 'replica')} on ${who}.`,
     because: (reason: string) => `${sentenceCase(reason)}.`,
@@ -69,7 +69,7 @@ export const imported = {
       return `moved ${some(replicas, 'replica')} (${formatMib(bytes / MIB)}), ${across === 0 ? 'none' : part} of them between zones`;
     },
     nothingDone: 'PD found nothing to move.',
-    planHad: (planned: number) => `The plan had ${count(planned)}.`,
+    planHad: (planned: number) => `The plan had ${formatCount(planned)}.`,
     noneStopped: 'No Region was unavailable.',
     stalled: (done: number, planned: number, isRestart: boolean) =>
       marked`[[|Stalled]] after ${steps(done, planned, isRestart)}.`,

@@ -1,4 +1,4 @@
-import type { FlightFamily } from '../../../model/frame.ts';
+import type { MessageFamily } from '../../../model/frame.ts';
 
 /** English strings for the cluster map, and the names of stores, Regions and other entities that the whole page uses. */
 export const map = {
@@ -38,7 +38,7 @@ export const map = {
     etcd: 'etcd',
     capture: 'capture',
     'check-leader': 'check leader',
-  } satisfies Record<FlightFamily, string>,
+  } satisfies Record<MessageFamily, string>,
   aria: {
     peer: (region: number, role: string, store: number, extra: string) =>
       `Region ${region}, ${role} on store ${store}${extra}`,

@@ -1,8 +1,8 @@
 import { formatRoundedMs, spellCount } from '../../../model/words/amounts.ts';
-import { bytes, count, sentenceCase } from '../format.ts';
+import { bytes, formatCount, sentenceCase } from '../format.ts';
 
 const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
-const times = (many: number) => (many === 1 ? 'once' : `${count(many)} times`);
+const times = (many: number) => (many === 1 ? 'once' : `${formatCount(many)} times`);
 
 /** English strings for the badge with a run's result, and for the differences between two runs. Times are in ms. */
 export const outcome = {
@@ -43,13 +43,13 @@ export const outcome = {
       locked: (key: string, sinceMs: number) =>
         `A write has waited for the lock on “${key}” since ${formatRoundedMs(sinceMs)}.`,
       failed: (writes: number) =>
-        `In the whole run, ${writes === 1 ? 'one write has' : `${count(writes)} writes have`} failed or timed out.`,
+        `In the whole run, ${writes === 1 ? 'one write has' : `${formatCount(writes)} writes have`} failed or timed out.`,
       readers: (first: string, readers: number, sinceMs: number, hasFailed: boolean) =>
         `${readers === 1 ? `Reader “${first}” has had no answer` : `${sentenceCase(spellCount(readers))} readers get no answer, the first`} since ${formatRoundedMs(sinceMs)}${hasFailed ? ', and reads have failed' : ''}.`,
       changefeedBehind: (id: string) => `Changefeed ${id} has fallen behind.`,
       changefeedFailed: (id: string) => `Changefeed ${id} has failed.`,
       views: (views: number) =>
-        `${views === 1 ? 'One view has' : `${count(views)} views have`} fallen behind.`,
+        `${views === 1 ? 'One view has' : `${formatCount(views)} views have`} fallen behind.`,
     },
     atRest: 'At rest: nothing is on its way.',
     notAtRest: 'Not at rest: this can still change.',
@@ -61,7 +61,7 @@ export const outcome = {
     withoutService: (ms: number, otherMs: number) =>
       `${formatRoundedMs(ms)} without service, not ${formatRoundedMs(otherMs)}`,
     failedWrites: (failed: number, other: number) =>
-      `${count(failed)} ${failed === 1 ? 'write fails' : 'writes fail'}, not ${count(other)}`,
+      `${formatCount(failed)} ${failed === 1 ? 'write fails' : 'writes fail'}, not ${formatCount(other)}`,
     latency: (ms: number, otherMs: number) =>
       `writes take ${formatRoundedMs(ms)} on average, not ${formatRoundedMs(otherMs)}`,
     usualLatency: (ms: number, otherMs: number) =>
@@ -69,7 +69,7 @@ export const outcome = {
     lag: (id: string, ms: number, otherMs: number) =>
       `${id} is up to ${formatRoundedMs(ms)} behind, not ${formatRoundedMs(otherMs)}`,
     lost: (lost: number, other: number) =>
-      `${count(lost)} acknowledged ${lost === 1 ? 'change is' : 'changes are'} lost, not ${count(other)}`,
+      `${formatCount(lost)} acknowledged ${lost === 1 ? 'change is' : 'changes are'} lost, not ${formatCount(other)}`,
     violation: (check: string, many: number, other: number) => {
       if (many === 0) return `${check} is no longer violated`;
       return `${check} is violated ${times(many)}${other === 0 ? '' : `, not ${times(other)}`}`;
@@ -77,7 +77,7 @@ export const outcome = {
     crossZoneBytes: (size: number, other: number) =>
       `${bytes(size)} cross zones for each write, not ${bytes(other)}`,
     viewsRestarted: (stream: string, views: number, other: number) =>
-      `${stream} restarts ${count(views)} ${views === 1 ? 'view' : 'views'}, not ${count(other)}`,
+      `${stream} restarts ${formatCount(views)} ${views === 1 ? 'view' : 'views'}, not ${formatCount(other)}`,
     more: (many: number) => `${many} more`,
     list: (clauses: readonly string[]) => clauses.join('; '),
     who: { variant: 'The variant', edit: 'From your edit on, it' },

@@ -1,4 +1,4 @@
-import { briefDuration, decimal, seconds } from '../format.ts';
+import { briefDuration, formatDecimal, seconds } from '../format.ts';
 
 export const reads = {
   reads: {
@@ -27,7 +27,7 @@ export const reads = {
     spoken: (id: string, zone: string, name: string, state: string) =>
       `Reader ${id} in ${zone}: ${name}, ${state}`,
     state: {
-      perSecond: (count: number) => `${decimal(count, count < 2 ? 1 : 0)}/s`,
+      perSecond: (count: number) => `${formatDecimal(count, count < 2 ? 1 : 0)}/s`,
       silent: 'no answer',
       failing: 'reads fail',
       starts: (at: number) => `starts at ${seconds(at)}`,
@@ -79,7 +79,7 @@ export const reads = {
 
       age: (zone: string) => `Age of the safe ts in ${zone}`,
       behind: 'behind',
-      endsAt: (at: number) => `ends at ${decimal(at / 1e6, 1)} s`,
+      endsAt: (at: number) => `ends at ${formatDecimal(at / 1e6, 1)} s`,
     },
   },
 } as const;

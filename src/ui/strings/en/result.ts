@@ -1,5 +1,5 @@
 import { spellCount } from '../../../model/words/amounts.ts';
-import { briefDuration, count as grouped, sentenceCase, secondsWithTenths } from '../format.ts';
+import { briefDuration, formatCount as grouped, sentenceCase, secondsWithTenths } from '../format.ts';
 
 const plural = (count: number | string, word: string) =>
   `${count} ${word}${String(count) === '1' ? '' : 's'}`;

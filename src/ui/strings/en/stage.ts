@@ -1,4 +1,4 @@
-import { briefDuration, count as grouped, secondsWithTenths } from '../format.ts';
+import { briefDuration, formatCount as grouped, secondsWithTenths } from '../format.ts';
 
 const FRACTIONS: Readonly<Record<number, string>> = { 2: '½', 4: '¼' };
 const MESSAGES: Readonly<Record<string, string>> = {

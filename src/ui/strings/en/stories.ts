@@ -1,4 +1,4 @@
-import { GROUP_NAMES } from '../../../scenario/library/catalogue.ts';
+import { STORY_TOPIC_NAMES } from '../../../scenario/library/catalogue.ts';
 
 /** English strings for the gallery of stories, and for writing a run's captions. */
 export const stories = {
@@ -64,7 +64,7 @@ export const stories = {
     levels: { beginner: 'Beginner', intermediate: 'Intermediate', advanced: 'Advanced' },
     duration: (seconds: number) =>
       seconds < 88 ? `${Math.max(5, Math.round(seconds / 5) * 5)} s` : `${Math.round(seconds / 30) / 2} min`,
-    groups: GROUP_NAMES,
+    groups: STORY_TOPIC_NAMES,
     about: {
       first: 'The whole system at work, slow enough to follow a single write into the downstream cluster.',
       rawkv:

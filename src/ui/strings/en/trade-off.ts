@@ -1,4 +1,4 @@
-import { flatCurveWords, pointWords } from '../../../model/words/point.ts';
+import { flatCurveWords, tradeOffRemarkWords } from '../../../model/words/point.ts';
 
 /** One metric compared between two lines of a trade-off chart. `other` is '' if only one line has a value. */
 export interface MetricComparison {
@@ -70,7 +70,7 @@ export const tradeOff = {
       degraded: 'degraded',
       ok: '',
     },
-    notes: pointWords,
+    notes: tradeOffRemarkWords,
     lines: {
       timestamps: { own: 'cached', baseline: 'asking PD' },
       lease: { own: 'B dies', baseline: 'etcd pauses' },

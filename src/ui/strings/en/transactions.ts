@@ -1,7 +1,7 @@
-import { briefDuration, bytes, count } from '../format.ts';
+import { briefDuration, bytes, formatCount } from '../format.ts';
 import { marked } from '../marked.ts';
 
-const counted = (n: number, what: string) => `${count(n)} ${what}${n === 1 ? '' : 's'}`;
+const counted = (n: number, what: string) => `${formatCount(n)} ${what}${n === 1 ? '' : 's'}`;
 const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;
 const accounts = (first: number, rows: number) =>
   rows === 1 ? `account ${first}` : `accounts ${first} to ${first + rows - 1}`;
@@ -10,7 +10,7 @@ const some = (n: number, all: number) => {
   return ['the row', 'both rows'][n - 1] ?? `all ${n} rows`;
 };
 const named = (rows: readonly string[]) => rows.join(rows.length === 2 ? ' and ' : ', ');
-const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${count(n)} locks in memory`);
+const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${formatCount(n)} locks in memory`);
 
 export const transactions = {
   txn: {
@@ -36,7 +36,8 @@ export const transactions = {
       waits: (row: string) => `waits for ${row}`,
       deadlock: 'deadlock, fails',
       commits: 'commits',
-      prewritten: (done: number, rows: number) => `${count(done)} of ${count(rows)} rows prewritten`,
+      prewritten: (done: number, rows: number) =>
+        `${formatCount(done)} of ${formatCount(rows)} rows prewritten`,
       committed: 'committed',
       locksLeft: (locks: number) => `committed, ${counted(locks, 'lock')} left`,
       rollsBack: 'rolls back',
@@ -121,8 +122,9 @@ export const transactions = {
       waitFor: (row: string) => `wait for ${row}`,
       first: (steps: number) => `${steps} steps`,
       kept: { memory: 'memory', log: 'Raft' },
-      seen: (seen: number, rows: number) => `readers see ${count(seen)} of ${count(rows)} rows`,
-      pieces: (pieces: number) => (pieces === 1 ? 'whole, in one transaction' : `in ${count(pieces)} pieces`),
+      seen: (seen: number, rows: number) => `readers see ${formatCount(seen)} of ${formatCount(rows)} rows`,
+      pieces: (pieces: number) =>
+        pieces === 1 ? 'whole, in one transaction' : `in ${formatCount(pieces)} pieces`,
     },
     line: {
       now: 'now',

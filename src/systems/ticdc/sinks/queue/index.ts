@@ -2,9 +2,9 @@ import { canalJson } from '../../../../formats/canal-json.ts';
 import {
   batchOpenEvents,
   encodeOpenMessage,
-  encodeOpenRaw,
+  encodeOpenRawKvChange,
   encodeOpenRow,
-  RECORD_OVERHEAD,
+  RECORD_OVERHEAD_BYTES,
 } from '../../../../formats/open-protocol.ts';
 import { partitionOf, rawPartitionOf } from '../../../../formats/partition.ts';
 import { rowChangeOf } from '../../../../formats/row-change.ts';
@@ -53,7 +53,7 @@ export class QueueSink extends ServerSink {
     for (const { records } of batches)
       for (const record of records) {
         bytes += bytesOf(record);
-        if (record.key.length + record.value.length + RECORD_OVERHEAD > this.target.messageBytesMax) {
+        if (record.key.length + record.value.length + RECORD_OVERHEAD_BYTES > this.target.messageBytesMax) {
           this.rebuild(['sink.error', 'ErrMessageTooLarge'], context);
           return;
         }
@@ -132,7 +132,7 @@ export class QueueSink extends ServerSink {
       );
     const events = all.map(({ row, change }) => ({
       row,
-      ...(change === null ? encodeOpenRaw(row) : encodeOpenRow(change)),
+      ...(change === null ? encodeOpenRawKvChange(row) : encodeOpenRow(change)),
     }));
     return batchOpenEvents(events, batchMax, messageBytesMax).map((part) => ({
       ...encodeOpenMessage(part),

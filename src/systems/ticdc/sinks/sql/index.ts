@@ -1,6 +1,6 @@
 import { must } from '../../../../base/assert.ts';
 import { rowChangeOf } from '../../../../formats/row-change.ts';
-import { statementsOf } from '../../../../formats/sql.ts';
+import { sqlStatementsForTxns } from '../../../../formats/sql.ts';
 import type { SqlTxn } from '../../../../formats/sql.ts';
 import type { AwaitedReply } from '../../../../model/awaited.ts';
 import { ruleOn } from '../../../../model/config.ts';
@@ -232,7 +232,7 @@ export class SqlSink implements SpanSink {
       rows += must(lane.queue[count], 'transaction').rows.length;
     lane.underWay = lane.queue.slice(0, count);
     lane.queue = lane.queue.slice(count);
-    const statements = statementsOf(lane.underWay.map(changesOf), this.target, replicatingTs);
+    const statements = sqlStatementsForTxns(lane.underWay.map(changesOf), this.target, replicatingTs);
     const id = requestNumber(context);
     const { ctx, env } = context;
     const { changefeed, span } = this.scope;

@@ -4,7 +4,7 @@ import { csvLine } from '../../../../formats/csv.ts';
 import { rowChangeOf } from '../../../../formats/row-change.ts';
 import type { RowChange } from '../../../../formats/row-change.ts';
 import {
-  dataFile,
+  dataFileName,
   dataFolder,
   INDEX_FILE,
   dataFileNumber,
@@ -13,7 +13,7 @@ import {
 import type { StorageTarget } from '../../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../../model/ts.ts';
 import type { Ts } from '../../../../model/ts.ts';
-import { sizeOf } from '../../../../model/value.ts';
+import { simulatedSizeOf } from '../../../../model/value.ts';
 import type { SinkError } from '../../../../model/words/servers.ts';
 import type { ObjectRequest, ObjectResponse } from '../../../object-store/msg.ts';
 import { requestNumber } from '../../capture-context.ts';
@@ -115,7 +115,7 @@ export class StorageSink extends ServerSink {
     const { flushIntervalUs, fileBytesMax } = this.target;
     if (nowUs - this.flushedAtUs >= flushIntervalUs) return true;
     let bytes = 0;
-    for (const { key, value } of this.rows) bytes += key.length + sizeOf(value);
+    for (const { key, value } of this.rows) bytes += key.length + simulatedSizeOf(value);
     return bytes >= fileBytesMax;
   }
 
@@ -198,7 +198,7 @@ export class StorageSink extends ServerSink {
   private filesOf({ folder, body, changes }: Part): readonly Job[] {
     const number = must(this.numbers.get(folder), 'number of the newest file') + 1;
     this.numbers.set(folder, number);
-    const name = dataFile(number, this.extensionOfFiles);
+    const name = dataFileName(number, this.extensionOfFiles);
     return [
       { do: 'put', path: `${folder}/${INDEX_FILE}`, body: `${name}\n`, changes: [] },
       { do: 'put', path: `${folder}/${name}`, body, changes },
@@ -207,7 +207,7 @@ export class StorageSink extends ServerSink {
 
   private pathOf(job: Extract<Job, { do: 'look-schema' | 'look-index' | 'look-newest' }>): string {
     if (job.do === 'look-schema') return job.path;
-    return `${job.folder}/${job.do === 'look-index' ? INDEX_FILE : dataFile(job.number, this.extensionOfFiles)}`;
+    return `${job.folder}/${job.do === 'look-index' ? INDEX_FILE : dataFileName(job.number, this.extensionOfFiles)}`;
   }
 
   private get extensionOfFiles(): string {

@@ -6,7 +6,7 @@ import { encodeRawKey } from '../../../../model/key.ts';
 import { rangeContains } from '../../../../model/region.ts';
 import type { KeyRange } from '../../../../model/region.ts';
 import type { Ts } from '../../../../model/ts.ts';
-import type { Failure } from '../../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../../model/words/clients.ts';
 import type { SinkError } from '../../../../model/words/servers.ts';
 import type { Context, Message } from '../../../../sim/actor.ts';
 import type { CdcRow, Fence, RawPair, RawWrite, Unrouted } from '../../../tikv/msg.ts';
@@ -136,7 +136,7 @@ export class RawSink implements SpanSink {
     this.tikv.call(batch, spec, host, ctx);
   }
 
-  onGaveUp([why]: Failure, ctx: Context): void {
+  onGaveUp([why]: ClientFailure, ctx: Context): void {
     // Somebody else has the span, or the sink is closed: these rows are not for this one to write any more.
     if (this.closed || why === 'failure.cancelled' || why === 'failure.fenced') return;
     ctx.sometimes('limit.sink.raw-seconds');
@@ -218,7 +218,7 @@ class RawHost extends SinkHost {
     this.sink.onWritten(call.caller, rows.length, this.context);
   }
 
-  onGaveUp(_call: Call, error: Failure, ctx: Context): void {
+  onGaveUp(_call: Call, error: ClientFailure, ctx: Context): void {
     this.sink.onGaveUp(error, ctx);
   }
 

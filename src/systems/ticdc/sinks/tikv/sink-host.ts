@@ -3,7 +3,7 @@ import type { ClientConfig } from '../../../../model/config.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { KeyRange } from '../../../../model/region.ts';
 import type { Ts } from '../../../../model/ts.ts';
-import type { Failure } from '../../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../../model/words/clients.ts';
 import type { Context } from '../../../../sim/actor.ts';
 import type { Answer, Call } from '../../../tikv-client/call.ts';
 import type { Caller, ClientHost } from '../../../tikv-client/caller.ts';
@@ -85,7 +85,7 @@ export abstract class SinkHost implements ClientHost {
   protected abstract readonly part: 'raw' | 'txn';
   abstract callerOf(index: number): Caller;
   abstract onAnswered(call: Call, answer: Answer, ctx: Context): void;
-  abstract onGaveUp(call: Call, error: Failure, ctx: Context): void;
+  abstract onGaveUp(call: Call, error: ClientFailure, ctx: Context): void;
   abstract onScattered(call: Call, range: KeyRange, ctx: Context): void;
   abstract onTs(caller: number, ts: Ts, ctx: Context): void;
   abstract onNoTs(caller: number, ctx: Context): void;

@@ -1,6 +1,6 @@
 import type { KeyRange } from '../../../../model/region.ts';
 import type { Ts } from '../../../../model/ts.ts';
-import type { Failure } from '../../../../model/words/clients.ts';
+import type { ClientFailure } from '../../../../model/words/clients.ts';
 import type { Context } from '../../../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../../../tikv-client/call.ts';
 import type { TikvClient } from '../../../tikv-client/client.ts';
@@ -84,7 +84,7 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     transaction.onAnswer(this.writer.batch, call, answer, this, ctx);
   }
 
-  onGaveUp(call: Call, error: Failure, ctx: Context): void {
+  onGaveUp(call: Call, error: ClientFailure, ctx: Context): void {
     transaction.onGaveUp(this.writer.batch, call, error, this, ctx);
   }
 

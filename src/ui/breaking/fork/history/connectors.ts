@@ -1,12 +1,12 @@
-import { isSlow } from '../../../../model/fork.ts';
+import { isSlowMessage } from '../../../../model/fork.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import { centre, clamp, inflateRect, overlaps, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
-import { DOT_PX, OPEN_BAR_PX, PADDING_PX, labelWidth } from './extents.ts';
-import { type Label, LANE_NAMES_PX } from '../../../lanes/drawing.ts';
-import type { Rows } from './rows.ts';
-import type { LabelledHistory } from './labels.ts';
+import { DOT_PX, OPEN_BAR_OVERHANG_PX, PADDING_PX, labelWidth } from './extents.ts';
+import { type PlacedLabel, LANE_NAMES_PX } from '../../../lanes/drawing.ts';
+import type { LaneRowsLayout } from './rows.ts';
+import type { LabelledRaceHistory } from './labels.ts';
 
 /** A mark or bar within this time of an arrow's end counts as having sent or received the message. */
 const NEAR_US = 5_000;
@@ -16,20 +16,24 @@ const NOWHERE = rect(0, 0, 0, 0);
  * The connectors between the lanes of a race diagram: message arrows, and shading where two states overlap. A label that finds no free
  * place is left out.
  */
-export interface Connectors {
+export interface LaneConnectors {
   readonly flights: readonly {
     readonly from: Point;
     readonly to: Point;
     readonly isSlow: boolean;
-    readonly text: Label | null;
+    readonly text: PlacedLabel | null;
   }[];
-  readonly overlaps: readonly { readonly box: Rect; readonly text: Label | null }[];
+  readonly overlaps: readonly { readonly box: Rect; readonly text: PlacedLabel | null }[];
 }
 
-export function connectorsOf(told: LabelledHistory, rows: Rows, width: number): Connectors {
+export function layoutLaneConnectors(
+  told: LabelledRaceHistory,
+  rows: LaneRowsLayout,
+  width: number,
+): LaneConnectors {
   const { bars, marks, xOf, gaps } = rows;
   const taken = [...bars.flatMap(({ box, text }) => [box, text.box]), ...marks.map(({ box }) => box)];
-  const label = (words: string, near: readonly Point[]): Label | null => {
+  const label = (words: string, near: readonly Point[]): PlacedLabel | null => {
     const w = labelWidth(words);
     const box = near
       .map(({ x, y: middle }) => rect(clamp(x, LANE_NAMES_PX, width - w - 4), middle - 7, w, 14))
@@ -57,9 +61,9 @@ export function connectorsOf(told: LabelledHistory, rows: Rows, width: number): 
     const heights = gaps.filter((each) => top < each && each < bottom);
     const w = labelWidth(words);
     const xs = [
-      box.x + OPEN_BAR_PX,
+      box.x + OPEN_BAR_OVERHANG_PX,
       box.x + (box.w - w) / 2,
-      right - w - OPEN_BAR_PX,
+      right - w - OPEN_BAR_OVERHANG_PX,
       box.x - w - PADDING_PX,
       right + PADDING_PX,
     ];
@@ -77,13 +81,18 @@ export function connectorsOf(told: LabelledHistory, rows: Rows, width: number): 
         { x: x - w - 6, y: along + side },
       ];
     });
-    return { from, to, isSlow: isSlow(flight), text: label(flight.label, near) };
+    return { from, to, isSlow: isSlowMessage(flight), text: label(flight.label, near) };
   });
   return { flights, overlaps: shaded };
 }
 
 /** Returns the point where an arrow meets a lane: the edge of the mark or bar that it concerns, on the side that faces the other lane. */
-function anchorOf({ lanes, bars, marks, xOf }: Rows, lane: ProcessId, at: SimTime, other: ProcessId): Point {
+function anchorOf(
+  { lanes, bars, marks, xOf }: LaneRowsLayout,
+  lane: ProcessId,
+  at: SimTime,
+  other: ProcessId,
+): Point {
   const middleOf = (id: ProcessId) => centre(lanes.find((each) => each.id === id)?.box ?? NOWHERE).y;
   const x = xOf(at, lane);
   const near = marks.filter((mark) => Math.abs(mark.at - at) < NEAR_US);

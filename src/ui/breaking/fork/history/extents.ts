@@ -1,7 +1,7 @@
 import { textWidth } from '../../../base/text-width.ts';
 import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
-import type { LabelledHistory, LabelledMark } from './labels.ts';
-import { timeColumns } from './time-columns.ts';
+import type { LabelledRaceHistory, LabelledMark } from './labels.ts';
+import { columnTimeScale } from './time-columns.ts';
 
 /** The width at the left of a race diagram that is reserved for bars that began before the first step. */
 export const LEAD_IN_PX = 64;
@@ -10,11 +10,11 @@ const STEP_PX = 20;
 export const DOT_PX = 10;
 export const PADDING_PX = 7;
 /** A bar that has not ended extends this far past the violation. */
-export const OPEN_BAR_PX = 16;
+export const OPEN_BAR_OVERHANG_PX = 16;
 export const FONT = { px: 12.5, weight: 600 };
 
 /** The horizontal ranges of a bar or a mark, in pixels: its shape, its label, and all the room that it takes. */
-export interface Extent {
+export interface HorizontalExtent {
   readonly shape: readonly [number, number];
   readonly text: readonly [number, number];
   readonly reach: readonly [number, number];
@@ -23,24 +23,24 @@ export interface Extent {
 export const labelWidth = (words: string) => (words === '' ? 0 : textWidth(words, FONT));
 
 /** Computes the horizontal positions of a race diagram's steps, bars and marks. */
-export function extentsOf(told: LabelledHistory, width: number) {
+export function layoutHorizontalExtents(told: LabelledRaceHistory, width: number) {
   const columnPx = (width - LANE_NAMES_PX - LEAD_IN_PX) / Math.max(1, told.moments.length);
   const steps = told.moments.map((_, i) => LANE_NAMES_PX + LEAD_IN_PX + i * columnPx + STEP_PX);
-  const xOf = timeColumns(told, LANE_NAMES_PX, steps, width - OPEN_BAR_PX - 8);
+  const xOf = columnTimeScale(told, LANE_NAMES_PX, steps, width - OPEN_BAR_OVERHANG_PX - 8);
   const dotX = ({ card, at }: LabelledMark) => steps[card ?? -1] ?? xOf(at);
   const barExtents = told.bars.map((bar, i) => {
     const own = told.marks.filter((mark) => mark.bar === i);
     const x0 = steps[own.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
     const x1 =
       bar.to === null
-        ? Math.max(xOf(told.end), steps.at(-1) ?? 0) + OPEN_BAR_PX
+        ? Math.max(xOf(told.end), steps.at(-1) ?? 0) + OPEN_BAR_OVERHANG_PX
         : Math.max(x0 + 3, xOf(bar.to, bar.lane));
     return barExtent([x0, x1], own.map(dotX), labelWidth(bar.label), width);
   });
   // A dot without a label needs no row of its own if a bar of its lane has room for it.
   const hostOf = (mark: LabelledMark) => {
     const x = dotX(mark);
-    const hasRoom = ({ shape, text }: Extent) =>
+    const hasRoom = ({ shape, text }: HorizontalExtent) =>
       shape[0] < x && x <= shape[1] && (x + DOT_PX < text[0] || x - DOT_PX > text[1]);
     const host = barExtents.findIndex(
       (extent, i) => told.bars[i]?.lane === mark.lane && told.bars[i].look !== 'fault' && hasRoom(extent),
@@ -65,7 +65,7 @@ function barExtent(
   dots: readonly number[],
   w: number,
   width: number,
-): Extent {
+): HorizontalExtent {
   const [x0, x1] = shape;
   const hasDotAt = (x: number) => dots.some((dot) => Math.abs(dot - x) < DOT_PX);
   const [lead, trail] = [hasDotAt(x0) ? DOT_PX : 0, hasDotAt(x1) ? DOT_PX : 0];
@@ -85,7 +85,7 @@ function barExtent(
 }
 
 /** Returns a mark's extent. The pill begins at its dot, or ends there if it would cross the right edge. */
-function markExtent(x: number, w: number, width: number): Extent {
+function markExtent(x: number, w: number, width: number): HorizontalExtent {
   const length = w === 0 ? 2 * DOT_PX : 2 * DOT_PX + w + 2 * PADDING_PX;
   const isFlipped = x - DOT_PX + length > width - 2;
   const x0 = isFlipped ? x + DOT_PX - length : x - DOT_PX;
@@ -94,8 +94,8 @@ function markExtent(x: number, w: number, width: number): Extent {
 }
 
 /** Assigns each extent the first row that has room for it, and returns the number of rows. */
-export function packRows(rows: Map<Extent, number>, extents: readonly Extent[]): number {
-  const placed: Extent[] = [];
+export function packRows(rows: Map<HorizontalExtent, number>, extents: readonly HorizontalExtent[]): number {
+  const placed: HorizontalExtent[] = [];
   for (const extent of extents) {
     const clashing = placed.filter(({ reach }) => reach[0] < extent.reach[1] && extent.reach[0] < reach[1]);
     // A bar that starts where another ends stays in that bar's row or below, so that it does not seem to continue a different bar.

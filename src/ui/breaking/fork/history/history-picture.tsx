@@ -1,12 +1,12 @@
 import { useMemo, useRef } from 'react';
-import type { Drawing } from '../../../lanes/drawing.ts';
-import { rectAttributes, Lanes } from '../../../lanes/lanes.tsx';
+import type { LaneDiagramLayout } from '../../../lanes/drawing.ts';
+import { rectAttributes, LaneDiagram } from '../../../lanes/lanes.tsx';
 import { useSize } from '../../../widgets/canvas-layer.tsx';
 import { DOT_PX, FONT } from './extents.ts';
 import { layoutHistory } from './layout.ts';
 import type { HistoryLayout } from './layout.ts';
 import { forkStrings } from '../describe-fork.ts';
-import type { LabelledHistory } from './labels.ts';
+import type { LabelledRaceHistory } from './labels.ts';
 
 /** The minimum height of a lane, which lets the picture be measured before it is laid out. */
 const LANE_PX = 32;
@@ -15,12 +15,12 @@ const LANE_PX = 32;
  * Draws the diagram of a race: a lane for each process, with its states as bars and its messages as arrows. Only the first `shown` steps
  * appear.
  */
-export function HistoryPicture({
+export function RaceHistoryDiagram({
   told,
   shown,
   scale,
 }: {
-  told: LabelledHistory;
+  told: LabelledRaceHistory;
   shown: number;
   scale: number;
 }) {
@@ -58,12 +58,12 @@ export function HistoryPicture({
   );
 }
 
-function Race({ told, layout, shown }: { told: LabelledHistory; layout: HistoryLayout; shown: number }) {
+function Race({ told, layout, shown }: { told: LabelledRaceHistory; layout: HistoryLayout; shown: number }) {
   const { lanes, steps, bars, marks, flights, overlaps } = layout;
   const isWhole = shown >= steps.length;
   const saved = isWhole ? layout.saved : null;
   const bottom = lanes.reduce((y, { box }) => Math.max(y, box.y + box.h), 0);
-  const drawing: Drawing = {
+  const drawing: LaneDiagramLayout = {
     dotPx: DOT_PX,
     lanes: lanes.map(({ name, box }) => ({
       name,
@@ -83,7 +83,7 @@ function Race({ told, layout, shown }: { told: LabelledHistory; layout: HistoryL
     })),
   };
   return (
-    <Lanes drawing={drawing} edge={isWhole ? Infinity : (steps[shown - 1] ?? 0) + DOT_PX + 4}>
+    <LaneDiagram drawing={drawing} edge={isWhole ? Infinity : (steps[shown - 1] ?? 0) + DOT_PX + 4}>
       {saved !== null && (
         <g className="lanes-saved">
           <rect {...rectAttributes(saved.box)} rx={9} />
@@ -92,6 +92,6 @@ function Race({ told, layout, shown }: { told: LabelledHistory; layout: HistoryL
           </text>
         </g>
       )}
-    </Lanes>
+    </LaneDiagram>
   );
 }

@@ -1,19 +1,29 @@
 import { describe, expect, test } from 'vitest';
-import { eventOf, messageOf, ms, traceOf } from '../../../../model/fork-testing.ts';
-import type { StateBar, RuleDifference, RaceHistory, MarkEvent, StateId } from '../../../../model/history.ts';
-import { bothWith, forkWith } from '../../testing.ts';
-import { describeFork } from '../describe-fork.ts';
-import { labelHistory } from './labels.ts';
+import { parseTestEvent, testMessage, ms, parseTestTrace } from '../../../../model/fork-testing.ts';
+import type {
+  RaceBar,
+  RuleDifference,
+  RaceHistory,
+  RaceMarkEvent,
+  RaceStateId,
+} from '../../../../model/history.ts';
+import { makeTestBrokenRuleResult, makeTestFork } from '../../testing.ts';
+import { describeFailureFork } from '../describe-fork.ts';
+import { labelRaceHistory } from './labels.ts';
 
 /** Labels a race diagram made from `trace`, with the violation at 1000 ms. */
 function told(trace: string, more: Partial<RaceHistory> = {}) {
-  const fork = forkWith(traceOf(trace).cards);
+  const fork = makeTestFork(parseTestTrace(trace).cards);
   const history = { lanes: [], bars: [], flights: [], overlaps: [], differences: [], key: 'a', ...more };
-  return labelHistory(fork, history, describeFork(forkWith([]), bothWith()).names);
+  return labelRaceHistory(
+    fork,
+    history,
+    describeFailureFork(makeTestFork([]), makeTestBrokenRuleResult()).names,
+  );
 }
 
-const bar = (state: StateId, lane: string, from: number, to: number | null, event = 'any') =>
-  ({ state, lane, from: ms(from), to: to && ms(to), event: eventOf(event) }) as StateBar;
+const bar = (state: RaceStateId, lane: string, from: number, to: number | null, event = 'any') =>
+  ({ state, lane, from: ms(from), to: to && ms(to), event: parseTestEvent(event) }) as RaceBar;
 
 const ELECTED = 'raft.role-changed region=1 role=leader term=2';
 const LEADS = bar('leads', 'store-1', 100, 300, ELECTED);
@@ -24,7 +34,7 @@ const CUTS = [
 ];
 
 test('faults of one lane that begin and end together share a bar, and nothing else does', () => {
-  const [first] = CUTS as [StateBar, StateBar];
+  const [first] = CUTS as [RaceBar, RaceBar];
   const others = [
     { ...first, lane: 'store-2' },
     { ...first, from: 0 },
@@ -40,7 +50,7 @@ test('faults of one lane that begin and end together share a bar, and nothing el
 });
 
 describe('a card', () => {
-  const markFor = (card: string, bars: readonly StateBar[]) => {
+  const markFor = (card: string, bars: readonly RaceBar[]) => {
     const [mark] = told(card, { bars: [...CUTS, ...bars] }).marks;
     return [mark?.label, mark?.bar];
   };
@@ -82,7 +92,7 @@ describe('a card', () => {
 
 test('only a slow message has a label, which names it as exactly as is known', () => {
   const flight = (kind: string, arrived: number, ...types: string[]) => ({
-    ...messageOf(kind, 'a>b', 100, arrived),
+    ...testMessage(kind, 'a>b', 100, arrived),
     types,
   });
   const flights = [
@@ -97,7 +107,7 @@ test('only a slow message has a label, which names it as exactly as is known', (
   ]);
 });
 
-test.each<[string, StateBar[]]>([
+test.each<[string, RaceBar[]]>([
   [
     'two leaders for the keys of Region 1',
     [bar('merged', 'store-2', 0, null, 'any region=5 source=1'), LEADS],
@@ -117,7 +127,7 @@ test.each<[string, StateBar[]]>([
 
 test.each<[RuleDifference, look: string, at: number, label: string]>([
   [
-    { is: 'event', lane: 'store-2', at: ms(250), event: eventOf('raw.refused') as MarkEvent },
+    { is: 'event', lane: 'store-2', at: ms(250), event: parseTestEvent('raw.refused') as RaceMarkEvent },
     'saved',
     250,
     'Store 2: refuses the write',

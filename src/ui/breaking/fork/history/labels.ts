@@ -1,25 +1,25 @@
-import { samePlain } from '../../../../base/same.ts';
-import { isSlow } from '../../../../model/fork.ts';
-import type { EventCard, CardKind, Fork } from '../../../../model/fork.ts';
+import { isDeepEqual } from '../../../../base/same.ts';
+import { isSlowMessage } from '../../../../model/fork.ts';
+import type { EventCard, CardEventKind, Fork } from '../../../../model/fork.ts';
 import type {
-  StateBar,
+  RaceBar,
   RuleDifference,
   HistoryMessage,
   RaceHistory,
-  MarkEvent,
-  Overlap,
-  StateId,
+  RaceMarkEvent,
+  ForbiddenOverlap,
+  RaceStateId,
 } from '../../../../model/history.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import { briefDuration } from '../../../strings/format.ts';
 import type { BarFormatters, ForkFormatters } from '../../../strings/fork-strings.ts';
-import { toDisplayText, laneName, forkStrings } from '../describe-fork.ts';
+import { toDisplayText, processLaneName, forkStrings } from '../describe-fork.ts';
 
 /** The style of a bar. `owed` is for something that should have happened by now. */
 export type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
 
-const LOOKS: Readonly<Record<StateId, BarStyle>> = {
+const LOOKS: Readonly<Record<RaceStateId, BarStyle>> = {
   ...{ leads: 'role', 'leads-pd': 'role', owner: 'role', replicates: 'role' },
   ...{ asks: 'halfway', splitting: 'halfway', merging: 'halfway', merged: 'halfway', scans: 'halfway' },
   ...{
@@ -43,7 +43,7 @@ const LOOKS: Readonly<Record<StateId, BarStyle>> = {
 };
 
 /** For events that only end a state, the state that they end. Such a card is drawn as a dot on that state's bar. */
-const ENDED_BY: { readonly [Kind in CardKind]?: StateId } = {
+const ENDED_BY: { readonly [Kind in CardEventKind]?: RaceStateId } = {
   'process.resumed': 'frozen',
   'pd.stepped-down': 'leads-pd',
   'txn.locks-lost': 'lock',
@@ -72,14 +72,14 @@ export interface LabelledMark {
   readonly bar: number | null;
 }
 
-export interface LabelledHistory {
+export interface LabelledRaceHistory {
   readonly lanes: readonly { readonly id: ProcessId; readonly name: string }[];
   readonly moments: readonly Pick<EventCard, 'at' | 'process' | 'isStep'>[];
   readonly end: SimTime;
   readonly bars: readonly LabelledBar[];
   readonly marks: readonly LabelledMark[];
   readonly flights: readonly (HistoryMessage & { readonly label: string })[];
-  readonly overlaps: readonly (Overlap & { readonly label: string })[];
+  readonly overlaps: readonly (ForbiddenOverlap & { readonly label: string })[];
   /** The marks that show what happens differently in the run with the rule on. */
   readonly saved: readonly LabelledMark[];
 }
@@ -88,13 +88,17 @@ export interface LabelledHistory {
 const AT_ONCE_US = 100_000;
 
 /** Returns the diagram of a race with all its labels in the page's language, ready for layout. */
-export function labelHistory(fork: Fork, history: RaceHistory, names: ForkFormatters): LabelledHistory {
+export function labelRaceHistory(
+  fork: Fork,
+  history: RaceHistory,
+  names: ForkFormatters,
+): LabelledRaceHistory {
   const { cards, origin } = fork;
-  const markOf = (event: MarkEvent | undefined) => {
+  const markOf = (event: RaceMarkEvent | undefined) => {
     const tell =
       event &&
       (forkStrings().history.marks[event.kind] as
-        | ((own: MarkEvent, n: ForkFormatters) => string)
+        | ((own: RaceMarkEvent, n: ForkFormatters) => string)
         | undefined);
     return event === undefined || tell === undefined ? '' : toDisplayText(tell(event, names));
   };
@@ -102,7 +106,8 @@ export function labelHistory(fork: Fork, history: RaceHistory, names: ForkFormat
   const bars = joined(history.bars, labels);
   const marks = cards.flatMap(({ at, process, events, isStep }, card): LabelledMark => {
     const own = history.bars.findIndex(
-      (bar) => bar.lane === process && bar.from === at && events.some((event) => samePlain(event, bar.event)),
+      (bar) =>
+        bar.lane === process && bar.from === at && events.some((event) => isDeepEqual(event, bar.event)),
     );
     const label =
       own >= 0 && history.bars[own]?.state !== 'closed'
@@ -135,7 +140,7 @@ export function labelHistory(fork: Fork, history: RaceHistory, names: ForkFormat
     return { lane: bar.lane, at: each.at, look: 'saved', label: forkStrings().history.ends[bar.state] ?? '' };
   };
   return {
-    lanes: history.lanes.map((id) => ({ id, name: laneName(id) })),
+    lanes: history.lanes.map((id) => ({ id, name: processLaneName(id) })),
     moments: cards,
     end: origin.at,
     bars,
@@ -158,13 +163,13 @@ export function labelHistory(fork: Fork, history: RaceHistory, names: ForkFormat
         look: mark.look,
         card: null,
         bar: null,
-        label: forkStrings().onLane(laneName(mark.lane), mark.label),
+        label: forkStrings().onLane(processLaneName(mark.lane), mark.label),
       };
     }),
   };
 }
 
-function labelOf(bar: StateBar, { key }: RaceHistory, names: ForkFormatters): string {
+function labelOf(bar: RaceBar, { key }: RaceHistory, names: ForkFormatters): string {
   const own: BarFormatters = {
     ...names,
     who: bar.lane,
@@ -172,14 +177,14 @@ function labelOf(bar: StateBar, { key }: RaceHistory, names: ForkFormatters): st
     subscriber: bar.subscriber ?? '',
     otherEnd: ([, from, to]) => (from === bar.lane ? to : from).replace('az:', ''),
   };
-  return (forkStrings().history.bars[bar.state] as (event: StateBar['event'], n: BarFormatters) => string)(
+  return (forkStrings().history.bars[bar.state] as (event: RaceBar['event'], n: BarFormatters) => string)(
     bar.event,
     own,
   );
 }
 
-function joined(bars: readonly StateBar[], labels: readonly string[]): LabelledBar[] {
-  const isTwin = (a: StateBar, b: StateBar) =>
+function joined(bars: readonly RaceBar[], labels: readonly string[]): LabelledBar[] {
+  const isTwin = (a: RaceBar, b: RaceBar) =>
     a === b ||
     (a.state === 'fault' && b.state === 'fault' && a.lane === b.lane && a.from === b.from && a.to === b.to);
   return bars.flatMap((bar, i) => {
@@ -198,10 +203,16 @@ function flightLabel(flight: HistoryMessage): string {
     .map((kind) => history.messages[kind])
     .find((each) => each !== undefined);
   const plain = flight.kind.endsWith('response') ? messages.reply : messages.other;
-  return isSlow(flight) ? history.onItsWay(name ?? plain, briefDuration(flight.at - flight.sentAt)) : '';
+  return isSlowMessage(flight)
+    ? history.onItsWay(name ?? plain, briefDuration(flight.at - flight.sentAt))
+    : '';
 }
 
-function overlapLabel({ bars: places }: Overlap, { bars, key }: RaceHistory, names: ForkFormatters): string {
+function overlapLabel(
+  { bars: places }: ForbiddenOverlap,
+  { bars, key }: RaceHistory,
+  names: ForkFormatters,
+): string {
   const { overlaps } = forkStrings().history;
   const leader = places.map((place) => bars[place]).find((bar) => bar?.state !== 'merged');
   if (leader?.state === 'leads') return overlaps.leads(leader.event.region);

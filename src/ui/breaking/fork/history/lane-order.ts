@@ -1,4 +1,4 @@
-import type { LabelledHistory } from './labels.ts';
+import type { LabelledRaceHistory } from './labels.ts';
 
 const USUAL_ORDER = ['client', 'reader', 'pd', 'store', 'capture', 'etcd'];
 
@@ -8,8 +8,8 @@ export function orderedLanes({
   flights,
   overlaps: clashes,
   bars,
-}: LabelledHistory): LabelledHistory['lanes'] {
-  type Lanes = LabelledHistory['lanes'];
+}: LabelledRaceHistory): LabelledRaceHistory['lanes'] {
+  type Lanes = LabelledRaceHistory['lanes'];
   const rankOf = (id: string) => USUAL_ORDER.findIndex((start) => id.startsWith(start)) >>> 0;
   const usual = lanes.toSorted((a, b) => rankOf(a.id) - rankOf(b.id) || (a.id < b.id ? -1 : 1));
   const ties = [

@@ -1,24 +1,25 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
-import { messageOf, ms } from '../../../../model/fork-testing.ts';
+import { testMessage, ms } from '../../../../model/fork-testing.ts';
 import { centre, overlaps as intersect, type Rect } from '../../../base/geometry.ts';
 import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
-import { barOf, historyWith, markOf } from '../../testing.ts';
+import { makeTestBar, makeTestRaceHistory, makeTestMark } from '../../testing.ts';
 import { labelWidth } from './extents.ts';
 import { layoutHistory } from './layout.ts';
-import type { LabelledHistory } from './labels.ts';
+import type { LabelledRaceHistory } from './labels.ts';
 
 const WIDTH = 768;
 const LONG = 'a label that is wider than one column';
-const laidOut = (more: Partial<LabelledHistory>, room = 200) => layoutHistory(historyWith(more), WIDTH, room);
+const laidOut = (more: Partial<LabelledRaceHistory>, room = 200) =>
+  layoutHistory(makeTestRaceHistory(more), WIDTH, room);
 const nth = <T>(all: readonly T[], i = 0) => must(all[i], `element ${i}`);
 const bottomOf = ({ y, h }: Rect) => y + h;
 
-const RIVALS = [barOf('store-1', 100, null), barOf('store-2', 200, 300)];
+const RIVALS = [makeTestBar('store-1', 100, null), makeTestBar('store-2', 200, 300)];
 const overlapUntil = (to: number | null, label = 'two leaders') => [
   { bars: [0, 1] as const, from: ms(200), to: to && ms(to), label },
 ];
-const SAVED = [markOf(1, { card: null, label: 'steps down' })];
+const SAVED = [makeTestMark(1, { card: null, label: 'steps down' })];
 
 describe('lanes', () => {
   test('are stacked 4 px apart, and leave 5 px of the room for the green strip', () => {
@@ -48,7 +49,13 @@ describe('lanes', () => {
 
   test('get a row for each bar that another would cover, and exceed the room rather than go below 21 px a row', () => {
     const { lanes, bars } = laidOut(
-      { bars: [barOf('store-1', 100, 300), barOf('store-1', 200, null), barOf('store-2', 100, 300)] },
+      {
+        bars: [
+          makeTestBar('store-1', 100, 300),
+          makeTestBar('store-1', 200, null),
+          makeTestBar('store-2', 100, 300),
+        ],
+      },
       0,
     );
     expect(lanes.map(({ box }) => box.h)).toEqual([47, 26]);
@@ -57,7 +64,7 @@ describe('lanes', () => {
 
   test('get a row for a mark, unless it sits on a bar', () => {
     const heights = (label: string) =>
-      laidOut({ bars: [barOf('store-2', 100, 300)], marks: [markOf(1, { label })] }, 0).lanes.map(
+      laidOut({ bars: [makeTestBar('store-2', 100, 300)], marks: [makeTestMark(1, { label })] }, 0).lanes.map(
         ({ box }) => box.h,
       );
     expect([heights(''), heights('writes')]).toEqual([
@@ -69,9 +76,9 @@ describe('lanes', () => {
 
 test('a bar spans its steps, and knows whether its label is inside', () => {
   const bars = [
-    barOf('store-1', 100, 200, { label: 'leads' }),
-    barOf('store-2', 100, 200, { label: LONG }),
-    barOf('store-1', 300, null, { label: LONG }),
+    makeTestBar('store-1', 100, 200, { label: 'leads' }),
+    makeTestBar('store-2', 100, 200, { label: LONG }),
+    makeTestBar('store-1', 300, null, { label: LONG }),
   ];
   const layout = laidOut({ bars });
   expect(nth(layout.bars).box).toMatchObject({ x: layout.steps[0], w: 200, h: 26 });
@@ -79,17 +86,21 @@ test('a bar spans its steps, and knows whether its label is inside', () => {
 });
 
 test("a mark's dot is at its step, at either end of its pill, and in the row of its bar", () => {
-  const bars = [barOf('store-2', 100, 300), barOf('store-2', 200, null)];
+  const bars = [makeTestBar('store-2', 100, 300), makeTestBar('store-2', 200, null)];
   const layout = laidOut({
     bars,
-    marks: [markOf(0, { label: 'writes' }), markOf(1, { bar: 1 }), markOf(2, { label: LONG })],
+    marks: [
+      makeTestMark(0, { label: 'writes' }),
+      makeTestMark(1, { bar: 1 }),
+      makeTestMark(2, { label: LONG }),
+    ],
   });
   expect(layout.marks.map(({ dot }) => dot.x)).toEqual(layout.steps);
   expect(nth(layout.marks, 1).dot.y).toBeCloseTo(centre(nth(layout.bars, 1).box).y);
 });
 
 const flight = (way: string, sent: number, arrived: number, label = '') => ({
-  ...messageOf('any', way, sent, arrived),
+  ...testMessage('any', way, sent, arrived),
   types: [],
   label,
 });
@@ -102,7 +113,7 @@ describe('an arrow', () => {
   });
 
   test('joins the facing edges of the marks that send and receive it, rather than those of bars', () => {
-    const marks = [markOf(0, { label: 'asks' }), markOf(1, { label: 'answers' })];
+    const marks = [makeTestMark(0, { label: 'asks' }), makeTestMark(1, { label: 'answers' })];
     const layout = laidOut({ bars: RIVALS, marks, flights: [flight('store-1>store-2', 100, 200)] });
     expect(nth(layout.flights)).toMatchObject({
       from: { y: bottomOf(nth(layout.marks).box) },
@@ -112,21 +123,24 @@ describe('an arrow', () => {
 
   test('otherwise ends on the bar that it begins, or on any bar but a fault, or on a fault, and never on an overdue state', () => {
     const all = [
-      barOf('store-2', 100, null, { look: 'owed' }),
-      barOf('store-2', 100, null, { look: 'fault' }),
-      barOf('store-2', 100, null),
-      barOf('store-2', 250, null),
+      makeTestBar('store-2', 100, null, { look: 'owed' }),
+      makeTestBar('store-2', 100, null, { look: 'fault' }),
+      makeTestBar('store-2', 100, null),
+      makeTestBar('store-2', 250, null),
     ];
     const landing = (bars: typeof all) => {
       const layout = laidOut({
         bars,
-        marks: [markOf(1, { label: LONG })],
+        marks: [makeTestMark(1, { label: LONG })],
         flights: [flight('store-1>store-2', 100, 250)],
       });
       return layout.bars.findIndex(({ box }) => box.y === nth(layout.flights).to.y);
     };
     expect([4, 3, 2, 1].map((count) => landing(all.slice(0, count)))).toEqual([3, 2, 1, -1]);
-    expect([landing([barOf('store-2', 100, 200)]), landing([barOf('store-2', 300, null)])]).toEqual([-1, -1]);
+    expect([
+      landing([makeTestBar('store-2', 100, 200)]),
+      landing([makeTestBar('store-2', 300, null)]),
+    ]).toEqual([-1, -1]);
   });
 
   test('has its label beside its middle, on the side that it slopes away from', () => {

@@ -1,13 +1,13 @@
-import { rowsOf } from './rows.ts';
-import type { Rows } from './rows.ts';
-import type { LabelledHistory } from './labels.ts';
-import { connectorsOf } from './connectors.ts';
-import type { Connectors } from './connectors.ts';
+import { layoutLaneRows } from './rows.ts';
+import type { LaneRowsLayout } from './rows.ts';
+import type { LabelledRaceHistory } from './labels.ts';
+import { layoutLaneConnectors } from './connectors.ts';
+import type { LaneConnectors } from './connectors.ts';
 
-export type HistoryLayout = Rows & Connectors;
+export type HistoryLayout = LaneRowsLayout & LaneConnectors;
 
 /** Lays out the diagram of a race so that no label covers another. */
-export function layoutHistory(told: LabelledHistory, width: number, room: number): HistoryLayout {
-  const rows = rowsOf(told, width, room);
-  return { ...rows, ...connectorsOf(told, rows, width) };
+export function layoutHistory(told: LabelledRaceHistory, width: number, room: number): HistoryLayout {
+  const rows = layoutLaneRows(told, width, room);
+  return { ...rows, ...layoutLaneConnectors(told, rows, width) };
 }

@@ -1,11 +1,11 @@
 import type { ProcessId } from '../../../../model/ids.ts';
 import { clamp, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
-import type { Label } from '../../../lanes/drawing.ts';
-import { DOT_PX, extentsOf, packRows } from './extents.ts';
-import type { Extent } from './extents.ts';
+import type { PlacedLabel } from '../../../lanes/drawing.ts';
+import { DOT_PX, layoutHorizontalExtents, packRows } from './extents.ts';
+import type { HorizontalExtent } from './extents.ts';
 import { orderedLanes } from './lane-order.ts';
-import type { LabelledBar, LabelledHistory, LabelledMark } from './labels.ts';
+import type { LabelledBar, LabelledRaceHistory, LabelledMark } from './labels.ts';
 import type { TimeToX } from './time-columns.ts';
 
 const ROW_PX = { least: 21, most: 36 };
@@ -14,7 +14,7 @@ const LANE_PADDING_PX = 5;
 const WORDS_PX = 10;
 
 /** The laid-out lanes of a race diagram, with its bars and marks. */
-export interface Rows {
+export interface LaneRowsLayout {
   readonly height: number;
   readonly xOf: TimeToX;
   readonly steps: readonly number[];
@@ -23,23 +23,23 @@ export interface Rows {
   readonly gaps: readonly number[];
   readonly bars: readonly (LabelledBar & {
     readonly box: Rect;
-    readonly text: Label;
+    readonly text: PlacedLabel;
     readonly isInside: boolean;
   })[];
   readonly marks: readonly (LabelledMark & {
     readonly dot: Point;
     readonly box: Rect;
-    readonly text: Label;
+    readonly text: PlacedLabel;
   })[];
   /** The green strip that shows what differs with the rule on; null if no difference can be drawn. */
-  readonly saved: { readonly box: Rect; readonly marks: Rows['marks'] } | null;
+  readonly saved: { readonly box: Rect; readonly marks: LaneRowsLayout['marks'] } | null;
 }
 
 /** Lays out the lanes, giving each as many rows as keep its labels apart. The lanes fill the height `room`, and exceed it if they must. */
-export function rowsOf(told: LabelledHistory, width: number, room: number): Rows {
-  const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = extentsOf(told, width);
+export function layoutLaneRows(told: LabelledRaceHistory, width: number, room: number): LaneRowsLayout {
+  const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = layoutHorizontalExtents(told, width);
   const lanes = orderedLanes(told);
-  const rows = new Map<Extent, number>();
+  const rows = new Map<HorizontalExtent, number>();
   const counts = lanes.map(({ id }) =>
     packRows(rows, [
       ...barExtents.filter((_, i) => told.bars[i]?.lane === id),
@@ -73,7 +73,7 @@ export function rowsOf(told: LabelledHistory, width: number, room: number): Rows
   const green = savedRows === 0 ? null : strip(savedRows, LANE_PADDING_PX);
   const bandOf = (lane: ProcessId) =>
     bands.find(({ id }) => id === lane) ?? { box: rect(0, 0, 0, 0), top: 0 };
-  const place = (extent: Extent, words: string, top: number, row = rows.get(extent) ?? 0) => {
+  const place = (extent: HorizontalExtent, words: string, top: number, row = rows.get(extent) ?? 0) => {
     const across = ([x0, x1]: readonly [number, number]) =>
       rect(x0, top + (row + 0.5) * rowPx - barPx / 2, x1 - x0, barPx);
     return { box: across(extent.shape), text: { words, box: across(extent.text) } };
@@ -87,7 +87,7 @@ export function rowsOf(told: LabelledHistory, width: number, room: number): Rows
       isInside: extent.text[0] >= extent.shape[0] && extent.text[1] <= extent.shape[1],
     };
   });
-  const placeMark = (mark: LabelledMark, extent: Extent | undefined, top: number) => {
+  const placeMark = (mark: LabelledMark, extent: HorizontalExtent | undefined, top: number) => {
     if (extent === undefined) return [];
     const placed = place(extent, mark.label, top, rows.get(barExtents[mark.bar ?? -1] ?? extent));
     const x = extent.text[0] > extent.shape[0] + DOT_PX ? extent.shape[0] + DOT_PX : extent.shape[1] - DOT_PX;

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../model/ids.ts';
 import { US_PER_S } from '../../../../model/time.ts';
 import type { SimTime } from '../../../../model/time.ts';
-import type { LabelledHistory } from './labels.ts';
+import type { LabelledRaceHistory } from './labels.ts';
 
 /** The scale of the logarithmic time axis. Gaps much shorter than this get about the same width. */
 const SHORT_US = 2_000;
@@ -13,8 +13,8 @@ export type TimeToX = (at: SimTime, lane?: ProcessId) => number;
  * the gaps between the ends of bars and arrows grow with the logarithm of their length. If several steps are at one time, each lane uses
  * the column of its own step.
  */
-export function timeColumns(
-  { moments, end, bars, flights }: LabelledHistory,
+export function columnTimeScale(
+  { moments, end, bars, flights }: LabelledRaceHistory,
   left: number,
   steps: readonly number[],
   right: number,

@@ -1,26 +1,26 @@
 import { formatUtc } from '../../../../dump/time.ts';
 import {
   formatBytes,
-  dollars,
-  num,
+  formatDollars,
+  formatInteger,
   formatMib,
   formatIds,
-  formatSpan,
+  formatDurationMs,
 } from '../../../../dump/words/format.ts';
 import type { clusterSentences } from '../../../../dump/words/cluster.ts';
 import { regions } from './grammar.ts';
 
 const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
   [
-    replicas !== null && `${num(replicas)} 个副本${mib === null ? '' : `（${formatMib(mib)}）`}`,
-    leaders !== null && `${num(leaders)} 个 leader`,
+    replicas !== null && `${formatInteger(replicas)} 个副本${mib === null ? '' : `（${formatMib(mib)}）`}`,
+    leaders !== null && `${formatInteger(leaders)} 个 leader`,
   ]
     .filter(Boolean)
     .join('、');
 
 export const clusterZh: typeof clusterSentences = {
   'all.healthy': (count) =>
-    `每个 Region 都有 leader 和足够的 voter，没有副本失联或落后（已检查 ${num(count)} 个）。`,
+    `每个 Region 都有 leader 和足够的 voter，没有副本失联或落后（已检查 ${formatInteger(count)} 个）。`,
   'all.holes': (ids) => `${regions(ids)} 附近的 key 范围存在空洞，PD 中没有对应的 Region。`,
   'region.no-majority': (ids) => `${regions(ids)} 的 voter 已不足多数派，无法读写。`,
   'region.no-leader': (ids) => `${regions(ids)} 在 PD 中没有 leader 记录。`,
@@ -37,15 +37,15 @@ export const clusterZh: typeof clusterSentences = {
     `Region ${id} 可用：${voters} 个 voter 中 ${living} 个存活，leader 在 store ${leader}。`,
   'region.recover':
     '请恢复 voter 所在的 store。仅当这些 store 确实无法恢复时才使用 `unsafe remove-failed-stores`，该操作可能丢失已写入的数据。',
-  'region.check': (what, found) => `\`region check ${what}\` 找到 ${num(found)} 个 Region。`,
+  'region.check': (what, found) => `\`region check ${what}\` 找到 ${formatInteger(found)} 个 Region。`,
   'region.check-late': '副本失联 10 分钟后 leader 才会上报。没有 leader 的 Region 不会上报。',
   'store.up': (count) => `所有 store 均为 Up（已检查 ${count} 个）。`,
   'store.state': (id, state, replicas, leaders) =>
     `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `据 PD 统计，该 store 上有 ${held(replicas, null, leaders)}。`}`,
   'store.no-heartbeat': 'PD 中没有该 store 的心跳记录，而其他 store 都有。',
-  'store.silent': (ms) => `已失联 ${formatSpan(ms)}。`,
+  'store.silent': (ms) => `已失联 ${formatDurationMs(ms)}。`,
   'store.replaced': (ms) =>
-    `store 失联 ${formatSpan(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
+    `store 失联 ${formatDurationMs(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
   'store.being-replaced': '若有其他 store 可接收，PD 现在就会补上其副本。',
   'store.full': (id, freeMib, mib, ratio) =>
     `store ${id} 已被判定为空间不足，不再接收副本：${formatMib(mib)} 中剩余 ${formatMib(freeMib)}（\`low-space-ratio\` ${ratio}）。`,
@@ -68,40 +68,41 @@ export const clusterZh: typeof clusterSentences = {
   'offline.sending': (count) => `该 store 正在发送 ${count} 个快照。`,
   'offline.again': '10 分钟后再粘贴一次该 store 的输出，即可根据差值估算剩余时间。',
   'offline.rate': (moved, ms, leftMs) =>
-    `${formatSpan(ms)} 内迁出了 ${num(moved)} 个副本。照此速度还需 ${formatSpan(leftMs)}。`,
-  'offline.still': (ms) => `${formatSpan(ms)} 内副本数没有下降。请在 PD 日志中查找 \`operator timeout\`。`,
+    `${formatDurationMs(ms)} 内迁出了 ${formatInteger(moved)} 个副本。照此速度还需 ${formatDurationMs(leftMs)}。`,
+  'offline.still': (ms) =>
+    `${formatDurationMs(ms)} 内副本数没有下降。请在 PD 日志中查找 \`operator timeout\`。`,
   'all.zone': (zone, stop, move) =>
-    `若 ${zone} 宕机，${num(stop)} 个 Region 停止服务${move === null ? '' : `，${num(move)} 个 leader 迁移`}。`,
+    `若 ${zone} 宕机，${formatInteger(stop)} 个 Region 停止服务${move === null ? '' : `，${formatInteger(move)} 个 leader 迁移`}。`,
   'all.any-store': '任意一个 store 宕机都不会让 Region 停止服务。',
   'all.any-pair': '任意两个 store 宕机都不会让 Region 停止服务。',
   'all.pairs': (a, b, most, least) =>
-    `若两个 store 宕机，${least === most ? '' : `${num(least)} 到 `}${num(most)} 个 Region 停止服务。最坏的组合是 ${a} 和 ${b}。`,
-  'loss.zone': (zone, stop) => `若 ${zone} 宕机，至少 ${num(stop)} 个 Region 停止服务。`,
+    `若两个 store 宕机，${least === most ? '' : `${formatInteger(least)} 到 `}${formatInteger(most)} 个 Region 停止服务。最坏的组合是 ${a} 和 ${b}。`,
+  'loss.zone': (zone, stop) => `若 ${zone} 宕机，至少 ${formatInteger(stop)} 个 Region 停止服务。`,
   'loss.fragile': (ids, on) => `${regions(ids)} 已没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
   'loss.lagging': (ids, on) =>
     `在落后的副本追上之前，${regions(ids)} 没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
   'loss.waits': (ids) => `但届时 ${regions(ids)} 的写入要等落后的副本追上。`,
   'loss.moves-unknown': '无法确定有多少 leader 会迁移。',
-  'loss.besides': (count) => `不含现已失去多数派的 ${num(count)} 个 Region。`,
+  'loss.besides': (count) => `不含现已失去多数派的 ${formatInteger(count)} 个 Region。`,
   'loss.zone-bounds': (zone, least, most, all) =>
-    `若 ${zone} 宕机，约 ${num(all)} 个 Region 中有 ${least === most ? '' : `${num(least)} 到 `}${num(most)} 个停止服务。`,
+    `若 ${zone} 宕机，约 ${formatInteger(all)} 个 Region 中有 ${least === most ? '' : `${formatInteger(least)} 到 `}${formatInteger(most)} 个停止服务。`,
   'loss.store-bounds': (id, least, most, all) =>
-    `若 store ${id} 也宕机，约 ${num(all)} 个 Region 中有 ${least === most ? '' : `${num(least)} 到 `}${num(most)} 个停止服务。`,
-  'loss.spread': (stop) => `若副本已尽量分散，则为 ${num(stop)} 个。`,
+    `若 store ${id} 也宕机，约 ${formatInteger(all)} 个 Region 中有 ${least === most ? '' : `${formatInteger(least)} 到 `}${formatInteger(most)} 个停止服务。`,
+  'loss.spread': (stop) => `若副本已尽量分散，则为 ${formatInteger(stop)} 个。`,
   'loss.counted': (replicas) => `按各 store 的计数估算，每个 Region ${replicas} 个副本。`,
   'all.traffic': (crossing, written) =>
     `每分钟写入 ${formatBytes(written)}，复制产生 ${formatBytes(crossing)} 跨可用区流量。`,
-  'traffic.price': (usd, perGb) => `按每 GB $${perGb} 计，30 天花费 ${dollars(usd)}。`,
+  'traffic.price': (usd, perGb) => `按每 GB $${perGb} 计，30 天花费 ${formatDollars(usd)}。`,
   'traffic.from': (zone, count) => `${zone} 发出 ${formatBytes(count)}。`,
   'traffic.logical': '以上为逻辑字节数，实际流量会因 Raft 开销而增加、因压缩而减少。不含读取和客户端流量。',
   'traffic.no-writes': '文本中没有写入量，无法估算跨可用区流量。',
   'slow.stalled': (id, ms, entries) =>
-    `store ${id} 处理 ${entries} 条日志却停顿了 ${formatSpan(ms)}：磁盘或 CPU 卡住了。`,
+    `store ${id} 处理 ${entries} 条日志却停顿了 ${formatDurationMs(ms)}：磁盘或 CPU 卡住了。`,
   'slow.busy': (id, ms, entries) =>
-    `store ${id} 处理一批 ${num(entries)} 条日志用了 ${formatSpan(ms)}：可能过载。`,
+    `store ${id} 处理一批 ${formatInteger(entries)} 条日志用了 ${formatDurationMs(ms)}：可能过载。`,
   'slow.look': (ms) => `请查看 ${formatUtc(ms)} 前一小段时间的磁盘延迟。`,
   'slow.everybody': 'leader 在该 store 上的 Region 都会被阻塞，访问这些 Region 的请求也随之等待。',
   'slow.score': (id, score, leaders) =>
-    `store ${id} 的 slow score 为 ${score}${leaders === null ? '' : `，有 ${num(leaders)} 个 leader`}。`,
+    `store ${id} 的 slow score 为 ${score}${leaders === null ? '' : `，有 ${formatInteger(leaders)} 个 leader`}。`,
   'slow.evicts': '`evict-slow-store-scheduler` 只在分数达到 100 且仅有一个慢 store 时才驱逐 leader。',
 };

@@ -1,5 +1,5 @@
 import type { CellFormat, CellLocationKind } from '../../../../dump/read/reading.ts';
-import { formatNames, num, formatMib, formatIds } from '../../../../dump/words/format.ts';
+import { formatNames, formatInteger, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { inputSentences } from '../../../../dump/words/inputs.ts';
 
 const unread = (what: string, instead: string) => (name: string, line: number) =>
@@ -57,14 +57,14 @@ export const inputsZh: typeof inputSentences = {
       ? `${name}：二进制文件；请改为粘贴 \`pd-ctl store\` 的文本。`
       : `${name}：${packing} 压缩文件；请先用 \`${packing === 'gzip' ? 'gunzip' : 'unzip'}\` 解压。`,
   'read.skipped': (name, line, words, others) =>
-    `${name}：无法解析第 ${line} 行（“${words}”）${others === 0 ? '' : `及其后的 ${num(others)} 行`}。`,
+    `${name}：无法解析第 ${line} 行（“${words}”）${others === 0 ? '' : `及其后的 ${formatInteger(others)} 行`}。`,
   'read.some-peers': (name) =>
     `${name}：每个 Region 只有部分副本；要判断多数派，请执行 \`SELECT * FROM information_schema.TIKV_REGION_PEERS\`。`,
   'read.last-region': (name, id) => `${name}：内容在 Region ${id} 处被截断，该 Region 不计入。`,
   'read.cell': (name, unit, at, field, form, got) =>
-    `${name}：${at.length === 0 ? '' : PLACES[unit](formatIds(at))}\`${field}\`：应为${EXPECTED[form]}，${at.length > 1 ? `共 ${num(at.length)} 处，第一处` : ''}实为 ${got}。`,
+    `${name}：${at.length === 0 ? '' : PLACES[unit](formatIds(at))}\`${field}\`：应为${EXPECTED[form]}，${at.length > 1 ? `共 ${formatInteger(at.length)} 处，第一处` : ''}实为 ${got}。`,
   'read.some-rows': (name, read, count) =>
-    `${name}：tiup 统计有 ${num(count)} 行，文本中只有 ${num(read)} 行。`,
+    `${name}：tiup 统计有 ${formatInteger(count)} 行，文本中只有 ${formatInteger(read)} 行。`,
   'read.no-anchor': (name, line, alias) =>
     `${name}：第 ${line} 行：别名 \`*${alias}\` 没有锚点；其上方应有 \`&${alias}\`。`,
   'read.aliases': (name, line, alias) =>
@@ -79,7 +79,7 @@ export const inputsZh: typeof inputSentences = {
   'unproven.members': '该结论的前提是所有 PD 成员均有响应，但现有文本无法确认。请补充 `pd-ctl health`。',
   'unproven.cells': (fields) => `该结论未考虑 ${formatNames(fields)} 中无法读取的内容。`,
   'read.members': (count) => `${count} 个 PD 成员`,
-  'read.invented': (count) => `${num(count)} 个虚构的 Region`,
+  'read.invented': (count) => `${formatInteger(count)} 个虚构的 Region`,
   'missing.labels': '文本中没有标签，无法确定 store 的位置。请补充 `pd-ctl store`。',
   'assumed.all-stores': '无法从文本确认 store 列表是否完整，暂按完整处理。可用 `pd-ctl store` 确认。',
   'assumed.all-regions': '缺少各 store 的计数，无法核对 Region 列表是否完整，暂按完整处理。',
@@ -89,7 +89,7 @@ export const inputsZh: typeof inputSentences = {
   'assumed.healthy': (leaders) =>
     `文本未标明哪些副本${leaders ? '是 leader、哪些' : ''}落后或失联，可通过 \`pd-ctl region\` 获取。`,
   'assumed.unmatched': (address, others) =>
-    `文本中没有 ${address}${others === 0 ? ' ' : ` 及另外 ${num(others)} 个节点`}对应的 store id，无法确定其上的数据，各项结论均未计入。`,
+    `文本中没有 ${address}${others === 0 ? ' ' : ` 及另外 ${formatInteger(others)} 个节点`}对应的 store id，无法确定其上的数据，各项结论均未计入。`,
   'assumed.scale-out':
     '集群其余部分的信息缺失：不含 `pd_servers` 或 `tikv_servers` 的拓扑文件是扩容文件。请补充 `tiup cluster show-config NAME`。',
   'assumed.pods': (zones, isGuessed) =>
@@ -98,24 +98,24 @@ export const inputsZh: typeof inputSentences = {
     'Pod 在 Kubernetes 中的实际位置未知。文件未要求 TiKV 跨可用区分布，所有 Pod 可能被调度到同一个可用区。可用 `topologySpreadConstraints` 打散。',
   'story.layout': '你的部署拓扑',
   'story.invented': (storeCount, regionCount) =>
-    `你的拓扑：${storeCount} 个 store，以及 ${num(regionCount)} 个虚构的 Region。`,
+    `你的拓扑：${storeCount} 个 store，以及 ${formatInteger(regionCount)} 个虚构的 Region。`,
   'story.invented-stop': (stopped, all) => `这次宕机使 ${all} 个虚构 Region 中的 ${stopped} 个失去多数派。`,
   'run.keyless':
     '文本中没有 key，因此 Region 按 id 排列，并统一套用第一个 key 的规则。key 和大小可从 `TIKV_REGION_STATUS` 获取。',
   'store.address': (id, address) => `store ${id} 即 ${address}。`,
   'layout.invented': (count) =>
-    `文件中没有 Region，因此虚构了 ${num(count)} 个，并按 PD 的方式放置。数量只表示比例；大小和负载并非你的真实数据。`,
+    `文件中没有 Region，因此虚构了 ${formatInteger(count)} 个，并按 PD 的方式放置。数量只表示比例；大小和负载并非你的真实数据。`,
   'layout.few': (wanted, voters) =>
     `PD 要求每个 Region 有 ${wanted} 个副本，但只能放置 ${voters} 个：store 太少，或满足 \`isolation-level\` 的位置太少。`,
   'layout.unused': (label) =>
     `\`replication.location-labels\` 中未配置标签 \`${label}\`，PD 会忽略该标签，可能把多个副本放在同一位置。`,
   'layout.unlabelled': (labels) =>
     `\`location-labels\` 中的以下标签未在文件中的任何 store 上配置：${labels}。`,
-  'listed.stores': (count) => `文本中的 ${num(count)} 个 store 均为 Up。`,
-  'listed.some': (count) => `文本列出了 ${num(count)} 个 Region，可能不全。`,
-  'listed.regions': (count) => `文本列出了 ${num(count)} 个 Region，但没有给出其全部副本。`,
+  'listed.stores': (count) => `文本中的 ${formatInteger(count)} 个 store 均为 Up。`,
+  'listed.some': (count) => `文本列出了 ${formatInteger(count)} 个 Region，可能不全。`,
+  'listed.regions': (count) => `文本列出了 ${formatInteger(count)} 个 Region，但没有给出其全部副本。`,
   'listed.sizes': (mib, empty, id, most) =>
-    `这些 Region 共 ${formatMib(mib)}，其中 ${num(empty)} 个为空。最大的是 Region ${id}，有 ${formatMib(most)}。`,
-  'listed.leaders': (store, count) => `store ${store} 上的 leader 最多：${num(count)} 个。`,
+    `这些 Region 共 ${formatMib(mib)}，其中 ${formatInteger(empty)} 个为空。最大的是 Region ${id}，有 ${formatMib(most)}。`,
+  'listed.leaders': (store, count) => `store ${store} 上的 leader 最多：${formatInteger(count)} 个。`,
   'listed.replicas': '如需分析副本分布，请补充完整的 `TIKV_REGION_PEERS` 和 `TIKV_STORE_STATUS`。',
 };

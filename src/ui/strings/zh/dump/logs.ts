@@ -1,5 +1,5 @@
 import { formatUtc } from '../../../../dump/time.ts';
-import { formatNames, num, formatIds, formatSpan } from '../../../../dump/words/format.ts';
+import { formatNames, formatInteger, formatIds, formatDurationMs } from '../../../../dump/words/format.ts';
 import type { logSentences } from '../../../../dump/words/logs.ts';
 import { regions } from './grammar.ts';
 
@@ -8,7 +8,8 @@ const table = (id: string): string => (id === '' ? '某张表' : `表 ${id} `);
 
 export const logsZh: typeof logSentences = {
   'topic.warnings': '日志中的其他警告和错误',
-  'log.count': (count, isError, message) => `${num(count)} 条${isError ? '错误' : '警告'}：\`${message}\`。`,
+  'log.count': (count, isError, message) =>
+    `${formatInteger(count)} 条${isError ? '错误' : '警告'}：\`${message}\`。`,
   'log.between': (fromMs, toMs) =>
     formatUtc(fromMs) === formatUtc(toMs)
       ? `时间为 ${formatUtc(toMs)}。`
@@ -20,7 +21,7 @@ export const logsZh: typeof logSentences = {
   'log.at': (ms) => `该日志行的时间是 ${formatUtc(ms)}。`,
   'log.over': (ms) => `较新的数据表明该问题已恢复。${formatUtc(ms)} 的日志显示：`,
   'log.earlier': (ms, ageMs) =>
-    `该问题可能已恢复：最后一条相关日志在 ${formatSpan(ageMs)} 之前。${formatUtc(ms)} 的日志显示：`,
+    `该问题可能已恢复：最后一条相关日志在 ${formatDurationMs(ageMs)} 之前。${formatUtc(ms)} 的日志显示：`,
   'log.quiet': '没有日志行被标记为警告或错误。',
   'log.leaderless': (ids) => `${regions(ids)} 有副本找不到 leader。`,
   'log.leaderless-why':
@@ -29,18 +30,18 @@ export const logsZh: typeof logSentences = {
   'lag.scanned':
     '增量扫描已完成，说明该 Region 被锁阻塞，或 TiKV 的事件流已停滞。请在 TiKV 日志中查找 `the max gap of`。',
   'lag.unscanned': (region) => `Region ${region} 的增量扫描尚未完成。`,
-  'lag.subscribed': (ms) => `TiCDC 在 ${formatSpan(ms)} 之前订阅了该 Region。`,
+  'lag.subscribed': (ms) => `TiCDC 在 ${formatDurationMs(ms)} 之前订阅了该 Region。`,
   'lag.scan-queue':
     '扫描任务仍在 TiKV 中排队，或需要读取的数据量较大。扫描完成前，该 Region 的 resolved ts 不会推进。',
   'lag.long-scan': (ids, ms) =>
-    `${regions(ids)} 的增量扫描已用时 ${formatSpan(ms)} 且仍在进行。结束之前 checkpoint 不会推进。`,
-  'wait.table': (id, ms) => `表 ${id} 从 TiKV 到达时已落后 ${formatSpan(ms)}。`,
-  'wait.scans': (count) => `${num(count)} 个订阅的增量扫描尚未完成。`,
-  'wait.ddl': (ms) => `TiCDC 的 DDL 拉取进度落后 ${formatSpan(ms)}，所有表都因此等待。`,
+    `${regions(ids)} 的增量扫描已用时 ${formatDurationMs(ms)} 且仍在进行。结束之前 checkpoint 不会推进。`,
+  'wait.table': (id, ms) => `表 ${id} 从 TiKV 到达时已落后 ${formatDurationMs(ms)}。`,
+  'wait.scans': (count) => `${formatInteger(count)} 个订阅的增量扫描尚未完成。`,
+  'wait.ddl': (ms) => `TiCDC 的 DDL 拉取进度落后 ${formatDurationMs(ms)}，所有表都因此等待。`,
   'wait.ddl-why':
     '某个存放 DDL 任务的 Region 仍在扫描，或其 resolved ts 不推进。可通过含 `slow region` 的日志定位。',
   'wait.barrier': (isSyncpoint, ms) =>
-    `${formatSpan(ms)} 之前的一个 ${isSyncpoint ? 'syncpoint' : 'DDL'} 阻塞了 checkpoint。`,
+    `${formatDurationMs(ms)} 之前的一个 ${isSyncpoint ? 'syncpoint' : 'DDL'} 阻塞了 checkpoint。`,
   'wait.reach': '相关的表尚未全部到达该位置。数量见 `coverage` 字段。',
   'wait.write': '所有表都已到达该位置，正在写入下游，请排查下游。',
   'wait.pass': '已写入，但部分表尚未确认。',
@@ -51,7 +52,7 @@ export const logsZh: typeof logSentences = {
   'wait.heartbeat':
     'checkpoint 不推进，因为有 capture 没有向该 changefeed 的 maintainer 上报。具体节点见 `node` 字段。',
   'wait.bootstrap': 'checkpoint 不推进，因为该 changefeed 的 maintainer 还没有收到所有 capture 的响应。',
-  'wait.behind': (ms) => `目前已落后 ${formatSpan(ms)}。`,
+  'wait.behind': (ms) => `目前已落后 ${formatDurationMs(ms)}。`,
   'wait.memory': (isPaused) =>
     `log puller ${isPaused ? '已暂停' : '曾暂停，现已恢复'}：其内存配额用尽，说明 event store 的写入速度跟不上变更流入的速度。`,
   'wait.event-service':
@@ -59,11 +60,11 @@ export const logsZh: typeof logSentences = {
   'feed.error-at': (ms) => `发生于 ${formatUtc(ms)}。`,
   'feed.recovered': '其 checkpoint 已越过该错误的时间，说明已恢复。',
   'gc.session': (ms, ageMs) =>
-    `一个开始于 ${formatUtc(ms)} 的事务或查询阻塞了 GC，已运行 ${formatSpan(ageMs)}。`,
+    `一个开始于 ${formatUtc(ms)} 的事务或查询阻塞了 GC，已运行 ${formatDurationMs(ageMs)}。`,
   'gc.find-session': (tso) =>
     `请在 \`information_schema.cluster_tidb_trx\`（\`ID\`）或 \`cluster_processlist\`（\`TxnStart\`）中查找 start ts ${tso}。`,
   'gc.service': (ms, ageMs) =>
-    `TiCDC 或 BR 之类的服务将 GC 阻塞在 ${formatUtc(ms)}，即 ${formatSpan(ageMs)} 之前。`,
+    `TiCDC 或 BR 之类的服务将 GC 阻塞在 ${formatUtc(ms)}，即 ${formatDurationMs(ageMs)} 之前。`,
   'gc.which-service': '可用 `pd-ctl service-gc-safepoint` 查看具体是哪个服务。',
   'gc.skipped':
     'safe point 不会推进，因此 TiDB 跳过了 GC。调大 `tidb_gc_life_time` 之后的一段时间内这是正常的。',
@@ -71,10 +72,10 @@ export const logsZh: typeof logSentences = {
   'gc.off': 'GC 已关闭（`tidb_gc_enable`）。',
   'gc.failed': '一轮 GC 失败，因此没有回收任何数据。',
   'gc.failed-why': '每轮 GC 先清理所有 Region 中的旧锁：只要有一个 Region 无响应，本轮就会失败。',
-  'gc.busy': (ms) => `一轮 GC ${ms === 0 ? '' : `已运行 ${formatSpan(ms)}，`}仍未结束，下一轮在等待。`,
+  'gc.busy': (ms) => `一轮 GC ${ms === 0 ? '' : `已运行 ${formatDurationMs(ms)}，`}仍未结束，下一轮在等待。`,
   'gc.round': (atMs, ms) => `日志中最后一轮 GC 在 ${formatUtc(atMs)}，其 safe point 为 ${formatUtc(ms)}。`,
   'gc.old': (ms) =>
-    `该 safe point 已落后 ${formatSpan(ms)}。若 \`tidb_gc_life_time\` 没有这么长，请在 TiDB 日志中查找 \`blocked by a running session\` 和 \`requires an earlier safe point\`。`,
+    `该 safe point 已落后 ${formatDurationMs(ms)}。若 \`tidb_gc_life_time\` 没有这么长，请在 TiDB 日志中查找 \`blocked by a running session\` 和 \`requires an earlier safe point\`。`,
   'gc.feed-expired': (id) => `${changefeed(id)} 已失败：落后超过了 \`gc-ttl\`。`,
   'gc.feed-lost': (id) => `${changefeed(id)} 无法继续：GC 已越过其 checkpoint。`,
   'gc.needs': (ms) => `该 changefeed 需要 ${formatUtc(ms)} 之后的历史版本。`,
@@ -82,8 +83,8 @@ export const logsZh: typeof logSentences = {
   'gc.not-yet': (ms) => `目前尚未回收：GC 停在 ${formatUtc(ms)}。`,
   'gc.failed-holds': '在 v6.5.3 和 v7.1 之前，失败的 changefeed 不会阻塞 GC。',
   'barrier.shared': (count, ms) =>
-    `barrier 并非被单个 actor 阻塞：${num(count)} 个 actor 都在等待 state store，其 epoch 已持续 ${formatSpan(ms)}。`,
+    `barrier 并非被单个 actor 阻塞：${formatInteger(count)} 个 actor 都在等待 state store，其 epoch 已持续 ${formatDurationMs(ms)}。`,
   'barrier.calls': (names) => `这些 actor 在 ${formatNames(names)} 中等待。`,
   'barrier.several': (ids, ms) =>
-    `actor ${formatIds(ids)} 共同阻塞了 barrier：其 epoch 已持续 ${formatSpan(ms)}。`,
+    `actor ${formatIds(ids)} 共同阻塞了 barrier：其 epoch 已持续 ${formatDurationMs(ms)}。`,
 };

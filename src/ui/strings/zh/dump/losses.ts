@@ -1,4 +1,4 @@
-import { num, formatMib, formatIds } from '../../../../dump/words/format.ts';
+import { formatInteger, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { lossSentences } from '../../../../dump/words/losses.ts';
 
 function outcome(least: number, most: number): string {
@@ -11,7 +11,7 @@ const anyOf = (count: number): string => `若${count === 1 ? '一' : '两'}个 s
 export const lossesZh: typeof lossSentences = {
   'all.any-machine': '有 store 共用机器，但任意一台机器宕机都不会让 Region 停止服务。',
   'loss.machine': (machine, ids, stop, isAll) =>
-    `机器 ${machine} 上有 store ${formatIds(ids)}。若该机器宕机，${isAll ? '' : '至少 '}${num(stop)} 个 Region 停止服务。`,
+    `机器 ${machine} 上有 store ${formatIds(ids)}。若该机器宕机，${isAll ? '' : '至少 '}${formatInteger(stop)} 个 Region 停止服务。`,
   'loss.machine-bounds': (machine, ids, isSure, isAll) => {
     const part = isSure ? '部分' : '可能有';
     return `机器 ${machine} 上有 store ${formatIds(ids)}。若该机器宕机，${isAll ? '所有' : part} Region 停止服务。`;
@@ -21,7 +21,7 @@ export const lossesZh: typeof lossSentences = {
   'loss.any-bounds': (count, least, most, all) =>
     most === 0
       ? `${anyOf(count)}，各 Region 仍保有多数派。`
-      : `${anyOf(count)}，约 ${num(all)} 个 Region 中有 ${least === most ? '' : `${num(least)} 到 `}${num(most)} 个停止服务${least === all ? '' : '（按副本最多的 store 计算）'}。`,
+      : `${anyOf(count)}，约 ${formatInteger(all)} 个 Region 中有 ${least === most ? '' : `${formatInteger(least)} 到 `}${formatInteger(most)} 个停止服务${least === all ? '' : '（按副本最多的 store 计算）'}。`,
   'loss.any-uncounted': (count, least, most) => `${anyOf(count)}，${outcome(least, most)}。`,
   'loss.zone-uncounted': (zone, least, most) => `若 ${zone} 宕机，${outcome(least, most)}。`,
   'loss.stores-uncounted': (ids, least, most) =>
@@ -42,7 +42,7 @@ export const lossesZh: typeof lossSentences = {
   'region.size': (mib, keys) =>
     mib === 1 && keys === 0
       ? '该 Region 为空。'
-      : `该 Region 约有 ${formatMib(mib)}${keys === 0 ? '' : `、${num(keys)} 个 key`}。`,
+      : `该 Region 约有 ${formatMib(mib)}${keys === 0 ? '' : `、${formatInteger(keys)} 个 key`}。`,
   'region.large': (mib) =>
     `远超常规的 ${formatMib(mib)}。若未调大过 \`region-split-size\`，说明该 Region 未能分裂，可能是某个 key 的版本过多。`,
   'region.table': (name) => `该 Region 属于 \`${name}\`。`,

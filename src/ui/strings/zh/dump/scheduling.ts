@@ -1,10 +1,10 @@
 import {
   formatBytes,
-  num,
+  formatInteger,
   formatShare,
   formatMib,
   formatIds,
-  formatSpan,
+  formatDurationMs,
 } from '../../../../dump/words/format.ts';
 import type { schedulingSentences } from '../../../../dump/words/scheduling.ts';
 import { trafficKindZh, regions } from './grammar.ts';
@@ -24,15 +24,15 @@ export const schedulingZh: typeof schedulingSentences = {
   'leaders.schedulers': '均衡调度器正在运行，且没有针对任何 store 的 leader 驱逐调度。',
   'leaders.unreported': 'PD 已知的 leader 太少，无法判断分布是否均衡。',
   'leaders.rests': (most, count, least, others) =>
-    `PD 不会迁移 leader：store ${most} 有 ${num(count)} 个，store ${least} 有 ${num(others)} 个。`,
+    `PD 不会迁移 leader：store ${most} 有 ${formatInteger(count)} 个，store ${least} 有 ${formatInteger(others)} 个。`,
   'leaders.uneven': (most, count, least, others) =>
-    `leader 分布不均，已超出 PD 的容忍范围：store ${most} 有 ${num(count)} 个，store ${least} 有 ${num(others)} 个。`,
+    `leader 分布不均，已超出 PD 的容忍范围：store ${most} 有 ${formatInteger(count)} 个，store ${least} 有 ${formatInteger(others)} 个。`,
   'leaders.by-count': (difference, tolerance) =>
-    `差值为 ${num(difference)}，超过 ${num(tolerance)} 时 PD 才会调度。`,
+    `差值为 ${formatInteger(difference)}，超过 ${formatInteger(tolerance)} 时 PD 才会调度。`,
   'leaders.by-size': (difference, tolerance) =>
     `当前 PD 按 leader 的数据量进行均衡。差值为 ${formatMib(difference)}，超过 ${formatMib(tolerance)} 时才会调度。`,
   'leaders.weights': '各数值先除以该 store 的 `leader_weight`。',
-  'leaders.young': (id, ms) => `store ${id} 在 ${formatSpan(ms)} 前才启动：PD 会自行均衡。`,
+  'leaders.young': (id, ms) => `store ${id} 在 ${formatDurationMs(ms)} 前才启动：PD 会自行均衡。`,
   'leaders.kept-away': (id) =>
     `若持续如此，说明有配置阻止 leader 迁入 store ${id}。先在 \`scheduler show\` 中查找 \`evict-leader-scheduler\`，再查放置规则和 \`reject-leader\`。`,
   'leaders.data': (id, mib, all) =>
@@ -50,7 +50,7 @@ export const schedulingZh: typeof schedulingSentences = {
   'operator.given-up': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已被放弃，停在步骤 \`${step}\`。`,
   'operator.running': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 正在进行，处于步骤 \`${step}\`。`,
   'operator.finished': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已完成，最后一步是 \`${step}\`。`,
-  'operator.took': (ms, count) => `${count === 1 ? '' : '最慢的'}耗时 ${formatSpan(ms)}。`,
+  'operator.took': (ms, count) => `${count === 1 ? '' : '最慢的'}耗时 ${formatDurationMs(ms)}。`,
   'operator.snapshot': (id) => `store ${id} 未收到快照。请检查其磁盘、快照和 \`store limit\`。`,
   'operator.keeps': (id) => `store ${id} 因此停在 Offline。`,
   'operator.transfer': (id) => `leader 迁移只需几毫秒。若几秒后列表不变，说明 store ${id} 无响应。`,
@@ -62,11 +62,11 @@ export const schedulingZh: typeof schedulingSentences = {
   'merge.matched': (matched, last) => `该副本已确认的日志索引为 ${matched}，最新索引为 ${last}。`,
   'merge.off': (setting) => `PD 不做合并：\`${setting}\` 为 0。`,
   'merge.settings': (mib, keys, crossTable) =>
-    `配置允许合并不超过 ${formatMib(mib)} 和 ${num(keys)} 个 key 的 Region，${crossTable ? '也允许跨表' : '但不允许跨表'}。`,
+    `配置允许合并不超过 ${formatMib(mib)} 和 ${formatInteger(keys)} 个 key 的 Region，${crossTable ? '也允许跨表' : '但不允许跨表'}。`,
   'merge.interval': (ms) =>
-    `PD 在分裂后及自身启动后等待 ${formatSpan(ms)}（\`split-merge-interval\`），且不合并热点 Region。`,
+    `PD 在分裂后及自身启动后等待 ${formatDurationMs(ms)}（\`split-merge-interval\`），且不合并热点 Region。`,
   'all.empty': (empty, small, all) =>
-    `${num(all)} 个 Region 中 ${num(empty)} 个为空，另有 ${num(small)} 个小 Region 达到合并的大小条件。`,
+    `${formatInteger(all)} 个 Region 中 ${formatInteger(empty)} 个为空，另有 ${formatInteger(small)} 个小 Region 达到合并的大小条件。`,
   'merge.stays': (ids, empty) => `${regions(ids)} ${empty ? '为空' : '很小'}，但未被合并。`,
   'merge.may': (ids) => `PD 可以合并 ${regions(ids)}。`,
   'merge.into': (source, target) => `Region ${source} 将并入 Region ${target}。`,

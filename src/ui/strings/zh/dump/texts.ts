@@ -1,5 +1,5 @@
 import { formatUtc } from '../../../../dump/time.ts';
-import { num, formatMib, formatIds } from '../../../../dump/words/format.ts';
+import { formatInteger, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { importSentences } from '../../../../dump/words/texts.ts';
 import { regions } from './grammar.ts';
 
@@ -26,12 +26,12 @@ export const textsZh: typeof importSentences = {
   'story.survives': '所有 Region 都仍有多数派，失去 leader 的 Region 会重新选举。',
   'story.stops': (stopped, all, here, real) =>
     `这次宕机使 ${all} 个 Region 中的 ${stopped} 个失去多数派。这里的 Region ${here} 对应实际集群的 Region ${real}。`,
-  more: (count) => `同类情况还有 ${num(count)} 条。`,
+  more: (count) => `同类情况还有 ${formatInteger(count)} 条。`,
   'read.version': (version) => `v${version}`,
   'read.time': (ms) => `截至 ${formatUtc(ms)}`,
-  'read.stores': (count, whole) => `${num(count)} 个 store${whole ? '' : '（可能不全）'}`,
+  'read.stores': (count, whole) => `${formatInteger(count)} 个 store${whole ? '' : '（可能不全）'}`,
   'read.zones': (count, label) => `按标签 \`${label}\` 分为 ${count} 个可用区`,
-  'read.regions': (count, whole) => `${num(count)} 个 Region${whole ? '' : '（集群的一部分）'}`,
+  'read.regions': (count, whole) => `${formatInteger(count)} 个 Region${whole ? '' : '（集群的一部分）'}`,
   'read.nothing': (name) =>
     `${name}：未能识别；应为 pd-ctl、tiup、cdc cli 或 SQL 的输出，拓扑文件、日志行或 await-tree。可先粘贴 \`pd-ctl store\`。`,
   'read.unreached': (name) => `${name}：命令没有连上服务器，因此没有数据；请换一个 PD 地址。`,
@@ -41,8 +41,10 @@ export const textsZh: typeof importSentences = {
     `${name}：第 ${line} 行被截断或损坏，该行有 ${cells} 个单元格，而表头有 ${columns} 个；只读取完整的行。`,
   'read.no-rows': (name, line) => `${name}：第 ${line} 行：只有表头，没有数据行。`,
   'read.empty': (name) => `${name}：空列表；其含义取决于它上方的命令。`,
-  'read.some-regions': (name, read, count) => `${name}：读到 ${num(count)} 个 Region 中的 ${num(read)} 个。`,
-  'read.some-stores': (name, read, count) => `${name}：读到 ${num(count)} 个 store 中的 ${num(read)} 个。`,
+  'read.some-regions': (name, read, count) =>
+    `${name}：读到 ${formatInteger(count)} 个 Region 中的 ${formatInteger(read)} 个。`,
+  'read.some-stores': (name, read, count) =>
+    `${name}：读到 ${formatInteger(count)} 个 store 中的 ${formatInteger(read)} 个。`,
   'read.expected': (name, path, expected, got) => `${name}：${path}：应为 ${expected}，实为 ${got}`,
   'read.too-large': (name, mib) => `${name}：内容过大；最多读取 ${formatMib(mib)}。`,
   'read.unreadable': (name) => `${name}：无法读取；应为文本文件。`,
@@ -82,7 +84,7 @@ export const textsZh: typeof importSentences = {
   'run.recovers': (ids) =>
     `${regions(ids)} 在模拟中会自行恢复：导出数据中不包含 leader 缺失、副本落后或变更卡住的原因。`,
   'run.reduced': (all, kept, alone, each) =>
-    `${num(all)} 个 Region 缩减为 ${num(kept)} 个。${alone === 0 ? '' : `有风险或负载高的 ${alone} 个单独保留，其余`}相邻 Region 最多 ${each} 个合为一个，各 store 的 leader、副本与负载占比保持不变。PD 不再合并这些 Region，只在演练计划时做均衡。`,
+    `${formatInteger(all)} 个 Region 缩减为 ${formatInteger(kept)} 个。${alone === 0 ? '' : `有风险或负载高的 ${alone} 个单独保留，其余`}相邻 Region 最多 ${each} 个合为一个，各 store 的 leader、副本与负载占比保持不变。PD 不再合并这些 Region，只在演练计划时做均衡。`,
   'run.keys-replaced': 'key 已替换为编号，顺序与表的边界保持不变。',
   'run.even-load': '导出数据中没有流量信息，负载均匀分配到各 Region。',
   'run.assumed': (isPdKnown) =>

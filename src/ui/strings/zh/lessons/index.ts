@@ -1,9 +1,9 @@
 import { QUESTIONS, type QuestionId } from '../../../../scenario/library/lessons/questions.ts';
 import type { LessonStop } from '../../../../scenario/library/lessons/step.ts';
-import { labelsOf } from '../../../../scenario/library/lessons/switches.ts';
-import { THIS_SCREEN } from '../../../../scenario/library/lessons/this-screen.ts';
-import { PATHS } from '../../../../scenario/library/path-runs.ts';
-import { PATH_IDS, type PathId } from '../../../../scenario/library/paths.ts';
+import { buttonLabelsOf } from '../../../../scenario/library/lessons/switches.ts';
+import { SCREEN_TOUR_LESSON } from '../../../../scenario/library/lessons/this-screen.ts';
+import { LEARNING_PATHS } from '../../../../scenario/library/path-runs.ts';
+import { LEARNING_PATH_IDS, type LearningPathId } from '../../../../scenario/library/paths.ts';
 import { basics } from './basics.ts';
 import { followerReplication } from './follower-replication.ts';
 import { partialCheckpoints } from './partial-checkpoints.ts';
@@ -20,7 +20,7 @@ import { undo } from './undo.ts';
  */
 type Translated = Readonly<Record<string, readonly string[]>>;
 
-const STOPS: Readonly<Record<PathId, Translated>> = {
+const STOPS: Readonly<Record<LearningPathId, Translated>> = {
   basics,
   'rawkv-cdc': rawkvCdc,
   ticdc: { ...ticdc, ...ticdcReplay },
@@ -35,7 +35,7 @@ function paired(english: readonly (string | undefined)[], chinese: readonly stri
 
 function pairsOf(stops: readonly LessonStop[], chinese: Translated) {
   return stops.flatMap(({ id, caption, switches = [], button, answers }) => [
-    ...paired([caption, ...switches.flatMap(labelsOf), button], chinese[id]),
+    ...paired([caption, ...switches.flatMap(buttonLabelsOf), button], chinese[id]),
     ...Object.entries(answers?.sentences ?? {}).map(
       ([kind, text]) => [text, chinese[`${id}/${kind}`]?.[0]] as const,
     ),
@@ -44,8 +44,10 @@ function pairsOf(stops: readonly LessonStop[], chinese: Translated) {
 
 /** Maps each English text of the built-in lessons to its Chinese translation. */
 export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = new Map([
-  ...PATH_IDS.flatMap((path) => PATHS[path].flatMap(({ stops }) => pairsOf(stops, STOPS[path]))),
-  ...PATHS.basics.flatMap((step) =>
+  ...LEARNING_PATH_IDS.flatMap((path) =>
+    LEARNING_PATHS[path].flatMap(({ stops }) => pairsOf(stops, STOPS[path])),
+  ),
+  ...LEARNING_PATHS.basics.flatMap((step) =>
     'run' in step ? paired([step.run.title, step.run.shows], STOPS.basics[step.run.id]) : [],
   ),
   ...(Object.keys(QUESTIONS) as QuestionId[]).flatMap((id) => [
@@ -54,7 +56,7 @@ export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = n
       paired(texts, questions[id].options[option]),
     ),
   ]),
-  ...pairsOf(THIS_SCREEN.stops, thisScreen.stops),
-  [THIS_SCREEN.run.title, thisScreen.title],
-  [THIS_SCREEN.run.shows, thisScreen.shows],
+  ...pairsOf(SCREEN_TOUR_LESSON.stops, thisScreen.stops),
+  [SCREEN_TOUR_LESSON.run.title, thisScreen.title],
+  [SCREEN_TOUR_LESSON.run.shows, thisScreen.shows],
 ]);

@@ -1,9 +1,9 @@
 import type { CaptureEvent } from '../../../../model/events/capture.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 import { txnOutcomeZh } from './txn.ts';
 
-export const captureLines: LinesFor<CaptureEvent['kind']> = {
+export const captureLines: LogLinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `${owner} 的租约到期`,
   'capture.registered': ({ capture }) => `${capture} 在 etcd 中注册`,
   'capture.session-lost': ({ capture }) => `${capture} 会话丢失，停止运行`,

@@ -2,9 +2,9 @@ import type { CdcEvent } from '../../../../model/events/cdc.ts';
 import type { RegionId } from '../../../../model/ids.ts';
 import { formatTs } from '../../../../model/ts.ts';
 import { formatByteCount, formatKeyRange } from '../../../../model/words/formats.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const cdcLines: LinesFor<CdcEvent['kind']> = {
+export const cdcLines: LogLinesFor<CdcEvent['kind']> = {
   'cdc.subscribed': (event) =>
     `Region ${event.region}：${event.capture} 在 store ${event.store} 订阅 ${formatKeyRange(event)}，从 ${formatTs(event.checkpointTs)} 起`,
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>

@@ -1,8 +1,8 @@
 import type { DdlEvent } from '../../../../model/events/ddl.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const ddlLines: LinesFor<DdlEvent['kind']> = {
+export const ddlLines: LogLinesFor<DdlEvent['kind']> = {
   'ddl.submitted': ({ version, sql }) => `第 ${version} 条 DDL 已提交执行：${sql}`,
   'ddl.done': ({ verb, table, ts }) => `${table} 上的 ${verb} 于 ${formatTs(ts)} 在上游完成`,
   'ddl.followed': ({ changefeed, filter }) =>

@@ -1,7 +1,7 @@
 import type { TraceKind } from '../../../../model/trace.ts';
 import { captureLines } from './capture.ts';
 import { cdcLines } from './cdc.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 import { ddlLines } from './ddl.ts';
 import { pdLines } from './pd.ts';
 import { processLines } from './process.ts';
@@ -16,7 +16,7 @@ import { txnLines } from './txn.ts';
 import { streamLinesZh } from './streaming.ts';
 
 /** The Chinese log line for every kind of trace event. */
-export const chineseLines: LinesFor<TraceKind> = {
+export const chineseLines: LogLinesFor<TraceKind> = {
   ...processLines,
   ...raftLines,
   ...regionLines,

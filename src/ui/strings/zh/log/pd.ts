@@ -1,8 +1,8 @@
 import type { PdEvent } from '../../../../model/events/pd.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const pdLines: LinesFor<PdEvent['kind']> = {
+export const pdLines: LogLinesFor<PdEvent['kind']> = {
   'tso.granted': ({ pd, to, count, last }) =>
     `${pd} 给 ${to} 分配 ${count} 个时间戳，最后一个是 ${formatTs(last)}`,
   'tso.window-saved': ({ pd, savedMs }) => `${pd} 保存分配上限：时间戳可分配到 ${savedMs} ms`,

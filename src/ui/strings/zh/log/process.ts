@@ -1,7 +1,7 @@
 import type { ProcessEvent } from '../../../../model/events/process.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const processLines: LinesFor<ProcessEvent['kind']> = {
+export const processLines: LogLinesFor<ProcessEvent['kind']> = {
   'process.started': ({ process, incarnation }) =>
     incarnation > 1 ? `${process} 重新启动（第 ${incarnation} 次启动）` : `${process} 启动`,
   'process.crashed': ({ process, panic }) =>

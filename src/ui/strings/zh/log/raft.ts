@@ -2,9 +2,9 @@ import { unreachable } from '../../../../base/assert.ts';
 import type { RaftEvent } from '../../../../model/events/raft.ts';
 import type { EventOf } from '../../../../model/trace.ts';
 import { formatByteCount, peerName } from '../../../../model/words/formats.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const raftLines: LinesFor<RaftEvent['kind']> = {
+export const raftLines: LogLinesFor<RaftEvent['kind']> = {
   'raft.role-changed': (event) => `Region ${event.region}：store ${event.store} ${becomes(event)}`,
   'raft.voted': ({ region, store, candidate, candidateStore, term }) =>
     `Region ${region}：store ${store} 在任期 ${term} 投票给 ${peerName(candidate, candidateStore)}`,

@@ -3,9 +3,9 @@ import { formatDuration } from '../../../../model/time.ts';
 import type { EventOf } from '../../../../model/trace.ts';
 import { formatTs } from '../../../../model/ts.ts';
 import { formatBoundary, shortValue } from '../../../../model/words/formats.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const rawLines: LinesFor<RawEvent['kind']> = {
+export const rawLines: LogLinesFor<RawEvent['kind']> = {
   'client.invoked': (event) => `${event.client} 开始 ${operation(event)}`,
   'client.scan-began': ({ client, from, to, limit, reverse }) =>
     `${client} 开始${reverse ? '反向' : ''}扫描，从 ${formatBoundary(from, 'start')} 到 ${formatBoundary(to, 'end')}，最多 ${limit} 个 key`,

@@ -1,9 +1,9 @@
 import type { ReadEvent } from '../../../../model/events/reads.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 import { READ_METHODS_ZH } from '../words/clients.ts';
 
-export const readLines: LinesFor<ReadEvent['kind']> = {
+export const readLines: LogLinesFor<ReadEvent['kind']> = {
   'read.served': ({ reader, store, key, way, readTs }) =>
     `${reader} 从 store ${store} 读到 ${key} 在 ${formatTs(readTs)} 的值（${READ_METHODS_ZH[way]}）`,
   'safe-ts.advanced': ({ region, store, ts, index }) =>

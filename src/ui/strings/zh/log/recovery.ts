@@ -1,7 +1,7 @@
 import type { RecoveryEvent } from '../../../../model/events/recovery.ts';
 import type { RecoveryPhase } from '../../../../model/recovery.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
 const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   'read-changes': () => '读取此后写到下游的内容',
@@ -17,7 +17,7 @@ const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   'first-commit': () => '把应用切换到下游集群',
 };
 
-export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
+export const recoveryLines: LogLinesFor<RecoveryEvent['kind']> = {
   'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
     `Changefeed ${changefeed}：下游在 ${formatTs(secondaryTs)} 与上游在 ${formatTs(primaryTs)} 一致，这对时间戳已记录到下游`,
   'syncpoint.repeated': ({ changefeed, primaryTs, ignoredTs }) =>

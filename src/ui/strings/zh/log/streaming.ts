@@ -1,9 +1,9 @@
 import type { StreamEvent } from '../../../../model/events/streaming.ts';
 import { formatDuration } from '../../../../model/time.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
-import { causeZh } from '../words/streaming.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
+import { restartCauseZh } from '../words/streaming.ts';
 
-export const streamLinesZh: LinesFor<StreamEvent['kind']> = {
+export const streamLinesZh: LogLinesFor<StreamEvent['kind']> = {
   'stream.configured': ({ stream, scope, isolation, intervalUs, frequency }) =>
     `${stream}：范围 ${scope}，隔离${isolation ? '开' : '关'}，每 ${formatDuration(intervalUs)} 一个 barrier，checkpoint 频率 ${frequency}`,
   'stream.defined': ({ stream, view, process, sql }) => `${stream}：${process} 上的 ${view} 定义为 ${sql}`,
@@ -35,7 +35,7 @@ export const streamLinesZh: LinesFor<StreamEvent['kind']> = {
     `${stream}：版本 ${version} 已持久化，保留 ${logBytes} 字节日志`,
   'stream.visible': ({ stream, version }) => `${stream}：查询看到版本 ${version}`,
   'stream.restarting': ({ stream, views, cause, culprit }) =>
-    `${stream}：meta 重启 ${views.join(', ')}：${causeZh(cause, culprit)}`,
+    `${stream}：meta 重启 ${views.join(', ')}：${restartCauseZh(cause, culprit)}`,
   'stream.opening': ({ stream, view, epoch }) => `${stream}：meta 在 epoch ${epoch} 打开 ${view}`,
   'stream.opened': ({ stream, view, epochs }) =>
     `${stream}：${view} 已载入 epoch ${[...new Set(epochs)].join(' 与 ')} 的状态`,

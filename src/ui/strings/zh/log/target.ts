@@ -1,8 +1,8 @@
 import type { TargetEvent } from '../../../../model/events/target.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const targetLines: LinesFor<TargetEvent['kind']> = {
+export const targetLines: LogLinesFor<TargetEvent['kind']> = {
   'queue.appended': ({ process, topic, partition, offset, messages, keys }) =>
     `${process} 向 ${topic} 的分区 ${partition} 从 offset ${offset} 起追加 ${messages} 条消息，含 ${keys.length} 个变更`,
   'queue.watermark': ({ changefeed, topic, partition, ts }) =>

@@ -2,9 +2,9 @@ import type { TxnEvent } from '../../../../model/events/txn.ts';
 import { formatDuration } from '../../../../model/time.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import { formatTs, TS_ZERO } from '../../../../model/ts.ts';
-import type { LinesFor } from '../../../../model/words/log/lines.ts';
+import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
-export const txnLines: LinesFor<TxnEvent['kind']> = {
+export const txnLines: LogLinesFor<TxnEvent['kind']> = {
   'txn.begun': ({ client, startTs, words }) => `${client} 开始事务 ${formatTs(startTs)}：${words}`,
   'txn.read': ({ client, startTs, keys }) =>
     `${client}：事务 ${formatTs(startTs)} 按 start ts 读取了 ${keys.length === 1 ? (keys[0] ?? '') : `${keys.length} 个 key`}`,

@@ -1,6 +1,6 @@
 import { formatRoundedMs } from '../../../../model/words/amounts.ts';
 import type { outcome as english } from '../../en/outcome.ts';
-import { bytes, count } from '../../format.ts';
+import { bytes, formatCount } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 export const outcome: TranslationOf<typeof english> = {
@@ -36,12 +36,12 @@ export const outcome: TranslationOf<typeof english> = {
       clientStopped: (sinceMs) => `一个客户端从 ${formatRoundedMs(sinceMs)} 起已停止。`,
       stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${formatRoundedMs(sinceMs)} 起中断。`,
       locked: (key, sinceMs) => `有写入从 ${formatRoundedMs(sinceMs)} 起等待“${key}”上的锁。`,
-      failed: (writes) => `整个运行中已有 ${count(writes)} 次写入失败或超时。`,
+      failed: (writes) => `整个运行中已有 ${formatCount(writes)} 次写入失败或超时。`,
       readers: (first, readers, sinceMs, hasFailed) =>
         `${readers === 1 ? `读客户端“${first}”从 ${formatRoundedMs(sinceMs)} 起没有得到响应` : `${readers} 个读客户端得不到响应，最早的从 ${formatRoundedMs(sinceMs)} 起`}${hasFailed ? '，并且已有读失败' : ''}。`,
       changefeedBehind: (id) => `changefeed ${id} 已经落后。`,
       changefeedFailed: (id) => `changefeed ${id} 已失败。`,
-      views: (views) => `${count(views)} 个视图已经落后。`,
+      views: (views) => `${formatCount(views)} 个视图已经落后。`,
     },
     atRest: '已静止：没有未完成的请求或变更。',
     notAtRest: '集群尚未稳定，结果仍可能变化。',
@@ -51,18 +51,18 @@ export const outcome: TranslationOf<typeof english> = {
   },
   difference: {
     withoutService: (ms, otherMs) => `服务中断 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
-    failedWrites: (failed, other) => `${count(failed)} 次写入失败，而不是 ${count(other)} 次`,
+    failedWrites: (failed, other) => `${formatCount(failed)} 次写入失败，而不是 ${formatCount(other)} 次`,
     usualLatency: (ms, otherMs) => `写入通常耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
     latency: (ms, otherMs) => `写入平均耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
     lag: (id, ms, otherMs) => `${id} 最多落后 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
-    lost: (lost, other) => `丢失 ${count(lost)} 个已确认的变更，而不是 ${count(other)} 个`,
+    lost: (lost, other) => `丢失 ${formatCount(lost)} 个已确认的变更，而不是 ${formatCount(other)} 个`,
     violation: (check, many, other) => {
       if (many === 0) return `${check} 不再被违反`;
-      return `${check} 被违反 ${count(many)} 次${other === 0 ? '' : `，而不是 ${count(other)} 次`}`;
+      return `${check} 被违反 ${formatCount(many)} 次${other === 0 ? '' : `，而不是 ${formatCount(other)} 次`}`;
     },
     crossZoneBytes: (size, other) => `每次写入的跨可用区流量为 ${bytes(size)}，而不是 ${bytes(other)}`,
     viewsRestarted: (stream, views, other) =>
-      `${stream} 重启了 ${count(views)} 个视图，而不是 ${count(other)} 个`,
+      `${stream} 重启了 ${formatCount(views)} 个视图，而不是 ${formatCount(other)} 个`,
     more: (many) => `另有 ${many} 项`,
     list: (clauses) => clauses.join('；'),
     who: { variant: '变体', edit: '从修改处起，结果' },

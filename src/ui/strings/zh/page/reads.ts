@@ -1,5 +1,5 @@
 import type { reads as english } from '../../en/reads.ts';
-import { briefDuration, decimal, seconds } from '../../format.ts';
+import { briefDuration, formatDecimal, seconds } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 export const reads: TranslationOf<typeof english> = {
@@ -25,7 +25,7 @@ export const reads: TranslationOf<typeof english> = {
     staleShort: (us, isBounded) => (isBounded ? `≤ ${seconds(us)} 前` : `${seconds(us)} 前`),
     spoken: (id, zone, name, state) => `${zone} 的读客户端 ${id}：${name}，${state}`,
     state: {
-      perSecond: (count) => `每秒 ${decimal(count, count < 2 ? 1 : 0)} 次`,
+      perSecond: (count) => `每秒 ${formatDecimal(count, count < 2 ? 1 : 0)} 次`,
       silent: '无响应',
       failing: '读取失败',
       starts: (at) => `${seconds(at)} 开始`,
@@ -76,7 +76,7 @@ export const reads: TranslationOf<typeof english> = {
 
       age: (zone) => `${zone} 的 safe ts 延迟`,
       behind: '落后',
-      endsAt: (at) => `${decimal(at / 1e6, 1)} s 时停止`,
+      endsAt: (at) => `${formatDecimal(at / 1e6, 1)} s 时停止`,
     },
   },
 };

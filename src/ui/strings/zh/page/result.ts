@@ -1,4 +1,4 @@
-import { briefDuration, count, secondsWithTenths } from '../../format.ts';
+import { briefDuration, formatCount, secondsWithTenths } from '../../format.ts';
 import { NAMED_LEADERS_MAX } from '../../en/result.ts';
 import type { result as english } from '../../en/result.ts';
 import type { TranslationOf } from '../../translation-of.ts';
@@ -43,7 +43,7 @@ export const result: TranslationOf<typeof english> = {
       return `Region ${region} ${wins.length === 1 ? `只有过一个 leader：${led}` : several}${failed === 0 ? '' : `；${failed} 次选举没有选出 leader`}。`;
     },
     lock: (taken, shared) =>
-      `共加锁 ${count(taken)} 次，${shared === 0 ? '从未同时有两个持有者' : `其中 ${count(shared)} 次锁仍被其他线程持有`}。`,
+      `共加锁 ${formatCount(taken)} 次，${shared === 0 ? '从未同时有两个持有者' : `其中 ${formatCount(shared)} 次锁仍被其他线程持有`}。`,
     batch: (key, values, read) =>
       `同一批请求向 key ${key} 依次写入${values.map((value) => `“${value}”`).join('、')}，随后的读请求${read === null ? '没有读到值' : `返回“${read}”`}。`,
     readers: (readers) =>

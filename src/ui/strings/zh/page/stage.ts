@@ -1,4 +1,4 @@
-import { briefDuration, count as grouped, secondsWithTenths } from '../../format.ts';
+import { briefDuration, formatCount as grouped, secondsWithTenths } from '../../format.ts';
 import type { stage as english } from '../../en/stage.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 

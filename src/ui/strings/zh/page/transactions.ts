@@ -1,5 +1,5 @@
 import type { transactions as english } from '../../en/transactions.ts';
-import { briefDuration, bytes, count } from '../../format.ts';
+import { briefDuration, bytes, formatCount } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
@@ -12,8 +12,8 @@ export const transactions: TranslationOf<typeof english> = {
     spoken: (name) => `事务 ${name}`,
     quoted: (name) => `“${name}”`,
     account: (account) => `账户 ${account}`,
-    rows: (rows) => `${count(rows)} 行`,
-    size: (rows, size) => `${count(rows)} 行，${bytes(size)}`,
+    rows: (rows) => `${formatCount(rows)} 行`,
+    size: (rows, size) => `${formatCount(rows)} 行，${bytes(size)}`,
     transfer: (from, to) => `转账 ${from}→${to}`,
     commit: (txn) => `提交“${txn}”`,
     rollBack: (txn) => `回滚“${txn}”`,
@@ -30,9 +30,9 @@ export const transactions: TranslationOf<typeof english> = {
       waits: (row) => `等待${row}`,
       deadlock: '死锁，失败',
       commits: '正在提交',
-      prewritten: (done, rows) => `已 prewrite ${count(done)} / ${count(rows)} 行`,
+      prewritten: (done, rows) => `已 prewrite ${formatCount(done)} / ${formatCount(rows)} 行`,
       committed: '已提交',
-      locksLeft: (locks) => `已提交，还剩 ${count(locks)} 个锁`,
+      locksLeft: (locks) => `已提交，还剩 ${formatCount(locks)} 个锁`,
       rollsBack: '正在回滚',
       gone: '客户端已退出',
     },
@@ -55,7 +55,7 @@ export const transactions: TranslationOf<typeof english> = {
     tide: {
       cannotPass: (owner) => `水位受阻于 ${owner}`,
       heldFor: (us) => `已阻塞 ${briefDuration(us)}`,
-      by: (locks, owner) => `${owner} 的 ${count(locks)} 个 prewrite 锁`,
+      by: (locks, owner) => `${owner} 的 ${formatCount(locks)} 个 prewrite 锁`,
       byShort: (owner) => `${owner} 的锁`,
       passed: (owner) => ['水位已越过', `${owner} 的锁。`],
       holds: (owner) => `“${owner}”阻塞`,
@@ -104,8 +104,8 @@ export const transactions: TranslationOf<typeof english> = {
       waitFor: (row) => `等待 ${row}`,
       first: (steps) => `前 ${steps} 步`,
       kept: { memory: '内存', log: 'Raft' },
-      seen: (seen, rows) => `下游可见 ${count(seen)} / ${count(rows)} 行`,
-      pieces: (pieces) => (pieces === 1 ? '整体，一个事务' : `分成 ${count(pieces)} 批`),
+      seen: (seen, rows) => `下游可见 ${formatCount(seen)} / ${formatCount(rows)} 行`,
+      pieces: (pieces) => (pieces === 1 ? '整体，一个事务' : `分成 ${formatCount(pieces)} 批`),
     },
     line: {
       now: '现在',
@@ -129,7 +129,7 @@ export const transactions: TranslationOf<typeof english> = {
       transfer: (txn, amount, from, to) => `在${txnLink(txn)}中从账户 ${from} 向 ${to} 转了 ${amount}`,
       hold: (txn, first, rows) => `用${txnLink(txn)}去锁${accounts(first, rows)}`,
       large: (txn, rows, size) =>
-        `用${txnLink(txn)}写入 ${count(rows)} 行${size === 0 ? '' : `，共 ${bytes(size)}`}`,
+        `用${txnLink(txn)}写入 ${formatCount(rows)} 行${size === 0 ? '' : `，共 ${bytes(size)}`}`,
     },
     steps: {
       txnBegin: '从 PD 取得开始 ts',
@@ -146,17 +146,17 @@ export const transactions: TranslationOf<typeof english> = {
       failed: (us, error) => `事务在 ${briefDuration(us)} 后失败：${error}。`,
     },
     fate: {
-      split: (n) => `内存中的 ${count(n)} 个锁随 key 进入新 Region。`,
-      transfer: (n) => `内存中的 ${count(n)} 个锁先写入了 Raft 日志。`,
-      merge: (n) => `内存中的 ${count(n)} 个锁在合并前写入了 Raft 日志。`,
-      lost: (n) => `内存中的 ${count(n)} 个锁丢失了。`,
+      split: (n) => `内存中的 ${formatCount(n)} 个锁随 key 进入新 Region。`,
+      transfer: (n) => `内存中的 ${formatCount(n)} 个锁先写入了 Raft 日志。`,
+      merge: (n) => `内存中的 ${formatCount(n)} 个锁在合并前写入了 Raft 日志。`,
+      lost: (n) => `内存中的 ${formatCount(n)} 个锁丢失了。`,
       kept: '没有锁丢失。',
     },
     result: {
       delivered: (txn, tookUs, laterUs) =>
         `“${txn}”用 ${briefDuration(tookUs)} 提交，MySQL 在 ${briefDuration(laterUs)} 后收到。`,
       held: (txn, rows, openUs, heldUs) =>
-        `“${txn}”有 ${count(rows)} 行，开启了 ${briefDuration(openUs)}，${heldUs === 0 ? '从未阻塞水位' : `阻塞水位 ${briefDuration(heldUs)}`}。`,
+        `“${txn}”有 ${formatCount(rows)} 行，开启了 ${briefDuration(openUs)}，${heldUs === 0 ? '从未阻塞水位' : `阻塞水位 ${briefDuration(heldUs)}`}。`,
       victim: (txn, us) => `“${txn}”造成了循环等待，在 ${briefDuration(us)} 内被回滚。`,
       survivor: (txn, us) => `“${txn}”等待 ${briefDuration(us)} 后提交。`,
       kept: (txn, kept, locks, waiters, us) =>
@@ -164,7 +164,7 @@ export const transactions: TranslationOf<typeof english> = {
       lost: (txn, locks, error) =>
         `“${txn}”丢失了 ${locks} 个锁，${error === null ? '仍然提交了' : `以 ${error} 失败`}。`,
       pieces: (database, rows, pieces, us) =>
-        `${database} ${pieces === 1 ? '用一个事务' : `在 ${briefDuration(us)} 内分 ${pieces} 批`}收到这 ${count(rows)} 行。`,
+        `${database} ${pieces === 1 ? '用一个事务' : `在 ${briefDuration(us)} 内分 ${pieces} 批`}收到这 ${formatCount(rows)} 行。`,
     },
   },
 };

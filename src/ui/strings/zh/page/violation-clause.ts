@@ -1,11 +1,11 @@
 import { matchViolation, violationCase } from '../../../../model/words/violations/cases.ts';
 import type { ViolationCase } from '../../../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../../../model/words/violations/index.ts';
-import { withoutPadding } from '../../format.ts';
+import { valueWithoutPadding } from '../../format.ts';
 import { marked } from '../../marked.ts';
 
 const value = (text: string | null, other: string | null = null): string =>
-  text === null ? '空' : `“${withoutPadding(text, [other])}”`;
+  text === null ? '空' : `“${valueWithoutPadding(text, [other])}”`;
 
 /** The Chinese descriptions of those violations whose sentence names a key. `key` formats the key. */
 const ofKeys = (key: (key: string) => string): readonly ViolationCase<string>[] => [

@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const FIRST = {
+export const FIRST_STORIES_ZH = {
   'a-store-dies': {
     english: '990662aa',
     title: '一个 store 宕机',

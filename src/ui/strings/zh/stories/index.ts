@@ -1,7 +1,7 @@
 import type { StoryId } from '../../../../scenario/library/catalogue.ts';
 import { CAPTURE } from './capture.ts';
 import { DISASTERS } from './disasters.ts';
-import { FIRST } from './first.ts';
+import { FIRST_STORIES_ZH } from './first.ts';
 import { RAWKV } from './rawkv.ts';
 import { READS } from './reads.ts';
 import { REGIONS } from './regions.ts';
@@ -9,7 +9,7 @@ import { SCALE } from './scale.ts';
 import { SCHEMAS } from './schemas.ts';
 import { TARGETS } from './targets.ts';
 import { TIMESTAMPS } from './timestamps.ts';
-import { TROUBLE } from './trouble.ts';
+import { TROUBLE_STORIES_ZH } from './trouble.ts';
 import { TXN } from './txn.ts';
 import { ZONES } from './zones.ts';
 import type { StoryTranslation } from './words.ts';
@@ -19,7 +19,7 @@ import { STREAMING } from './streaming.ts';
 export const STORIES_ZH: Readonly<Record<StoryId, StoryTranslation>> = {
   ...CAPTURE,
   ...DISASTERS,
-  ...FIRST,
+  ...FIRST_STORIES_ZH,
   ...RAWKV,
   ...READS,
   ...REGIONS,
@@ -28,7 +28,7 @@ export const STORIES_ZH: Readonly<Record<StoryId, StoryTranslation>> = {
   ...STREAMING,
   ...TARGETS,
   ...TIMESTAMPS,
-  ...TROUBLE,
+  ...TROUBLE_STORIES_ZH,
   ...TXN,
   ...ZONES,
 };

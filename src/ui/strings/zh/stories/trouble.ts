@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const TROUBLE = {
+export const TROUBLE_STORIES_ZH = {
   'nemesis-tikv': {
     english: 'c043ca86',
     title: '演练场：TiKV 与 CDC',

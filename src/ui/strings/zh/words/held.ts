@@ -4,7 +4,7 @@ import type { HeldSentences } from '../../../../model/words/held.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
 /** Chinese text for the reasons why a resolved ts or a checkpoint does not advance. */
-export const heldZh: WordsFor<HeldSentences> = {
+export const heldBackReasonsZh: WordsFor<HeldSentences> = {
   'held.no-leader': '没有 leader',
   'held.waits-for-snapshot': (sinceUs) => `已等待快照 ${formatDuration(sinceUs)}`,
   'held.scan-queued': (scansAhead, sinceUs) =>

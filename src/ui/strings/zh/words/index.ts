@@ -5,13 +5,13 @@ import { causesZh } from './causes.ts';
 import { caveatsZh } from './caveats.ts';
 import { clientsZh } from './clients.ts';
 import { faultsZh } from './faults.ts';
-import { heldZh } from './held.ts';
+import { heldBackReasonsZh } from './held.ts';
 import { inspectionZh } from './inspection.ts';
 import { marksZh } from './marks.ts';
 import { operatorsZh } from './operators.ts';
 import { outcomeZh } from './outcome.ts';
 import { refusalsZh } from './refusals.ts';
-import { restsZh } from './rests.ts';
+import { pdIdleReasonsZh } from './rests.ts';
 import { serversZh } from './servers.ts';
 import { toolsZh } from './tools.ts';
 import { captureZh } from './violations/capture.ts';
@@ -27,13 +27,13 @@ import { streamingZh } from './streaming.ts';
 
 /** Chinese text for every message of the engine. */
 export const engineZh: WordsFor<Sentences> = {
-  ...heldZh,
+  ...heldBackReasonsZh,
   ...causesZh,
   ...actionsZh,
   ...faultsZh,
   ...operatorsZh,
   ...refusalsZh,
-  ...restsZh,
+  ...pdIdleReasonsZh,
   ...serversZh,
   ...toolsZh,
   ...caveatsZh,

@@ -1,8 +1,8 @@
-import { serverKind } from '../../../../model/servers.ts';
+import { serverTraitsOf } from '../../../../model/servers.ts';
 import type { ProcessKind } from '../../../../model/servers.ts';
-import type { inspectionWords, Label } from '../../../../model/words/inspection.ts';
+import type { inspectionWords, InspectorLabelId } from '../../../../model/words/inspection.ts';
 
-const LABELS: Readonly<Record<Label, string>> = {
+const LABELS: Readonly<Record<InspectorLabelId, string>> = {
   acked: '已确认',
   afterATimeout: '超时之后',
   afterTransfer: '因 leader 迁移而发起',
@@ -241,7 +241,7 @@ export const inspectionZh: typeof inspectionWords = {
   'inspect.verbatim': (text) => text,
   'inspect.process': (kind, cluster, health) => {
     const inside = cluster === 'upstream' ? '上游集群' : '下游集群';
-    return `${SERVERS[kind]}，${serverKind(kind).apart === true ? '在 TiKV 集群之外' : inside}，${health}`;
+    return `${SERVERS[kind]}，${serverTraitsOf(kind).apart === true ? '在 TiKV 集群之外' : inside}，${health}`;
   },
   'inspect.lane': (waiting, held) => `${waiting} 个等待${held === 0 ? '' : `，其中 ${held} 个被故障阻塞`}`,
   'inspect.clock-offset': (time, isAhead) => `${isAhead ? '快' : '慢'} ${time}`,

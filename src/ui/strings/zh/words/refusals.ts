@@ -1,4 +1,4 @@
-import { formatMoment } from '../../../../model/time.ts';
+import { formatTimeToMs } from '../../../../model/time.ts';
 import type { ExpectationSentences, RefusalSentences } from '../../../../model/words/refusals.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
@@ -175,7 +175,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.argument': (problem) => problem,
   'no.history': '本次运行未保留历史记录，无法修改',
   'no.moment': (action, at, untilUs) =>
-    `无法在 ${formatMoment(at)} 执行 ${action}：运行的时间范围是 0 到 ${formatMoment(untilUs)}`,
+    `无法在 ${formatTimeToMs(at)} 执行 ${action}：运行的时间范围是 0 到 ${formatTimeToMs(untilUs)}`,
 
   'no.fault': (id) => `故障 ${JSON.stringify(id)} 当前未生效`,
   'no.talk': (from, to, through) =>

@@ -1,11 +1,11 @@
 import type { RestartCause } from '../../../../model/streaming/spec.ts';
 import { formatDuration } from '../../../../model/time.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
-import { isOneView } from '../../../../model/words/streaming.ts';
+import { listsOneView } from '../../../../model/words/streaming.ts';
 import type { StreamSentences } from '../../../../model/words/streaming.ts';
 import type { StreamViolations } from '../../../../model/words/violations/streaming.ts';
 
-export function causeZh(cause: RestartCause, culprit: string): string {
+export function restartCauseZh(cause: RestartCause, culprit: string): string {
   return {
     actor: `${culprit} 的 actor 失败`,
     memory: `${culprit} 的行数超出内存`,
@@ -51,11 +51,11 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
   'read.global-min': (epoch, view) => `epoch ${epoch}：所有视图中最旧的 ${view} 的 epoch`,
   'read.created-min': (epoch, view) => `epoch ${epoch}：已建成的视图中最旧的 ${view} 的 epoch`,
   'read.involved-min': (epoch, each) =>
-    isOneView(each)
+    listsOneView(each)
       ? `epoch ${epoch}：该视图的最新 epoch`
       : `epoch ${epoch}：查询涉及的视图都有的最新 epoch（${each}）`,
   'read.latest': (each) =>
-    isOneView(each) ? '该视图的最新 epoch' : `各视图自己的最新 epoch，未必是同一时刻（${each}）`,
+    listsOneView(each) ? '该视图的最新 epoch' : `各视图自己的最新 epoch，未必是同一时刻（${each}）`,
   'read.monotone': (epoch, before) => `epoch ${epoch}：不低于本会话先前读过的 ${before}`,
   'read.pinned': (epoch) => `epoch ${epoch}：本会话固定了它`,
   'late.waits': (view, process, us) => `等待 ${process} 上的 ${view}，已等 ${formatDuration(us)}`,
@@ -72,7 +72,7 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
   'late.merge': (view) => `等待 ${view} 并入本图`,
   'late.down': (process) => `${process} 已宕机`,
   'late.paused': (process) => `${process} 已暂停`,
-  'late.restart': (cause, culprit, us) => `已重启 ${formatDuration(us)}：${causeZh(cause, culprit)}`,
+  'late.restart': (cause, culprit, us) => `已重启 ${formatDuration(us)}：${restartCauseZh(cause, culprit)}`,
   'late.next': '等待下一个 checkpoint',
   'late.feed': (changefeed, us) => `从 ${changefeed} 读到的最新 watermark 是 ${formatDuration(us)} 前到达的`,
   'late.truncated': (view, upstream) => `${upstream} 的日志已被截断：请删除 ${view} 并重新创建`,

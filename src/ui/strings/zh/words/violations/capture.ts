@@ -1,4 +1,4 @@
-import { formatDuration, formatMoment } from '../../../../../model/time.ts';
+import { formatDuration, formatTimeToMs } from '../../../../../model/time.ts';
 import { formatTs } from '../../../../../model/ts.ts';
 import type { Ts } from '../../../../../model/ts.ts';
 import type { WordsFor } from '../../../../../model/words/statement.ts';
@@ -13,7 +13,7 @@ export const captureZh: WordsFor<
   CaptureViolations & SubscriptionStates & DownstreamFindingSentences & DifferenceSentences
 > = {
   'resolved-ts-safety.late-write': (region, key, ts, store, publisher, resolved, published, at) =>
-    `Region ${region}：store ${publisher} 已在 ${formatMoment(at)} 为 Region ${published} 发布 resolved ts ${formatTs(resolved)}，之后 key ${key} 上时间戳为 ${formatTs(ts)} 的写入才在 store ${store} 生效`,
+    `Region ${region}：store ${publisher} 已在 ${formatTimeToMs(at)} 为 Region ${published} 发布 resolved ts ${formatTs(resolved)}，之后 key ${key} 上时间戳为 ${formatTs(ts)} 的写入才在 store ${store} 生效`,
   'resolved-ts-safety.initialized': (region, store, request, state) =>
     `Region ${region}：store ${store} 对请求 ${request} 返回了 INITIALIZED，但${state}`,
   'resolved-ts-safety.published': (region, store, ts, request, state) =>
@@ -27,8 +27,8 @@ export const captureZh: WordsFor<
   'subscription.resolved': (ts) => `此前已发布 resolved ts ${formatTs(ts)}`,
 
   'resolved-ts-quorum.no-majority': (region, store, ts, grantedAt, agreedAt) =>
-    `Region ${region}：store ${store} 发布了 ${formatMoment(grantedAt)} 分配的 resolved ts ${formatTs(ts)}，` +
-    `但在该 epoch 下，多数派${agreedAt < 0 ? '从未确认其 leader 身份' : `最后一次确认其 leader 身份是在 ${formatMoment(agreedAt)}`}`,
+    `Region ${region}：store ${store} 发布了 ${formatTimeToMs(grantedAt)} 分配的 resolved ts ${formatTs(ts)}，` +
+    `但在该 epoch 下，多数派${agreedAt < 0 ? '从未确认其 leader 身份' : `最后一次确认其 leader 身份是在 ${formatTimeToMs(agreedAt)}`}`,
 
   'resolved-ts-progress.never-told': (region, store, sinceUs, request) =>
     `Region ${region} 已离开 store ${store} ${formatDuration(sinceUs)}，但请求 ${request} 的订阅方一直没有收到通知`,
@@ -75,7 +75,7 @@ export const captureZh: WordsFor<
   'sink-order.older': (capture, key, ts, span, newest) =>
     `${capture} 在 span ${span} 先写入了 ${formatTs(newest)} 的变更，之后才写入 key ${key} 在 ${formatTs(ts)} 的变更`,
   'single-writer.former-holder': (capture, key, sourceTs, span, holder, since) =>
-    `${capture} 在 ${span} 写入上游于 ${formatTs(sourceTs)} 变更的 key ${key}，但该 span 自 ${formatMoment(since)} 起已由 ${holder} 写入`,
+    `${capture} 在 ${span} 写入上游于 ${formatTs(sourceTs)} 变更的 key ${key}，但该 span 自 ${formatTimeToMs(since)} 起已由 ${holder} 写入`,
 
   'owner-writes.former-owner': (process, checkpoint, changefeed, owner) =>
     `${process} 把 ${changefeed} 的 checkpoint ${formatTs(checkpoint)} 写入 etcd，但 ${owner} 已接任 owner 并开始写入 etcd`,

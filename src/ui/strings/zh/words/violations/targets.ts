@@ -1,4 +1,4 @@
-import { formatMoment } from '../../../../../model/time.ts';
+import { formatTimeToMs } from '../../../../../model/time.ts';
 import { formatTs } from '../../../../../model/ts.ts';
 import type { WordsFor } from '../../../../../model/words/statement.ts';
 import type { TargetSentences } from '../../../../../model/words/violations/targets.ts';
@@ -18,6 +18,6 @@ export const targetsZh: WordsFor<TargetSentences> = {
   'culprit.none': '：不是迟到或覆盖的写入造成的',
   'culprit.truncated': '：写入后被 TRUNCATE 清除',
   'culprit.former-writer': (process, at) =>
-    `：来自 ${process} 的语句在 ${formatMoment(at)} 到达，那时另一个 capture 已经接管`,
-  'culprit.overwritten': (process, path, at) => `：${process} 在 ${formatMoment(at)} 覆盖了 ${path}`,
+    `：来自 ${process} 的语句在 ${formatTimeToMs(at)} 到达，那时另一个 capture 已经接管`,
+  'culprit.overwritten': (process, path, at) => `：${process} 在 ${formatTimeToMs(at)} 覆盖了 ${path}`,
 };
