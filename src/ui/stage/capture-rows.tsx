@@ -50,7 +50,7 @@ function zoneAndOffice(zone: string, office: string, room: number, unit: number)
 }
 
 function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture: CaptureRow }) {
-  const { layout, frame, lit, previewed } = props;
+  const { layout, frame, lit, previewed, axis } = props;
   const { process, health, owner } = capture;
   const showFeed = useShowFeed(layout);
   const words = say.story.stage;
@@ -129,15 +129,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
             >
               {hasWords && gaps.length === 0 && text}
             </StageButton>
-            {gaps.length > 0 && (
-              <SubscriptionGapOverlay
-                gaps={gaps}
-                box={box}
-                hasWords={hasWords}
-                axis={props.axis}
-                layout={layout}
-              />
-            )}
+            {gaps.length > 0 && <SubscriptionGapOverlay {...{ gaps, box, hasWords, axis, layout }} />}
           </Fragment>
         );
       })}
