@@ -1,6 +1,6 @@
 import type { Action } from '../../model/command.ts';
 import type { OfferedAction } from '../../model/inspection.ts';
-import { whyImpossible } from '../actions/index.ts';
+import { whyImpossible, whyRefusedFromUser } from '../actions/index.ts';
 import type { Run } from '../run/run.ts';
 
 /**
@@ -8,9 +8,6 @@ import type { Run } from '../run/run.ts';
  * `ui/offers/`.
  */
 export function offerAction(words: string, action: Action, run: Run): OfferedAction {
-  return {
-    words,
-    action,
-    impossible: whyImpossible(action, run.conductor.situation(run.scenario, run.world)),
-  };
+  const at = run.conductor.situation(run.scenario, run.world);
+  return { words, action, impossible: whyImpossible(action, at) ?? whyRefusedFromUser(action, at) };
 }
