@@ -13,7 +13,7 @@ const QUICK = [
   'src/engine/fork/**/*.test.ts',
   'src/engine/figures/range.test.ts',
   'src/engine/history/{kept-records,packed-states,thinning}.test.ts',
-  'src/engine/{export/safe-path,frames/inspect-rows,recovery/losses,run/progress,servers/build,servers/layout}.test.ts',
+  'src/engine/{export/safe-path,frames/frame,frames/inspect-rows,recovery/losses,run/progress,servers/build,servers/layout}.test.ts',
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
   'src/cli/{brought,exhibit,help,import-pd,inspect,pictures,report,secrets,typed}.test.ts',
   'tests/{package,page}/*.test.ts',

@@ -345,15 +345,19 @@ function causeOver(region: KeyRange, waiting: ReadonlyMap<string, Cause>, run: R
   return null;
 }
 
+/** Returns the key range with which a changefeed was last created, by a command or by the document; null if it never was. */
 function changefeedRange(id: string, { scenario, conductor }: Run): KeyRange | null {
-  for (const spec of scenario.cluster.changefeeds)
-    if (spec.id === id) return encodedRange(spec.startKey, spec.endKey);
-  for (const command of scenario.commands.slice(0, conductor.executed)) {
-    if (command.do === 'createChangefeed' && command.changefeed === id) {
-      return encodedRange(command.startKey ?? '', command.endKey ?? '');
-    }
-  }
-  return null;
+  const created = scenario.commands
+    .slice(0, conductor.executed)
+    .flatMap((command, i) =>
+      command.do === 'createChangefeed' &&
+      command.changefeed === id &&
+      !conductor.refusals.some((refusal) => refusal.id === `c${i + 1}`)
+        ? command
+        : [],
+    );
+  const spec = created.at(-1) ?? scenario.cluster.changefeeds.find((each) => each.id === id);
+  return spec === undefined ? null : encodedRange(spec.startKey ?? '', spec.endKey ?? '');
 }
 
 function encodedRange(startKey: string, endKey: string): KeyRange {
