@@ -30,14 +30,14 @@ export interface EngineOptions {
   readonly history: boolean;
   /** How many trace records are retained. A replay regenerates older ones. */
   readonly recordsMax?: number;
-  /** Records of these kinds are retained from the beginning of the run, up to 40,000 of them. */
+  /** Records of these kinds are retained for the whole run, except that only about the newest 40,000 of them are kept. */
   readonly keptKinds?: readonly TraceKind[];
   /** The memory budget at which the run stops; 1 GB by default. */
   readonly memoryBytes?: number;
-  /** The ids of the checks to run; all of them by default. */
+  /** The ids of the checks to run; by default, all that apply to the scenario. */
   readonly checks?: readonly string[] | undefined;
   /**
-   * True if a user steers the run, which may then last up to an hour after `continueRun`. Otherwise the run ends at `untilUs` even after
+   * True if a user steers the run, which `continueRun` then extends to an hour in all. Otherwise the run ends at `untilUs` even after
    * `continueRun`.
    */
   readonly isOpenEnded?: boolean;
@@ -113,7 +113,7 @@ export interface Engine {
   /** How many state snapshots (keyframes) there are and the bytes they take; null without history. */
   readonly keyframes: { readonly count: number; readonly bytes: number } | null;
   readonly state: RunState;
-  /** True if `state` is not `running`, so nothing more will happen. */
+  /** True if `state` is not `running`, so that advancing does nothing. */
   readonly ended: boolean;
   /** An upper estimate of the run's memory, which is compared with the budget. */
   readonly memoryBytes: number;

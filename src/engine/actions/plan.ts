@@ -13,7 +13,7 @@ export interface OrderPlan {
   readonly replaces?: true;
   /** If set, the request is sent again until it has taken effect, so it must be idempotent. */
   readonly repeats?: true;
-  /** Sends the operator's request. Does nothing while no server can take it. */
+  /** Sends the operator's request. May do nothing while no server can take the request. */
   readonly send: (on: ActionContext, isFirst: boolean) => void;
   /** Returns whether the operator's request is done, waiting or failed, judged by the cluster's state. Has no side effects. */
   readonly look: (at: ActionSituation, ageUs: number) => OrderStatus;

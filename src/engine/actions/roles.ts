@@ -10,7 +10,7 @@ const ROLES = new Map<unknown, (world: World) => ProcessId | undefined>([
   ['cdc-owner', cdcOwner],
 ]);
 
-/** Returns the action with each role name replaced by the process that has the role now. */
+/** Returns the action with each role name replaced by the process that has the role now. A role that no process has stays as it is. */
 export function resolveProcessRoles(action: Action, world: World): Action {
   const filled = <T>(value: T) => ROLES.get(value)?.(world) ?? value;
   if ('process' in action && ROLES.has(action.process)) return { ...action, process: filled(action.process) };

@@ -43,7 +43,10 @@ export const RUN_HANDLERS = {
   },
 } satisfies Partial<ActionHandlers>;
 
-/** Returns a prefix whose raw keys all lie in the range. Changefeeds often begin at `a`, so a prefix that starts there is preferred. */
+/**
+ * Returns a prefix whose raw keys all lie in the range; undefined if neither of two candidates fits. Changefeeds often begin at `a`, so a
+ * prefix that starts there is preferred.
+ */
 function prefixIn(range: KeyRange): string | undefined {
   return ['a!hot', `${decodeRawKey(range.startKey)}!hot`].find((prefix) =>
     [prefix, `${prefix}~`].every((key) => rangeContains(range, encodeRawKey(key))),

@@ -43,8 +43,8 @@ export const TXN_HANDLERS = {
 } satisfies Partial<ActionHandlers>;
 
 /**
- * Rolls back every open named transaction. An open transaction may legitimately hold its locks for an hour, so progress could not be
- * demanded of those that wait for them.
+ * Rolls back every open named transaction whose client is up. An open transaction may legitimately hold its locks for an hour, so progress
+ * could not be demanded of the transactions that wait for those locks.
  */
 export function rollBackOpenTxns(on: ActionContext): void {
   for (const txn of on.standing.txns.keys())

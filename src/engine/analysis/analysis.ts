@@ -56,8 +56,8 @@ import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
 
 /**
- * The most timeline marks and incidents kept. More fit on no timeline, and later ones are still in the trace. Commands are always kept as
- * incidents.
+ * The most timeline marks and incidents kept. More fit on no timeline, and later ones are still in the trace. Records of commands and
+ * faults are exempt from the limit on incidents.
  */
 const MARKS_MAX = 2_000;
 const INCIDENTS_MAX = 500;
@@ -77,7 +77,7 @@ export class RunAnalysis {
   readonly alerts: AlertEvaluator;
   readonly streams: StreamStats | null;
   readonly transactions: TransactionMeter;
-  /** When each open transaction got its start ts, by request id; removed at its first read. */
+  /** When each open transaction got its start ts, by request id; removed at its first read, or when it aborts. */
   private readonly reading: Map<number, SimTime>;
   /** Counts the Regions and replicas of a cluster imported from a real one, for the web UI; null in any other run. */
   readonly counter: ImportedRegionCounter | null;
@@ -95,11 +95,11 @@ export class RunAnalysis {
   private readonly writes: WriteTracker;
   /**
    * When each upstream write took effect, keyed by its timestamp, in order of effect. A write is removed once the downstream cluster has
-   * it.
+   * it, or every checkpoint has passed it.
    */
   private readonly uncarried: Map<Ts, SimTime>;
   private readonly checkpoints: Map<ChangefeedId, Ts>;
-  /** The command being carried out, as an index into the document's commands. */
+  /** The command applied most recently, as an index into the document's commands; −1 before the first. */
   private command = -1;
   private readers: ReaderTotals = [];
 
@@ -343,7 +343,10 @@ export class RunAnalysis {
     if (this.forPage) this.observations.carried.add(at, at - since);
   }
 
-  /** Forgets the writes below every changefeed's checkpoint: each was replicated, or replaced by a newer version of its key. */
+  /**
+   * Forgets the oldest writes, up to the first that is above some changefeed's checkpoint. Each forgotten write was replicated, or replaced
+   * by a newer version of its key.
+   */
   private forgetCarried(): void {
     let passed: Ts | null = null;
     for (const checkpoint of this.checkpoints.values())

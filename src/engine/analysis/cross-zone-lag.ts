@@ -45,7 +45,10 @@ export class CrossZoneLagMeter {
     led.newest.push(from + terms.length - 1, at);
   }
 
-  /** Returns the age of the entry just persisted, if its store is in another zone than the leader; otherwise −1. */
+  /**
+   * Returns the age of the entry just persisted, if its store is in another zone than the leader and the leader's append is known;
+   * otherwise −1.
+   */
   ageOnPersisted({ region, store, index }: EventOf<'raft.persisted'>, at: SimTime): number {
     const led = this.led.get(region);
     const zone = this.zones[store - 1];

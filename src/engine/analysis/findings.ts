@@ -21,7 +21,7 @@ export interface CheckResults {
   readonly tables: Omit<TablesRow, 'submitted'> | null;
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
-  /** What a disaster has cost so far; null if there was none. */
+  /** What a disaster or switchover has cost so far; null if there was none. */
   readonly recovery: RecoveryReport | null;
   /** Why the most recent recovery tool gave up; null if none did. */
   readonly gaveUp: ToolError | null;

@@ -18,7 +18,7 @@ interface Row {
   readonly startKey: string;
   readonly leader: StoreId;
   readonly writes: number;
-  /** The Region's resolved-ts lag in ms; −1 if no changefeed captures the Region. */
+  /** The Region's resolved-ts lag in ms; −1 if no resolved ts has been published for the Region. */
   readonly lagMs: number;
 }
 

@@ -22,7 +22,7 @@ const PATIENCE_US = 2 * US_PER_S;
 /** Counts the Regions, replicas and leaders of an imported cluster at every sample. */
 export class ImportedRegionCounter {
   counts: ImportedRegionCounts;
-  /** The points of the progress curve, one for each change of a count. */
+  /** The points of the progress curve, one for each change of the `stopped` or `done` count. */
   private points: OutageProgressPoint[] = [{ at: 0, stopped: 0, done: 0 }];
 
   constructor(

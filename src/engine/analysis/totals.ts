@@ -41,7 +41,7 @@ export class RunTotals {
     this.load ??= { endedAt: at, gets: this.gets, writes: this.write.count };
   }
 
-  /** Returns operations per second; null until an operation has been answered. */
+  /** Returns operations per second, not counting YCSB's load phase; null while the measured period is empty. */
   throughput(): Report['throughput'] {
     const { load } = this;
     const us = this.endedAt - (load?.endedAt ?? this.beganAt);

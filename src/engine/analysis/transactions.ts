@@ -119,8 +119,8 @@ export class TransactionMeter {
   }
 
   /**
-   * Ends the open transactions of a crashed client. One that has sent no prewrite is aborted, since it cannot commit without its client;
-   * any other has an unknown result.
+   * Ends the open named transactions of a crashed client. One that has sent no prewrite is aborted, since it cannot commit without its
+   * client; any other has an unknown result.
    */
   private onCrashed(process: ProcessId, at: SimTime): void {
     for (const each of this.named) {

@@ -156,7 +156,7 @@ function appliedAt(store: ProcessId, region: RegionId, { world }: CauseSearchCon
   return storeActor(world.process(store)).replica(region)?.appliedIndex ?? 0;
 }
 
-/** Returns what keeps the transaction that holds a lock from ending; null if the lock is gone. */
+/** Returns what keeps the transaction that holds a lock from ending; null if no Region leader has the lock. */
 export function lockObstacle(
   key: string,
   startTs: Ts,

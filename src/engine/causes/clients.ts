@@ -112,7 +112,7 @@ function lateWrites(client: Process, at: CauseSearchContext): Waiting[] {
   });
 }
 
-/** Returns a client's requests that have taken longer than distance explains, oldest first. */
+/** Returns a client's requests that have taken longer than distance explains, oldest first, and at most `REQUESTS_MAX` of them. */
 export function slowRequests(client: Process, at: CauseSearchContext) {
   const actor = clientActor(client);
   const lateAt = at.world.now - at.run.watch.patience.waitsUs;

@@ -152,7 +152,10 @@ export function replicaWaitsAt(
   return storeActor(world.process(store)).waits(region, world.now);
 }
 
-/** Records that an eviction will end the obstacle, if it is on a store with a stalled disk and PD has the evict-slow-store scheduler. */
+/**
+ * Records that an eviction will end the obstacle, if it is on an upstream store with a stalled disk and PD has the evict-slow-store
+ * scheduler.
+ */
 export function markEndedByEviction(found: MaybeObstacle, at: CauseSearchContext): MaybeObstacle {
   const [store = ''] = found?.who ?? [];
   if (

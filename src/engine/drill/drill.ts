@@ -57,8 +57,8 @@ export class DisasterDrill {
   }
 
   /**
-   * Creates a disaster drill. `checks` has the ids of the checks to run; all by default. The lazily loaded code that the document and
-   * `recover` need must be loaded first.
+   * Creates a disaster drill. `checks` has the ids of the checks to run; by default, all that apply to the scenario. The lazily loaded code
+   * that the document and `recover` need must be loaded first.
    */
   static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<DisasterDrill> {
     const calm = {
@@ -75,7 +75,7 @@ export class DisasterDrill {
       : started;
   }
 
-  /** Plays the run until it drains, and returns what a disaster would cost at each sample. */
+  /** Plays the run until it drains or reaches the drill's time limit, and returns what a disaster would cost at each sample. */
   *survey(): YieldingWork<readonly DisasterForecast[]> {
     const { run, analysis } = this.calm;
     while (run.world.now < this.untilUs && !run.watch.rest.drained) {

@@ -24,8 +24,8 @@ export class BaselineEvents {
 }
 
 /**
- * Returns the key by which a recovery event is matched between runs; null for other events. An election's winner is random, so it is not
- * part of the key.
+ * Returns the key by which a recovery event is matched between runs; null for other events. The winner of a Raft or PD election is random,
+ * so the winner is not part of the key.
  */
 function keyOf(event: TraceEvent): string | null {
   const key = (...parts: readonly (string | number | null)[]) => [event.kind, ...parts].join();

@@ -73,7 +73,10 @@ export function isImprovementPending(
   );
 }
 
-/** True if PD is unavailable until an operator acts, so that stores can timestamp writes only while their caches last. */
+/**
+ * True if the load writes raw keys with timestamps from PD, and PD is unavailable until an operator acts. Stores can then timestamp writes
+ * only while their caches last.
+ */
 export function dependsOnCachedTimestamps(run: Run): boolean {
   const { config, workload } = run.scenario;
   if (config.causalTs.generation === 'hlc' || !workload.some(writesRawKeys)) return false;

@@ -1,7 +1,10 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 
-/** The most records kept of each kind. A protocol's steps are among the first of their kind, even if a thousand Regions elect at once. */
+/**
+ * The most records of each kind that are kept after each command. A protocol's steps are among the first of their kind, even if a thousand
+ * Regions elect at once.
+ */
 const RECORDS_PER_KIND = 120;
 const RECORDS_MAX = 2_000;
 

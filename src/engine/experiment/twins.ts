@@ -14,11 +14,14 @@ const SLOWED_FACTOR = 1.5;
 
 export interface TestWrites {
   readonly keys: readonly string[];
-  /** The median latency of the writes before the commands; null if there were none. */
+  /** The median latency of the writes shortly before the commands; null if there were none, or if the commands have no probe write. */
   readonly medianUs: number | null;
 }
 
-/** Matches the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair is called twins. */
+/**
+ * Matches the probe writes and the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair
+ * is called twins. Writes that are open or failed in either run, or were retried without the commands, are left out.
+ */
 export function matchWritesAcrossRuns(
   writes: readonly WriteRow[],
   others: readonly WriteRow[],

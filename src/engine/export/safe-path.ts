@@ -1,4 +1,4 @@
-/** Matches characters that are special in file names on some system, leading dots, and the trailing dots and blanks that Windows drops. */
+/** Matches characters that are special in file names on some system, leading dots, and a final dot or blank, which Windows would drop. */
 const SPECIAL = /[\p{Cc}\\:*?"<>|]|^\.+|[. ]$/gu;
 /** Matches the first letter of a name that Windows treats as a device, whatever its extension. */
 const DEVICE = /^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./i;

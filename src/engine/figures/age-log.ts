@@ -165,7 +165,7 @@ export function lagStatsOf(logs: readonly CheckpointAgeLog[], from: SimTime, to:
   };
 }
 
-/** The greatest age among the logs at each of the run's sampling times. */
+/** The greatest age among the logs at each of the run's sampling times, or at longer intervals in a long range. */
 export function worstLagSamples(logs: readonly CheckpointAgeLog[], from: SimTime, to: SimTime): LagPoint[] {
   const everyUs = Math.max(SAMPLE_INTERVAL_US, Math.ceil((to - from) / SAMPLES_MAX));
   const samples: LagPoint[] = [];

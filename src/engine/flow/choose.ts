@@ -101,8 +101,8 @@ class Choice {
   }
 
   /**
-   * Chooses, for drawing, the messages that a process sends while it handles item `seq`. A tick sends many, so from a tick only those that
-   * name the command's Regions, spans or key are chosen.
+   * Chooses, for drawing, the messages that a process sends while it handles item `seq`, except periodic ones and those about other keys or
+   * Regions. A tick sends many, so from a tick only those that name the command's Regions, spans or key are chosen.
    */
   addEffects(seq: number): void {
     const isTick = (this.items.get(seq)?.timer ?? 'poll') !== 'poll';
@@ -158,7 +158,7 @@ class Choice {
     }
   }
 
-  /** Chooses the first reply to each chosen request. */
+  /** Chooses the first reply to each chosen request, unless the reply is periodic or is sent after `to`. */
   addReplies(to: SimTime): void {
     for (const request of this.parts.filter((part) => part.call !== undefined && !isReply(part))) {
       const reply = this.all.find(
@@ -208,7 +208,8 @@ class Choice {
     const cause = this.items.get(item.cause);
     const { timer } = item;
     if (timer !== null) {
-      // A timer's work is also caused by the messages about the command's Regions, spans or key that arrived while the timer was pending.
+      // The work of a store's poll or a capture's tick is also caused by the messages about the command's Regions, spans or key that
+      // arrived while its timer was pending.
       for (const part of this.news) {
         const isMeanwhile = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
         if (part.to === item.process && part.fate === 'arrives' && isMeanwhile && reads(timer, part))

@@ -14,7 +14,7 @@ const TAIL_US = 20_000;
 const ARROWS_MAX = 32;
 /** A message that is sent more often than this between two steps is drawn once, with its count. */
 const REPEATS_MAX = 3;
-/** A timer counts as the trigger of an event if it fired at most this long before. */
+/** A timer counts as the trigger of an event only if it fired less than this long before. */
 const WOKEN_US = 5_000;
 
 const lastStepAt = ({ from, steps }: FlowSpec) => Math.max(from, ...steps.map(({ at }) => at));

@@ -10,7 +10,10 @@ import type { FlowSubject } from './subject.ts';
 
 /** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
 const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
-/** Kinds of periodic message, which a command's message diagram draws only if one of its steps waited for them. */
+/**
+ * Kinds of periodic message. A command's message diagram draws only a few of them, such as one that a step waited for, or a new sender's
+ * first round.
+ */
 const ROUTINE =
   /^(pd\.store-heartbeat|cdc\.(resolved|check-leader)|etcd\.(keep-alive|renew)|ticdc\.heartbeat$|kv\.health)/;
 const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;

@@ -12,7 +12,7 @@ export interface FlowSubject {
   readonly isPd: boolean;
 }
 
-/** Returns the trace record of each step of a command; null for a step that is the command itself. */
+/** Returns the trace record of each step of a command; null for a step at the time of the command, or at a time without records. */
 export function recordsOfSteps(
   { action, from, steps }: FlowSpec,
   records: readonly TraceRecord[],

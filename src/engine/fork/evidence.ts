@@ -446,7 +446,7 @@ const WITNESSES: readonly ViolationCase<readonly EvidenceLookup[]>[] = [
   ),
 ];
 
-/** Returns the lookups for the two or three events that together prove a violation; empty for a kind of violation that has none. */
+/** Returns the lookups for the events that together prove a violation; empty for a kind of violation that has none. */
 export function evidenceLookupsOf(says: ViolationStatement): readonly EvidenceLookup[] {
   return matchViolation(WITNESSES, says) ?? [];
 }

@@ -8,8 +8,8 @@ const POLL_US = 1_000;
 const MESSAGES_MAX = 2;
 
 /**
- * Returns the messages that led to the queue item `last`, oldest first, back to the nearest item in `sources`. `source` is that item's
- * index, or −1 if the chain reaches none.
+ * Returns the last few messages that led to the queue item `last`, oldest first, going back no further than the nearest item in `sources`.
+ * `source` is that item's index, or −1 if the chain ends before it reaches one.
  */
 export function messagesLeadingToItem(
   items: ReadonlyMap<number, HandledQueueItem>,

@@ -11,8 +11,8 @@ const OF_TOTALS = [
 ];
 
 /**
- * Returns the violation to explain: the first of the same check, or, if that compares whole tables, an earlier one that names the single
- * write behind it.
+ * Returns the violation to explain: the first of the same check. If `harm` compares whole tables, a violation that is no later and has
+ * evidence lookups is preferred, above all one of `checkpoint-soundness`.
  */
 export function rootViolationOf(harm: TimedViolation, violations: readonly TimedViolation[]): TimedViolation {
   const first = violations.find(({ check }) => check === harm.check) ?? harm;

@@ -24,8 +24,8 @@ const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
 export const RULE_STEP_BONUS = 7;
 
 /**
- * Changes of leadership. The newest one matters whichever process it happened to, so the process that checked the disabled rule gets no
- * relevance bonus.
+ * Changes of leadership, and merges. The newest one matters whichever process it happened to, so the process that checked the disabled rule
+ * gets no relevance bonus.
  */
 const HANDOVERS: readonly string[] = [
   'raft.role-changed',
@@ -38,7 +38,7 @@ function valuesOf(event: TraceRecord['event'], fields: readonly string[]): unkno
   return fields.flatMap((field) => (event as Record<string, unknown>)[field] || []);
 }
 
-/** Returns the processes that an event happens to. The event is drawn on the lane of the first. */
+/** Returns the processes that an event happens to. By default the event is drawn on the lane of the first. */
 export function processesAffectedBy({ by, event }: Pick<CardRecord, 'by' | 'event'>): readonly ProcessId[] {
   if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
   const [name, first, second] = event.says;

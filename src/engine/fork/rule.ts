@@ -10,7 +10,10 @@ import type { SlicedWork } from './work.ts';
 /** The maximum number of rules to try, since each costs a whole run. */
 const CANDIDATES_MAX = 12;
 
-/** Finds the rule whose absence causes a run's first violation, by repeating the run with each disabled rule switched on. */
+/**
+ * Finds the rule whose absence causes a run's first violation, by repeating the run with one disabled rule after another switched on, for
+ * at most `CANDIDATES_MAX` rules.
+ */
 export function* findRuleBehindViolation(scenario: ScenarioDoc): SlicedWork<PreventingRuleResult> {
   const harms = yield* firstHarms(scenario);
   const [first] = harms;

@@ -14,7 +14,7 @@ export interface StepSearchResult {
   readonly broken: Pick<TrialRecording, 'records' | 'items' | 'leases'>;
   /** The simulation step at which switching the protocol rule on prevents the violation; null if no such step was confirmed. */
   readonly step: RuleCheck | null;
-  /** The recording of the run with the rule on from `step`, or from the start if there is no step. */
+  /** The recording of the run with the rule on from `step`. Without a step, the recording has nothing after time 0. */
   readonly saved: Pick<TrialRecording, 'records' | 'leases'>;
   readonly ending: Fork['ending'];
 }

@@ -14,8 +14,8 @@ export function* withProgressRange<Result>(
 }
 
 /**
- * Returns the index of an element that passes while the next does not, or −1. This is a galloping search from the end, where the answer
- * usually is.
+ * Returns the index of an element that passes and is either the last or followed by one that fails; −1 if the search finds none. This is a
+ * galloping search from the end, where the answer usually is.
  */
 export function* findLastPassing<T>(
   all: readonly T[],

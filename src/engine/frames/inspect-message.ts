@@ -13,7 +13,7 @@ export function raftBatchOf(message: Message): RaftBatch | null {
   return message.kind === 'raft.batch' ? (message as RaftBatch) : null;
 }
 
-/** Describes the fields of each Raft message in a batch, for the inspector. */
+/** Describes the fields of the first `SHOWN_MAX` Raft messages in a batch, for the inspector. */
 export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const item of batch.items.slice(0, SHOWN_MAX)) {

@@ -9,7 +9,7 @@ import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
 import { inspectorFact, inspectorLabel, verbatim } from './inspection.ts';
 
-/** The most rows shown of one message; the rest are only counted. */
+/** The most raw rows, and the most rows of transactions, shown of one message; the rest are only counted. */
 const SHOWN_MAX = 12;
 const VALUE_CHARS_MAX = 40;
 const BYTES_MAX = 48;
@@ -21,7 +21,7 @@ export function cdcRowBatchOf(message: Message): CdcEventBatch | null {
   return batch.rows.length + (batch.txns?.length ?? 0) > 0 ? batch : null;
 }
 
-/** Describes each row of a batch for the inspector, including the old value of a transaction's row. */
+/** Describes the first rows of a batch for the inspector, including the old value of a transaction's row. */
 export function rowFacts(
   { rows, txns = [] }: CdcEventBatch,
   catalogue = ACCOUNTS_ONLY_HISTORY,

@@ -34,7 +34,7 @@ export function objectStoreFacts(process: Process): InspectionFact[] {
     .map((path) => inspectorFact('files', verbatim(path), printable(store.bodyOf(path) ?? '')));
 }
 
-/** Lists a database's newest transactions as SQL, and its current rows. */
+/** Lists a database's newest transactions as SQL, and each table's definition and first rows. */
 export function sqlServerFacts(process: Process): InspectionFact[] {
   const server = sqlServerActor(process);
   const from = Math.max(0, server.log.length - SHOWN_MAX);

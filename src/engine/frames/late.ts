@@ -22,8 +22,8 @@ import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
 const CAUSES_MAX = 32;
 
 /**
- * Flags the late Regions, and adds their causes. A Region without subscribers has no resolved ts, and is late if the changefeed that covers
- * it waits.
+ * Flags the late upstream Regions, and adds the causes of the first `CAUSES_MAX`. A Region is late if a changefeed that covers it waits,
+ * and its resolved ts is too old or it has none, as without subscribers.
  */
 export function markLateRegions(
   rows: readonly RegionRow[],

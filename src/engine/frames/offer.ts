@@ -4,8 +4,8 @@ import { whyImpossible } from '../actions/index.ts';
 import type { Run } from '../run/run.ts';
 
 /**
- * Builds an action that the inspector offers, with the reason if it is refused now. `words` is for scripts: the page has its own text, in
- * `ui/offers/`.
+ * Builds an action that the inspector offers, with the reason if `whyImpossible` refuses the action now. `words` is for scripts: the page
+ * has its own text, in `ui/offers/`.
  */
 export function offerAction(words: string, action: Action, run: Run): OfferedAction {
   return {

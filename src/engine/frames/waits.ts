@@ -81,7 +81,7 @@ function ownEndUs(world: World, holder: ProcessId, lease: number): number | null
   return process.kind === 'pd' ? pdOf(world, holder).leaseEndUs(lease) : null;
 }
 
-/** Returns the TTL timers of the locks that block a client or hold a resolved ts back. */
+/** Returns the TTL timers of the locks that block a client or hold a resolved ts back, once their transactions are `LONG_WAIT_US` old. */
 function lockTimers(
   { world, watch }: Run,
   regions: readonly RegionRow[],

@@ -3,10 +3,13 @@ import type { TraceWindow } from '../api.ts';
 import { concernsRegion, involvesProcess, eventHasText } from './trace-store.ts';
 import type { TraceSearch } from './trace-store.ts';
 
-/** The most records kept, about 10 MB. In the largest runs the oldest are dropped. */
+/** How many records are kept, about 10 MB. Once there are a quarter more, the oldest are dropped. */
 const KEPT_MAX = 40_000;
 
-/** Keeps all trace records of some kinds up to the run's newest moment, so that a query for them needs no replay. */
+/**
+ * Keeps the trace records of some kinds up to the run's newest moment, so that a query for them needs no replay. Only the largest runs lose
+ * the oldest.
+ */
 export class RecordsByKind {
   private readonly kinds: ReadonlySet<TraceKind>;
   private records: TraceRecord[] = [];

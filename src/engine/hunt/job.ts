@@ -19,7 +19,10 @@ import { CHECKS } from '../../checks/index.ts';
 const AFTER_FAILURE_US = 2 * US_PER_S;
 const ROUND_END_US = 100 * US_PER_MS;
 
-/** Does one job of the random search for failures: plays the run, and if it fails, a control run with the rules of `job.control`. */
+/**
+ * Does one job of the random search for failures: plays the run, and if it fails and the job has `control` rules, a control run with those
+ * rules. A job with `toEnd` only plays the run to its end.
+ */
 export function doHuntJob(job: HuntJob): HuntJobResult {
   if (job.toEnd === true) return playToEnd(job);
   const answer = play(job);

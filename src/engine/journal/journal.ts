@@ -18,12 +18,12 @@ import type { WaitCauseTrack } from './cause-log.ts';
 import { outagesOf, lagSpikesOf } from './costs.ts';
 import { slowestWritesLine } from './slowest.ts';
 
-/** The most writes sent for the chart. More dots than this would merge into a band anyway. */
+/** With more writes than this, the chart gets only a sample of them. More dots would merge into a band anyway. */
 const WRITES_SHOWN = 500;
 const WAITERS_SHOWN = 150;
 /** The chart's line of the slowest writes has a point every `everyUs`, and in a zoomed chart at least `points` points. */
 const SLOWEST = { everyUs: 250_000, points: 4 };
-/** How many of the newest rows copied to a target are kept. The page draws each only briefly. */
+/** How many of the newest rows copied to a target are kept: from this many to twice as many. The page draws each only briefly. */
 const COPIES_KEPT = 4_000;
 const COPIES_SHOWN = 12;
 

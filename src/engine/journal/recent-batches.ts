@@ -60,8 +60,8 @@ export class RecentRaftBatches {
   }
 
   /**
-   * Returns the messages that were delivered, held up or dropped after `after`, oldest first. Those of the Region `favourite` are never
-   * crowded out by other Regions.
+   * Returns the newest of the kept messages that were delivered, held up or dropped after `after`, oldest first. The limit per Region
+   * applies to all Regions, and the overall limit to all but `favourite`.
    */
   since(after: SimTime, favourite: RegionId): RaftMessageRow[] {
     const rows: RaftMessageRow[] = [];

@@ -7,7 +7,10 @@ import type { Ts } from '../../model/ts.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { WriteEnding } from '../../model/request.ts';
 
-/** The most writes kept, about 3 MB. The chart shows older writes as a band, from the time series. */
+/**
+ * How many writes are kept, about 3 MB. Once there are a quarter more, the oldest are dropped. The chart shows older writes as a band, from
+ * the time series.
+ */
 const KEPT_MAX = 20_000;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
@@ -42,7 +45,7 @@ const NO_RETRIES: readonly Mark[] = [];
 
 /** The newest writes of all clients. Their starts and ends come from the clients' write events, and their steps from the trace. */
 export class WriteLog {
-  /** Writes that were requested before this moment have been dropped. */
+  /** Writes that were requested before this moment have been dropped, except those that were still under way. */
   keptFrom: SimTime = 0;
   /** How many write events the log has received. */
   private events = 0;

@@ -124,7 +124,10 @@ function hasMajorities(frame: Frame): boolean {
   });
 }
 
-/** True if PD can serve. With etcd as a separate process, that takes etcd and any one PD member; otherwise a majority of members. */
+/**
+ * True if PD can serve. With several PD members and etcd as a separate process, that takes etcd and any one member; otherwise a majority of
+ * members.
+ */
 function hasPdMajority({ processes }: Frame): boolean {
   const own = (kind: string) => processes.filter((each) => each.kind === kind && each.cluster === 'upstream');
   const running = (kind: string) => own(kind).filter(({ health }) => health === 'up').length;

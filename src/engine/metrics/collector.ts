@@ -30,7 +30,7 @@ const SINK_TYPES: Readonly<Record<SinkKind, { readonly type: string; readonly ra
 export class MetricsCollector {
   /** The rows sent, by capture and changefeed. A capture's counts are reset when it crashes. */
   private rowsSent = new Map<string, number>();
-  /** How long each capture has been the owner, in µs. */
+  /** How long each capture has been the owner since it last started, in µs. */
   private owned = new Map<ProcessId, number>();
   private sampledAt = 0;
 

@@ -1,8 +1,8 @@
-/** A metric's type and help text, as in the real products. Their metrics that are left out here measure nothing that is simulated. */
+/** A metric's type and help text. */
 export interface MetricFamily {
   readonly type: 'gauge' | 'counter';
   readonly help: string;
-  /** Set if the value is a duration in seconds, which is scaled up when the run uses faster timers. */
+  /** Set if the value is a duration in seconds that is scaled up for the alert rules when the run uses faster timers. */
   readonly seconds?: true;
 }
 

@@ -108,7 +108,10 @@ export class PairedRunComparison {
   }
 }
 
-/** Runs a whole comparison without pausing. `onFigures` gets the metrics of both runs, unless their documents do not differ. */
+/**
+ * Runs a whole comparison without pausing. `onFigures` gets the metrics of both runs, or an empty list if the runs end before their
+ * documents differ.
+ */
 export function differencesBetweenRuns(
   a: ComparedRun,
   b: ComparedRun,

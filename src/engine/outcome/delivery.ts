@@ -103,7 +103,7 @@ export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
   return us < 0 ? world.now - position.movedAt : us;
 }
 
-/** True if a changefeed has no checkpoint yet, or its checkpoint has not moved for clearly longer than normal. */
+/** True if a changefeed that has not ended has no checkpoint yet, or its checkpoint has not moved for clearly longer than normal. */
 export function isCheckpointOverdue(run: Run, id: ChangefeedId): boolean {
   if (endOf(run, id) !== null) return false;
   const position = run.watch.positions.changefeeds.get(id);

@@ -52,7 +52,10 @@ export function metricDifferencesOf(a: ExperimentFigures, b: ExperimentFigures, 
   return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
 }
 
-/** True if all of a run's writes are slow. Such a run has no quick writes to compare, so a short gap would hide that it is slow. */
+/**
+ * True if all of a run's writes are slow, and gaps in service explain little of their wait. Such a run has no quick writes to compare, so a
+ * short gap would hide that it is slow.
+ */
 function isAlwaysSlow({ quickWriteMs, waitingMs, withoutServiceMs }: ExperimentFigures): boolean {
   return quickWriteMs === null && withoutServiceMs < SERVICE_SHARE * waitingMs;
 }
@@ -153,7 +156,7 @@ function meansOf(twins: readonly PairedWrite[]): [without: number, withIt: numbe
   return [mean('withoutUs'), mean('withUs')];
 }
 
-/** What the checks found in a run: the violations of each check, and the number of lost writes. */
+/** What the checks found in a run: the violations of each check, and the number of lost writes and changes. */
 export interface CheckTotals {
   readonly checks: readonly { readonly id: string; readonly violations: number }[];
   readonly lost: number;

@@ -40,7 +40,10 @@ export function nextIdleState(before: IdleState, run: Run, expectsCommands: bool
   };
 }
 
-/** Whether the writes have ended and the target of this changefeed has them all, whatever other targets lack. */
+/**
+ * True if the writes have ended, nothing is under way, and the target of this changefeed has them all, whatever other targets lack. False
+ * after a disaster.
+ */
 export function targetHasAllWrites(run: Run, changefeed: ChangefeedId): boolean {
   const { watch, conductor, world } = run;
   const { progress, sinks, patience } = watch;

@@ -101,7 +101,7 @@ export class RegionOutageTracker {
     return stops;
   }
 
-  /** The Regions whose leader has applied its whole log, or more than at the last check. */
+  /** The Regions that have a running majority, and whose leader has applied its whole log, or more than at the last check. */
   private working(world: World): IdArray<true> {
     const working = new IdArray<true>();
     const before = this.applied;

@@ -16,8 +16,8 @@ const LATENCY_SHARE = 0.1;
 const BYTES_MIN = 100;
 const COUNT_SHARE = 0.25;
 /**
- * A read client counts as stopped only if it has far fewer answers than in the other run, because it pauses at random, and asks more often
- * when answered sooner.
+ * A read client's missed reads count only above `MISSED_MIN`. Unless the client was seen stopped, the other run must also have over
+ * `MISSED_FACTOR` times its answers, because it pauses at random, and asks more often when answered sooner.
  */
 const MISSED_MIN = 6;
 const MISSED_FACTOR = 4;

@@ -37,8 +37,8 @@ export function addWriteRefusalPeriod(
 }
 
 /**
- * True if a Region that was rejecting writes has a running leader with timestamps again. This is checked directly, so that a sparse load
- * does not prolong the measured outage.
+ * True if a Region that was rejecting writes has a running leader with timestamps again, or if PD knows no Region of the key. This is
+ * checked directly, so that a sparse load does not prolong the measured outage.
  */
 export function isRefusalOver({ key, cluster }: WriteRefusalPeriod, world: World): boolean {
   const region = pdRegionOfKey(key, cluster, world);

@@ -48,12 +48,15 @@ interface OpenWrite {
   readonly lock: { readonly key: string; readonly from: SimTime; readonly to: SimTime } | null;
 }
 
-/** The most slow writes that are examined. Only the oldest determine the result, and an overloaded run has thousands. */
+/**
+ * The most slow writes that are checked for having been overtaken by an answered write. Only the oldest determine the result, and an
+ * overloaded run has thousands.
+ */
 const WATCHED_MAX = 16;
 
 /**
  * A write that no server has rejected counts as merely slow, and not as a gap in service, for about `SLOW_US`, or behind a lock for as long
- * as the lock may live (`LOCKED_US`).
+ * as the lock may live (`LOCKED_US`). Both times are capped at the election timeout, and are at least the slow-write threshold.
  */
 const SLOW_US = US_PER_S;
 const LOCKED_US = 3 * US_PER_S;
@@ -448,7 +451,10 @@ function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world
   };
 }
 
-/** Returns the range of an encoded key's Region; all keys if `key` is null, as for a write that waits for a timestamp. */
+/**
+ * Returns the range of an encoded key's Region; all keys if PD knows no such Region, or if `key` is null, as for a write that waits for a
+ * timestamp.
+ */
 function keysAt(key: string | null, { cluster }: Process, world: World): ServiceGapKeys {
   const region = key === null ? null : pdRegionOfKey(key, cluster, world);
   return region === null

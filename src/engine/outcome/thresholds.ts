@@ -11,7 +11,7 @@ export interface TimeThresholds {
   readonly waitsUs: number;
   /** The shortest election timeout. Service that is unavailable for longer has stalled. */
   readonly electionUs: number;
-  /** A changefeed or view is behind if its lag exceeds this plus two of its normal steps. */
+  /** A changefeed or view can count as behind for its lag only if the lag exceeds this plus two of its normal steps. */
   readonly lagUs: number;
 }
 

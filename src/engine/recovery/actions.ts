@@ -109,8 +109,8 @@ export function whyNotSinceSwitchover(
 }
 
 /**
- * Why a recovery tool cannot be restarted; null for other processes. A restarted tool does its work again, so it has the preconditions of
- * its command.
+ * Why a recovery tool cannot be restarted; null if it can, and for other processes. Only the newest tool can. It does its work again, so a
+ * restore or a recovery has the preconditions of its command.
  */
 export function whyNoToolRestart(process: ProcessId, at: ActionSituation): RefusalStatement | null {
   const tools = recoveryToolsOf(at.world);

@@ -71,8 +71,8 @@ export class DisasterLosses {
   }
 
   /**
-   * The age of the newest state that a recovery could reach; −1 after a disaster. Without a syncpoint or a redo log, only the changes up to
-   * the checkpoint are sure to be downstream.
+   * The age of the newest state that a recovery could reach; −1 after a disaster or switchover. Without a syncpoint or a redo log, only the
+   * changes up to the checkpoint are sure to be downstream.
    */
   atRiskUs(now: SimTime, checkpointLagUs: number): number {
     if (this.phases.length > 0) return -1;
@@ -99,7 +99,7 @@ export class DisasterLosses {
     return this.reachable.isInFirstPeriod(this.phases[0]?.at ?? now);
   }
 
-  /** Returns the recovery report; null before a disaster. `equal` is true if no check found a difference after the recovery. */
+  /** Returns the recovery report; null before a disaster or switchover. `equal` is true if no check found a difference after the recovery. */
   report(now: SimTime, equal: boolean): RecoveryReport | null {
     const { servedAt, claimedTs, way, phases, ended } = this;
     const disasterAt = phases[0]?.at;

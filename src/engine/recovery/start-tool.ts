@@ -84,7 +84,7 @@ export function startBr(action: ActionOf['backup' | 'restore'], scenario: Scenar
   );
 }
 
-/** Starts a tool as a new process. It runs in the zone of the cluster that it works on, and is lost with that cluster. */
+/** Starts a tool as a new process. It belongs to the cluster that it works on, and runs in that cluster's zone. */
 function startTool(
   cluster: ClusterName,
   scenario: ScenarioDoc,

@@ -18,7 +18,7 @@ import { StatusTap } from '../../systems/ticdc/status-tap.ts';
 import { WorldBuilder } from '../servers/builder.ts';
 import { pdMemberIdsOf, RECOVERY_PD, UPSTREAM_PD } from '../servers/members.ts';
 
-/** The processes of disaster recovery. None of them exists until an action starts it. */
+/** The processes of disaster recovery. Except in BDR mode, none of them exists until an action starts it. */
 
 /** The client that represents the application once it has moved to the downstream cluster. */
 export const DOWNSTREAM_CLIENT: ProcessId = 'r-client-1';

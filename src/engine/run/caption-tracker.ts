@@ -89,7 +89,7 @@ export class CaptionTracker {
     return this.seen.flatMap(({ id, at }) => cuedBy(id, written).map((beat) => ({ at, beat })));
   }
 
-  /** The newest caption at or before `now`; of several at one moment, the later in the document. */
+  /** The newest caption at or before `now`. At one moment, a caption that an event triggered wins over one with a fixed time. */
   caption(written: readonly CaptionSpec[], now: SimTime): Caption {
     const timed = written.flatMap((beat) => ('at' in beat.on ? { at: beat.on.at, beat } : []));
     const newest = [...timed, ...this.happened(written)]

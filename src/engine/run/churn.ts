@@ -21,8 +21,8 @@ const REGIONS_MIN = 2;
 const SETTLED_AFTER_US = 1_000_000;
 
 /**
- * Repeats a split, merge or leader transfer at a fixed interval while the workloads run. Its targets are drawn from a random stream of its
- * own. It skips a Region that PD is working on, and does nothing while PD is down.
+ * Repeats a split, merge or leader transfer at a fixed interval, until it has asked for `spec.count` of them or the workloads have ended.
+ * Its targets are drawn from a random stream of its own. It skips a Region that PD is working on, and does nothing while PD is down.
  */
 export class RegionChurn {
   readonly spec: RegionChurnSpec;

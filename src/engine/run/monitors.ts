@@ -32,7 +32,7 @@ export interface ChangefeedLagSample {
 
 /**
  * The observers that are part of a run's state: what the run needs to continue, and what a frame shows. It is kept small, because every
- * keyframe stores it and every replay updates it. The checks and measurements of the whole run are in `Analysis`.
+ * keyframe stores it and every replay updates it. The checks and measurements of the whole run are in `RunAnalysis`.
  */
 export class RunMonitors {
   readonly progress: RunProgress;
@@ -117,7 +117,7 @@ export class RunMonitors {
     return this.progress.observe(event);
   }
 
-  /** The lags of the changefeed that is furthest behind, as last sampled. */
+  /** The largest resolved-ts lag and the largest checkpoint lag of any changefeed, as last sampled. */
   get lags(): ChangefeedLagSample {
     return this.sampled;
   }

@@ -212,7 +212,7 @@ export class RunProgress {
     return this.finite !== null && this.finite.length > 0 && this.finished.size >= this.finite.length;
   }
 
-  /** True once the first put of every key of every counter workload has ended. */
+  /** True once the first put of every key of every counter workload has ended. Always false if no changefeed waits for these puts. */
   get firstPutsDone(): boolean {
     return this.firstRound !== null && this.firstRound.size === 0;
   }

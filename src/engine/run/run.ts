@@ -40,8 +40,8 @@ export interface RestorableRunState {
 }
 
 /**
- * A run at one moment: the world, the document's remaining schedule, and the observers. `clone()` gives a keyframe. Events happen one at a
- * time, in an order that does not depend on how `advance` is called:
+ * A run at one moment: the world, the document's remaining schedule, and the observers. `clone()` gives an independent copy. Events happen
+ * one at a time, in an order that does not depend on how `advance` is called:
  *
  *     items of the world at T ──▶ sample at T ──▶ changefeeds, churn, commands at T, each followed by its items
  */

@@ -37,8 +37,8 @@ interface Awaited {
 }
 
 /**
- * Carries out what the document schedules. At one moment the order is: changefeeds, churn, a rolling restart, a failover, open orders,
- * commands. It acts from outside the world, after all queue items of that moment.
+ * Carries out what the document schedules. At one moment the order is: continued loads, changefeeds, churn, a rolling restart, a failover,
+ * open orders, commands. It acts from outside the world, after all queue items of that moment.
  */
 export class ScheduleRunner implements CommandState {
   /** How many of the document's commands have been carried out or refused so far. */
@@ -108,7 +108,7 @@ export class ScheduleRunner implements CommandState {
     return Math.min(next, this.orders.nextAt, this.loadsDueAt);
   }
 
-  /** Call with each record. Returns true if the record has made some scheduled action due. */
+  /** Call with each record. Returns true if the record may have made some scheduled action due. */
   follow(progress: RunProgress, record: TraceRecord): boolean {
     const { failover } = this;
     if (failover !== null) this.failover = updateFailoverOnRecord(failover, record);

@@ -30,8 +30,8 @@ import { addTargets } from './targets.ts';
 
 /**
  * Builds the world of a scenario at time 0, with its processes in a fixed order: PD, stores, etcd, captures, clients, the downstream
- * cluster's PD and stores, then the changefeeds' other targets. Fails with a one-line message if it cannot be built. Add new kinds of
- * server last, since the order affects every fingerprint.
+ * cluster's PD and stores, the changefeeds' other targets, BDR mode's reverse direction, streaming clusters, then read clients. Fails with
+ * a one-line message if it cannot be built. Add new kinds of server last, since the order affects every fingerprint.
  */
 export function buildWorld(scenario: ScenarioDoc): Result<World> {
   const problem = clusterProblemOf(scenario);

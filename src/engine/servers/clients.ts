@@ -17,7 +17,7 @@ export const FIRST_CLIENT_ID: ProcessId = 'client-1';
 /** The size of each client's range of request ids, far above what any run issues. */
 export const REQUESTS_PER_CLIENT = 1_000_000_000;
 
-/** Returns the workloads of each client, assigned round-robin. */
+/** Returns the workloads of each upstream client, assigned round-robin. Read workloads and those of the downstream cluster are left out. */
 export function workloadsPerClient(scenario: ScenarioDoc): WorkloadSpec[][] {
   const { cluster } = scenario;
   const workload = nonReadWorkloadsOf(scenario);

@@ -26,7 +26,7 @@ export function addEtcd(builder: WorldBuilder): void {
   );
 }
 
-/** The etcd row of a frame; null in a cluster without etcd. */
+/** The etcd row of a frame; null in a cluster without etcd, or while every PD member that embeds etcd is down. */
 export function etcdRow(world: World): EtcdRow | null {
   return etcdOf(world)?.status(OWNER_PREFIX, world.now) ?? null;
 }
@@ -50,7 +50,7 @@ function etcdOf(world: World): EtcdActor | EtcdMember | null {
   throw new AssertionError(`${ETCD} is no etcd`);
 }
 
-/** Returns the leader of the etcd embedded in PD; without a leader, the member that has applied most. */
+/** Returns the leader of the etcd embedded in PD; without a leader, the member that has applied most. Members that are down do not count. */
 function memberInPd(world: World): EtcdMember | null {
   let best: EtcdMember | null = null;
   for (const process of pdMembers(world)) {

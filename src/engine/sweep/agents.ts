@@ -34,7 +34,10 @@ export function relayAgentFaultCounts(
   return tally;
 }
 
-/** Names what `action` does to a store that is relaying entries right now; null if it affects no such store. */
+/**
+ * Names what `action` does to a store that is relaying entries right now; null if it affects no such store, or is none of the faults in
+ * `DONE`.
+ */
 export function relayAgentFaultName(action: Action, frame: Frame): string | null {
   const busy = new Set(frame.peers.filter(({ note }) => note === 'relaying').map(({ store }) => store));
   const agents = frame.stores.filter(({ id, cluster }) => cluster === 'upstream' && busy.has(id));

@@ -30,7 +30,10 @@ export function playRandomActions(engine: Engine, mix: FaultInjector): void {
   wait(engine, mix, () => isEven(engine));
 }
 
-/** Plays a run under the nemesis, heals it and demands recovery. Returns false if the run ended before it had a verdict. */
+/**
+ * Plays a run under the nemesis, heals it and demands recovery. Returns false if the run ended before it had a verdict, or if the script's
+ * recovery steps did not all succeed.
+ */
 export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   const scriptEndsAt = endOfScript(engine.doc);
   engine.expectCommands(true);

@@ -77,7 +77,7 @@ export interface TrialOptions {
   readonly rare?: readonly CoveragePointId[] | undefined;
   /** Replace the script with random actions of any kind. They may leave a cluster that never becomes idle. */
   readonly mix?: boolean;
-  /** The ids of the checks to run; all by default. */
+  /** The ids of the checks to run, besides those of `expectRecovery`; by default, all that apply to the scenario. */
   readonly checks?: readonly string[] | undefined;
   /** Return `SeedTrialResult.scenario` even if nothing failed. It then ends where the trial did. */
   readonly keepScenario?: boolean;

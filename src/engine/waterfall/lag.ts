@@ -26,7 +26,7 @@ function rank({ says }: Piece): number {
 
 /**
  * Divides a lag, which is the wait of the oldest change that has not arrived, into the normal lag and the obstacles. The normal lag takes
- * first the time without any obstacle, and then the earliest time.
+ * first the time without any obstacle, then that of `ORDINARY_CAUSES`, and then the earliest of the rest.
  */
 export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: number): LagRow[] {
   const pieces = piecesOf(track, to - lagUs, to);

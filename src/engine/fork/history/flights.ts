@@ -7,7 +7,7 @@ import type { HandledQueueItem } from '../recording.ts';
 import type { TracedStateBar } from './bars.ts';
 import type { RaceDiagramScope } from './scope.ts';
 
-/** The kinds of messages that the timeline diagram of a race draws even when they are not slow. */
+/** The kinds of messages that the timeline diagram of a race may draw as leading to a displayed event even when they are not slow. */
 const TELLING: readonly string[] = [
   'raw.get-response',
   'raw.write-response',
@@ -21,8 +21,8 @@ const TELLING: readonly string[] = [
 ];
 
 /**
- * Returns the messages that the timeline diagram of a race draws: those that lead to or from a displayed event, and a slow one that begins
- * a lease or a scan.
+ * Returns the messages that the timeline diagram of a race draws: a selection of those that lead to or from a displayed event, and a slow
+ * one that begins a lease or a scan.
  */
 export function raceDiagramMessages(
   arrows: readonly CardArrow[],

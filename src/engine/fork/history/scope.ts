@@ -10,7 +10,7 @@ import { recordsOfKind } from '../lookups.ts';
 export class RaceDiagramScope {
   /** The id of the violation's statement, such as `linearizability.read`. */
   readonly harm: string;
-  /** The key that the violation is about; '' if there is none. */
+  /** The key that both the violation and its explanation name, or else the explanation's first key; '' if the explanation has none. */
   readonly key: string;
   readonly regions: ReadonlySet<RegionId>;
   readonly lanes: ReadonlySet<ProcessId>;

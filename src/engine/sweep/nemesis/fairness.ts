@@ -7,7 +7,7 @@ import { upstreamStores } from './target.ts';
 /** The most upstream stores that the nemesis creates, counting those that have left, since it can always add another. */
 const STORES_MAX = 9;
 
-/** True if the real system is meant to survive `action`, once everything is healed. */
+/** True if the nemesis may take `action`: above all, the real system must be meant to survive it, once everything is healed. */
 export function isSurvivableAction(action: Action, frame: Frame, scenario: ScenarioDoc): boolean {
   if (action.do === 'addStore') return upstreamStores(frame).length < STORES_MAX;
   // Group commit needs two zones, and the remaining replicas may share one. Then not even the entry that adds a replica would commit.
@@ -32,7 +32,10 @@ function holds(region: RegionId, stores: readonly StoreId[], frame: Frame): bool
   return row?.stores.some((store) => stores.includes(store)) ?? false;
 }
 
-/** True if every Region keeps two healthy replicas without this store, so that no acknowledged write is lost and a majority comes back. */
+/**
+ * True if PD runs no operator, and each Region on this store has exactly three replicas, all voters with a disk. Losing the store then
+ * loses no acknowledged write, and a majority comes back.
+ */
 function isSpare(store: StoreId, frame: Frame): boolean {
   if (frame.pd.some(({ operators }) => operators.length > 0)) return false;
   const lost = frame.stores.filter((row) => row.diskLost).map((row) => row.id);

@@ -22,7 +22,7 @@ const FILTERS = [
   ['bank.accounts'],
 ] as const;
 
-/** Gives each changefeed of a document with tables a filter, with a chance of one half. A document with views gets none. */
+/** In a document with tables, gives each changefeed that has no filter one, with a chance of one half. A document with views gets none. */
 export function drawFilters({ cluster }: ScenarioDoc, rng: Rng): readonly ChangefeedSpec[] {
   if (cluster.tables === undefined || cluster.streaming !== undefined) return cluster.changefeeds;
   return cluster.changefeeds.map((changefeed) =>

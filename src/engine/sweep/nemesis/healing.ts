@@ -7,7 +7,7 @@ export function healAll(engine: Engine): void {
   for (const action of repairActionsOf(engine)) engine.act(action);
 }
 
-/** Returns the actions that heal every fault, bring every process back and resume every changefeed. */
+/** Returns the actions that heal every fault, bring back every process that still has its disk, and resume every paused changefeed. */
 export function repairActionsOf(engine: Engine): readonly Action[] {
   const frame = engine.frame();
   const resumed = frame.changefeeds

@@ -30,7 +30,7 @@ import { firstBank, readWorkloadsOf } from '../../../scenario/workloads/traits.t
 
 /** The most random draws that the nemesis makes in search of a fault or operation that is possible. */
 const DRAWS_MAX = 6;
-/** A fault that the nemesis injects usually lasts up to this many election timeouts, and down to a hundredth of that. */
+/** A fault that the nemesis injects usually lasts up to this many election timeouts, and down to a 64th of that. */
 const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
 /** A fault during which other actions are to happen draws its length from only this many powers of two, so that it is long. */
@@ -229,7 +229,7 @@ export class Nemesis implements FaultInjector {
     const { rng, scenario } = this;
     const { tables } = scenario.cluster;
     if (rng.chance(1, 8) && this.ending.strikeDisaster(engine)) return;
-    // Sometimes target the whole Region, whose other replicas are in the middle of the same step.
+    // Sometimes keep only the Region and draw the victim anew, since the Region's other replicas are in the middle of the same step.
     const victim = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
     const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE : CRASH;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);

@@ -18,7 +18,7 @@ const SUCCESS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup
  * give up, so each step waits for the one before, and is retried.
  */
 export class RecoverySteps {
-  /** The script's commands other than the recovery steps. */
+  /** The script's commands other than the recovery steps that this class carries out. */
   readonly rest: readonly ScenarioCommand[];
   /** When the last recovery step is due; 0 if there is none. */
   readonly lastAt: SimTime;

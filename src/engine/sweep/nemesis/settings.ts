@@ -50,7 +50,10 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
   };
 }
 
-/** Draws variations of the settings. A setting that the document has chosen is kept, since it may be what the story or the sweep is about. */
+/**
+ * Draws variations of the settings. A setting that has neither its `real` nor its `watchable` value is kept, since it may be what the story
+ * or the sweep is about.
+ */
 export function drawSettings(
   given: SystemConfig,
   needs: readonly FaultPrecondition[],

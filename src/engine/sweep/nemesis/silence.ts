@@ -31,8 +31,8 @@ export const isChangefeedTarget: Role = ({ kind, cluster }) =>
   kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind);
 
 /**
- * Returns faults between a caller and every member of a service. Either answers are lost, so that the caller repeats what is already done,
- * or messages arrive long after the caller has moved on.
+ * Returns faults between a caller and every member of a service. Either messages are lost, such as answers, so that the caller repeats what
+ * is already done, or they are delayed, perhaps until the caller has moved on.
  */
 function silence(
   { frame, aim, electionUs, rng }: NemesisContext,
@@ -74,7 +74,7 @@ export function flakyNetwork({ frame, rng }: NemesisContext): readonly Action[] 
 
 export const faultTargetLinks = (scene: NemesisContext) => silence(scene, isCapture, isChangefeedTarget);
 
-/** Cuts a capture off so that it loses its lease, its owner, or both. */
+/** Cuts or degrades a capture's links to PD and etcd, to the other captures, or to both, so that it may lose its lease or its owner. */
 export const cutOffCapture = (scene: NemesisContext) =>
   silence(
     scene,

@@ -24,11 +24,11 @@ const FROM_US = 600 * US_PER_MS;
 const LENGTHS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
 /** A length in election timeouts that allows two rounds of a fault that lasts until a new leader is elected. */
 const ELECTION_ROUNDS = 8;
-/** The shortest fault phase with streaming clusters, which take seconds to recover. */
+/** The shortest length drawn for the fault phase with streaming clusters, which take seconds to recover. */
 const STREAMING_US = 6 * US_PER_S;
 /**
- * The fault phase lasts at least this many flush intervals: a file sink has nothing to lose before its first flush, and shows a loss at a
- * later one.
+ * The drawn length of the fault phase is at least this many flush intervals: a file sink has nothing to lose before its first flush, and
+ * shows a loss at a later one.
  */
 const FLUSH_ROUNDS = 3;
 /** Faults continue for this many election timeouts after the last step of a recovery is due. */
@@ -52,7 +52,10 @@ export interface Swarm {
   readonly theme: NemesisFaultKind | undefined;
   /** A second main kind of fault, aimed at captures and their targets. */
   readonly downstream: NemesisFaultKind | undefined;
-  /** If true, the seed leaves the cluster and the load alone, so that rows keep coming and the trial is cheap. */
+  /**
+   * If true, the seed keeps the document's load and draws only kinds of fault aimed at captures and their targets, so that rows keep coming
+   * and the trial is cheap.
+   */
   readonly isDownstreamOnly: boolean;
   readonly troubles: readonly NemesisFaultKind[];
   readonly cues: readonly FaultTrigger[];
@@ -60,13 +63,19 @@ export interface Swarm {
   readonly marks: ReadonlySet<CoveragePointId>;
   /** The mean time between the nemesis's random actions. */
   readonly gapUs: number;
-  /** How many injected faults may be in effect at once. With more, the cluster would make no progress at all. */
+  /**
+   * With this many injected faults in effect, the nemesis injects no more at random moments, apart from the seed's main kinds. With many
+   * more, the cluster would make no progress at all.
+   */
   readonly atOnce: number;
-  /** If true, the injected faults keep to one Region, and often to one process. */
+  /** If true, the faults that no trace event or coverage point triggers mostly keep to one Region, and often to one process. */
   readonly isFocused: boolean;
 }
 
-/** When faults end. Unless a recovery follows, they stay within the first half of a run; the second is for healing and draining. */
+/**
+ * The latest end of the faults, unless a recovery follows or the trial continues an earlier run: the middle of the run, but at least 1 s.
+ * The second half is for healing and draining.
+ */
 function endOfTrouble(scenario: ScenarioDoc): SimTime {
   return Math.max(US_PER_S, Math.floor(scenario.untilUs / 2));
 }

@@ -33,7 +33,7 @@ export function targetedRegion({ frame, aim }: NemesisContext): RegionRow | unde
   return upstreamRegions(frame).find(({ id }) => id === aim.region);
 }
 
-/** The targeted process if it is a store, or else the leader of the targeted Region. */
+/** The targeted process if it is a store, or else the leader of the targeted Region, or else a random upstream store. */
 export function targetedStore(scene: NemesisContext): StoreRow | undefined {
   const { frame, aim, rng } = scene;
   return (

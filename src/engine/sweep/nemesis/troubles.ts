@@ -55,7 +55,7 @@ export interface NemesisFaultKind {
    */
   readonly alsoAt?: readonly string[];
   /**
-   * If set, this fault is aimed at captures or their targets. As a seed's main kind, it is injected beside one that is aimed at the
+   * If set, this fault is aimed at captures or their targets. As a seed's main kind, it may be injected beside one that is aimed at the
    * cluster.
    */
   readonly isDownstream?: true;
@@ -359,7 +359,10 @@ const CAPTURED: readonly NemesisFaultKind[] = [
   },
 ];
 
-/** Returns the faults and operations that the nemesis can use on this document. A new kind of fault is included without an edit here. */
+/**
+ * Returns the faults and operations that the nemesis can use on this document. A new fault of the catalogue is included without an edit
+ * here, unless it has `breaksPromises`.
+ */
 export function nemesisFaultKindsOf({ cluster }: ScenarioDoc): readonly NemesisFaultKind[] {
   return [
     operation('split', 3, splitActions),
