@@ -133,8 +133,8 @@ export function lastTableDefinition({ initial, jobs }: Catalogue, id: number): T
 }
 
 /**
- * Names a span after its table: `bank.journal` for `[t3_r0, t4_r0)`, and the name plus the range for part of a table. Null if the span is
- * in no table.
+ * Names a span after its table: `bank.journal` for `[t3_r0, t4_r0)`, and the name plus the range for any other span that starts in the
+ * table. Null without a catalogue, or if the span starts in none of its tables.
  */
 export function nameOfSpan(catalogue: Catalogue | undefined, span: string): string | null {
   const id = Number(/^\[t(\d+)_r/.exec(span)?.[1]);
@@ -157,7 +157,7 @@ export function createsTableId({ before, after }: DdlJob): boolean {
   return after !== null && after.id !== before?.id;
 }
 
-/** True if the operation changes the set of table names, so that every table must wait for it. */
+/** True if the operation introduces a table name (CREATE or RENAME), so that every table must wait for it. */
 export function isGlobalBarrier(op: DdlOp): boolean {
   return op === 'createTable' || op === 'renameTable';
 }

@@ -9,7 +9,10 @@ export function textsDiffer(a: string, b: string): boolean {
   return a !== b && !isCutFrom(a, b) && !isCutFrom(b, a);
 }
 
-/** Returns at most `max` characters of a text: its beginning, or, if one of `others` begins the same, the part where they differ. */
+/**
+ * Returns at most `max` characters of a text, with `…` added at each cut: its beginning, or, if one of `others` begins the same, the part
+ * where they differ.
+ */
 export function excerpt(text: string, max: number, others: readonly (string | null)[] = []): string {
   if (text.length <= max) return text;
   const letters = Array.from(text);

@@ -40,7 +40,10 @@ import type { ReadClientsState } from './read-rows.ts';
  */
 export interface Frame {
   readonly at: SimTime;
-  /** The time of the simulator's next event. Until then only messages in flight and timers move. */
+  /**
+   * The time of the simulator's next event, or the scenario's `untilUs` once the run has stopped. Until then only messages in flight and
+   * timers move.
+   */
   readonly validUntil: SimTime;
   readonly traceLength: number;
   readonly fingerprint: string;
@@ -133,9 +136,9 @@ export interface StoreRow {
   readonly evicted: boolean;
   /** True if the store has lost its disk, so it cannot restart. */
   readonly diskLost: boolean;
-  /** Median of the last fsyncs, µs; null before the first. */
+  /** The duration of the store's newest fsync, in µs; null before the first. */
   readonly fsyncUs: number | null;
-  /** Entries waiting for the disk, entries committed and not applied, rows waiting in the CDC endpoint. */
+  /** Entries waiting for the disk, entries committed and not applied, and tasks waiting in the CDC endpoint. */
   readonly raftLogQueue: number;
   readonly applyQueue: number;
   readonly cdcQueue: number;
@@ -143,7 +146,10 @@ export interface StoreRow {
   readonly cdcQuotaUsed: number;
   readonly leaders: number;
   readonly peers: number;
-  /** The largest timestamp this store has issued (or would issue next); TS_ZERO before the first. */
+  /**
+   * The store's hybrid clock if it has one; otherwise its next cached timestamp, or the last one if the cache is empty. TS_ZERO before the
+   * first.
+   */
   readonly clockTs: Ts;
   /** True if the store's timestamp cache is empty and PD does not refill it. */
   readonly isOutOfTimestamps?: true;
@@ -211,16 +217,19 @@ export interface RegionRow {
   readonly learners?: number;
   /** Largest timestamp applied by the leader. */
   readonly maxTs: Ts;
-  /** The last resolved ts that the leader's store published for the Region; TS_ZERO if no capture subscribes to it. */
+  /**
+   * The last resolved ts that the leader's store published for the Region; TS_ZERO without a leader, or if no capture subscribes to the
+   * Region.
+   */
   readonly resolvedTs: Ts;
   /** The highest resolved ts published for the Region's keys. Present only if it exceeds `resolvedTs`, as after a split or without a leader. */
   readonly publishedTs?: Ts;
-  /** The checkpoint of the changefeed that covers the Region; TS_ZERO if none does. */
+  /** The lowest checkpoint of the changefeeds whose ranges overlap the Region; TS_ZERO if none does. */
   readonly checkpointTs: Ts;
   /** The unapplied raw writes and the transaction locks that hold the resolved ts back; oldest first, at most 32. */
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
-  /** What holds the Region's resolved ts back, according to its leader's store; null if the store reports nothing. */
+  /** What holds the Region's resolved ts back: the lack of a leader, or what the leader's store reports. Null if that store reports nothing. */
   readonly heldBy: HoldReason | null;
   /** True if the Region's resolved ts is late, or missing while its changefeed waits. The first 32 such Regions also have a `cause`. */
   readonly isLate?: true;
@@ -260,7 +269,7 @@ export interface InFlightMessageRow {
   readonly id: number;
   readonly from: ProcessId;
   readonly to: ProcessId;
-  /** The message's type, such as `MsgAppend`, `MsgRequestVote` or `raw.put`. */
+  /** The message's short label, such as `append` or `vote reply`. */
   readonly label: string;
   readonly shape: MessageShape;
   readonly family: MessageFamily;
@@ -271,7 +280,7 @@ export interface InFlightMessageRow {
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
   readonly bytes: number;
-  /** True if the message will not arrive, because its connection is broken or the receiver is down. */
+  /** True if the message is expected to be lost, for example because its connection is broken or the receiver is down. */
   readonly doomed: boolean;
   /** True if the message is waiting behind a network partition or for a handshake, and may still arrive. */
   readonly waits?: true;
@@ -297,8 +306,8 @@ export interface PdRow {
   readonly savedMs: number;
   readonly operators: readonly OperatorStatement[];
   /**
-   * Regions whose leader has not yet reported to this PD member, or has stopped, so that PD accepts no operator for them. Present only on
-   * the PD member that serves requests.
+   * The Regions for which this PD member knows no leader, or whose known leader is down or paused. Present only if there are any, and only
+   * on the PD member that serves requests.
    */
   readonly unheard?: readonly RegionId[];
   /** PD's schedulers and checkers that are on. Present only on the upstream PD member that serves requests. */
@@ -330,7 +339,7 @@ export interface CaptureRow {
   readonly sorterDepth: number;
   /** Rows handed to the downstream client and not acknowledged. */
   readonly sinkInFlight: number;
-  /** The sorter releases rows up to this timestamp. */
+  /** The lowest of the timestamps up to which the capture's sorters may release rows. */
   readonly gateTs: Ts;
   readonly eventsPerS: number;
 }

@@ -96,7 +96,7 @@ export interface JournalWindow {
   /** Outages and spikes of lag, with their causes. */
   readonly costs: readonly Disruption[];
   readonly copies: readonly ReplicatedRow[];
-  /** The encoded key of every split so far, in the order in which they were proposed. */
+  /** The encoded key of every split that has been proposed so far, in that order. */
   readonly splitKeys: readonly string[];
   /** The history of each `reads` workload; absent in a scenario without one. */
   readonly readers?: readonly ReadClientHistory[];

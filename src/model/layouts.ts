@@ -39,12 +39,15 @@ export interface FailureRun {
   readonly remedy: OperatorRemedy | null;
   /** The time without write service; null if an operator has to act, since the outage then has no end. */
   readonly withoutServiceMs: number | null;
-  /** The number of Regions without service, and the total. If an operator has to act, only the Regions still stopped at the end count. */
+  /**
+   * The number of Regions that had an outage, and the total. If an operator has to act, the first counts the Regions that served no write
+   * in the last 20 s before `LAYOUT_OBSERVED_UNTIL`.
+   */
   readonly stoppedRegions: number;
   readonly regions: number;
   /**
-   * The median write latency before the failure, and in the last 10 s. Null without answered writes; the latter also if an operator has to
-   * act.
+   * The median write latency in the 5 s before the failure, and in the last 10 s before `LAYOUT_OBSERVED_UNTIL`. Null without answered
+   * writes; the latter also if an operator has to act.
    */
   readonly writeMsBefore: number | null;
   readonly writeMsAfter: number | null;

@@ -62,7 +62,10 @@ export interface RangeTable {
   readonly before: RangeFigures | null;
 }
 
-/** The range of the same length that ends just before this one, cut off at time 0. */
+/**
+ * Returns the range that ends 1 µs before the given one and starts `to − from` earlier, cut off at time 0. Null if the given range starts
+ * at time 0.
+ */
 export function rangeBefore({ from, to }: TimeRange): TimeRange | null {
   return from === 0 ? null : { from: Math.max(0, from - (to - from)), to: from - 1 };
 }

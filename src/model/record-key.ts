@@ -29,7 +29,7 @@ export function parseRecordKey(userKey: string): { readonly table: number; reado
 /** The id of the table in which the workload `append` keeps its lists. It has no schema, so table formats skip it like raw keys. */
 export const APPEND_LIST_TABLE_ID = 2;
 
-/** Whether a user key names a row with columns. */
+/** True for the user key of a record in any table except that of the `append` workload's lists, which have no columns. */
 export function isRowKey(userKey: string): boolean {
   return isRecordKey(userKey) && !userKey.startsWith(`t${APPEND_LIST_TABLE_ID}_`);
 }

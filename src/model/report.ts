@@ -22,7 +22,7 @@ export interface Report {
   /** The real time that the run took. The caller sets it; the engine has no clock, and gives null. */
   readonly wallMs: number | null;
   readonly fingerprint: string;
-  /** True if no guarantee was violated. `damage` and `notJudged` do not affect it. */
+  /** True if no check was violated. `damage` and `notJudged` do not affect it. */
   readonly ok: boolean;
   /**
    * How the run went: safety, service and delivery. Its `result` also reflects requests that were not served and changes that were not
@@ -80,7 +80,7 @@ export interface Report {
   };
   /** The cross-zone Raft traffic of upstream Regions. Reported in every replication mode, so that modes can be compared. */
   readonly replication: ReplicationReport;
-  /** What happened to Regions and leadership while writes were in flight. */
+  /** The numbers of splits, merges and leader transfers. `whileWriting` counts those of them that happened while a write was in flight. */
   readonly operations: {
     readonly splits: number;
     readonly merges: number;
@@ -140,7 +140,7 @@ export interface RecoveryReport {
   /** Acknowledged transactions that the downstream cluster lacks entirely (lost) or in part (torn). */
   readonly lostTxns: number;
   readonly tornTxns: number;
-  /** After a recovery, true if the downstream cluster equals upstream as of `claimedTs`. */
+  /** True if no check found the downstream cluster to differ from upstream as of `claimedTs`; null until a recovery has ended. */
   readonly equal: boolean | null;
 }
 

@@ -10,7 +10,10 @@ function parametersOf(uri: string): UriParameters {
   return readParameters(/\?([^#]*)/.exec(uri)?.[1] ?? '');
 }
 
-/** Returns why the real product refuses a sink URI, or null. A new action with that URI is refused, and a document gets a warning. */
+/**
+ * Returns why the real product refuses a sink URI that `parseSinkUri` accepts; otherwise null. A new action with such a URI is refused, and
+ * a document gets a warning.
+ */
 export function whySinkUriRefused(uri: string): string | null {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return null;

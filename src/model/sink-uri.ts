@@ -254,7 +254,7 @@ export function sinkServerOf(target: SinkSpec): { readonly id: ProcessId; readon
   return 'server' in target ? { id: target.server, kind: SINKS[target.kind].server } : null;
 }
 
-/** True if the sink can carry raw keys. The other sinks carry only table rows. */
+/** True if the sink can carry raw keys to a target. The other sinks carry only table rows, or discard everything (`blackhole`). */
 export function takesRawKeys(target: SinkSpec): boolean {
   switch (target.kind) {
     case 'tikv':

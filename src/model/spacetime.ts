@@ -29,7 +29,7 @@ export interface SpaceTimeItem {
   readonly at: SimTime;
   readonly process: ProcessId;
   readonly type: 'message' | 'timer' | 'disk' | 'work' | 'other';
-  /** The kind of timer or work; '' for a message. */
+  /** The kind of timer or work; '' for a message or a disk write. */
   readonly label: string;
   /** The delivered message; null unless `type` is `message`. */
   readonly message: SpaceTimeMessage | null;

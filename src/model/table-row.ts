@@ -103,8 +103,8 @@ export function storedColumns(value: string): ReadonlyMap<number, string | null>
 }
 
 /**
- * Formats a value for display: a record as its columns (`balance=97 note=…`), any other value unchanged. Stores know no schema, so an added
- * column is shown by its id: `c4=7`.
+ * Formats a value for display: a record as its columns that are not NULL (`balance=97 note=…`), any other value unchanged. Stores know no
+ * schema, so an added column is shown by its id: `c4=7`.
  */
 export function readableValue(userKey: string, value: string | null): string | null {
   const table = value !== null && isEncodedRow(value) ? tableOfKey(userKey) : 0;

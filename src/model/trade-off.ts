@@ -79,7 +79,10 @@ export function isFigureLowerBound(id: PlottedFigureId, status: PointStatus): bo
   return status === 'unfinished' && PLOTTED_FIGURES[id].grows;
 }
 
-/** Returns the metrics that are lower bounds because a chart point's run did not finish, except those that are zero or `shown` anyway. */
+/**
+ * Returns which of the worst lag, the time without service and the other views' age are lower bounds because a chart point's run did not
+ * finish. Those that are zero or `shown` anyway are left out.
+ */
 export function hiddenLowerBounds(
   { status, figures }: Omit<PointResult, 'why'>,
   shown: FigurePair,
@@ -103,7 +106,10 @@ export type FlatCurveReason =
   | { readonly is: 'unmeasured' | 'identical' }
   | (FigureRange & { readonly is: 'otherFigure' | 'undecided' });
 
-/** Returns why a trade-off curve is flat; null if a run is not `ok`, or one of the `shown` metrics changes beyond chance. */
+/**
+ * Returns why a trade-off curve is flat. Null if a run is not `ok`, or if one of the `shown` metrics changes beyond chance or was measured
+ * at only some points.
+ */
 export function flatCurveReasonOf(
   line: readonly Omit<PointResult, 'why'>[],
   shown: FigurePair,

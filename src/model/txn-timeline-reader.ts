@@ -49,7 +49,10 @@ const CHANGES_MAX = 4;
 /** A transaction that holds the resolved ts back for at least this long counts as slow. Every healthy commit holds it for less. */
 export const LONG_RESOLVED_TS_HOLD_US = 300_000;
 
-/** The number of recent transactions that are kept. The chart shows no older ones. */
+/**
+ * The number of recent transactions that are always kept. Older ones are discarded from time to time, unless they are open or their
+ * timelines are being shown.
+ */
 const DRAFTS_MAX = 5_000;
 
 /** Builds the timelines of transactions from the trace. While a run moves forward, each record is read only once. */

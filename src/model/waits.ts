@@ -3,7 +3,7 @@ import type { SimTime } from './time.ts';
 
 /** What the cluster waits for: timers that run out, and majorities that are being counted. A healthy cluster has neither in its frame. */
 
-/** The shortest wait that a frame reports. Shorter waits are part of a healthy run. */
+/** The length from which a wait counts as long. Shorter waits are part of a healthy run. */
 export const LONG_WAIT_US = 100_000;
 
 /**

@@ -19,7 +19,7 @@ export interface ValueTypes {
   readonly filter: string;
   readonly choice: string;
   readonly key: string;
-  /** A key, or `""` for the end of the key space. */
+  /** A key, or `""` for the start or the end of the key space. */
   readonly boundary: string;
   /** A key as the user typed it. It may be one that the store refuses, so that the refusal can be seen. */
   readonly typedKey: string;

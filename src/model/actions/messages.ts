@@ -7,7 +7,7 @@ import { declareAction, optional, rangeParam } from './declaration.ts';
 
 const SOURCE = 'etcd-io/raft: rafttest/network.go';
 
-/** The longest delay of a message. It exceeds every timeout of the system, so the sender has given up by then. */
+/** The longest delay of a message. It far exceeds the default timeout of a request, so the sender has given up by then. */
 const DELAY_MAX_US = 600 * US_PER_S;
 
 const MESSAGE = rangeParam(

@@ -69,7 +69,7 @@ export type CaptureEvent =
     }
   /** An operator overwrote the checkpoint, so changes up to it are not guaranteed to be replicated. */
   | { kind: 'changefeed.overwritten'; changefeed: ChangefeedId; checkpoint: Ts }
-  /** A changefeed was created with a sink other than the downstream TiKV cluster. */
+  /** The definition of a changefeed that names a sink URI was written to etcd, at its creation or later. */
   | { kind: 'changefeed.writes-to'; changefeed: ChangefeedId; sink: string }
   /** `process` wrote this status of the changefeed to etcd at `revision`. `fresh` is true if etcd had none before. */
   | {

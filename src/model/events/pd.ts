@@ -42,7 +42,7 @@ export type PdEvent =
   | { kind: 'pd.store-state'; pd: ProcessId; store: StoreId; state: 'Up' | 'Offline' | 'Tombstone' }
   /** A step of PD's unsafe recovery. The first event has `named`, the stores that are given up. */
   | { kind: 'pd.unsafe-recovery'; pd: ProcessId; says: RecoveryStatement; named?: readonly StoreId[] }
-  /** One of PD's schedulers or checkers is idle, for a different reason than before. */
+  /** One of PD's schedulers or checkers is idle, for another kind of reason than before. Waiting for a running operator is not traced. */
   | { kind: 'pd.resting'; pd: ProcessId; scheduler: string; reason: PdIdleReason }
   /**
    * A service asked PD to keep all versions above `ts` from GC; refused if some may be gone already. `min` is the lowest safe point of all

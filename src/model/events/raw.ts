@@ -66,7 +66,7 @@ export type RawEvent =
       key: string;
       error: ClientFailure;
     }
-  /** The answer never came: the write may or may not have happened (docs/protocols/raw-writes.md#lost-answers). */
+  /** No definite answer came: the write may or may not have happened (docs/protocols/raw-writes.md#lost-answers). */
   | {
       kind: 'client.unknown';
       client: ProcessId;

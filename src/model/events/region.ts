@@ -35,7 +35,7 @@ export type RegionEvent =
       version: number;
       stores: readonly StoreId[];
       /**
-       * The voters among `stores`. Present only if other stores were given up, or a majority of the voters is less than half of all
+       * The voters among `stores`. Present only if one of `stores` was given up, or a majority of the voters is less than half of all
        * replicas.
        */
       voters?: readonly StoreId[];

@@ -3,7 +3,7 @@ import type { ViolationStatement } from '../words/violations/index.ts';
 
 /** Trace events of the run itself: its end, and violations that checks found. */
 export type RunEvent =
-  /** Workloads finished and every changefeed's checkpoint passed the TSO taken then: downstream must now be equal. */
+  /** Workloads finished, no command is left, and every changefeed's checkpoint passed the TSO taken then: downstream must now be equal. */
   | { kind: 'run.drained' }
   /** The cluster recovered, as the action `expectRecovery` demanded. Otherwise `run.stuck` is traced. */
   | { kind: 'run.recovered' }

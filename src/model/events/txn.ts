@@ -64,7 +64,7 @@ export type TxnEvent =
     }
   /** A transaction aborted, and certainly has no effect. The client may retry with a new transaction. */
   | { kind: 'txn.aborted'; client: ProcessId; request: number; startTs: Ts; error: ClientFailure }
-  /** No answer came, so the transaction may or may not be committed. */
+  /** A transaction ended without a definite answer, so it may or may not be committed. */
   | { kind: 'txn.unknown'; client: ProcessId; request: number; startTs: Ts; error: ClientFailure }
   /** A request ran into another transaction's lock; `error` is the store's answer. */
   | { kind: 'txn.blocked'; client: ProcessId; request: number; key: string; lockTs: Ts; error: string }

@@ -16,7 +16,7 @@ export const NET = {
    */
   jitterUs: time(50),
   /**
-   * The one-way latency between the upstream and the downstream cluster. Half of a round trip of 30 ms between cities
+   * The least one-way latency between servers of the upstream and the downstream cluster. Half of a round trip of 30 ms between cities
    * (rfcs: text/0083-rawkv-change-data-capture.md).
    */
   crossClusterUs: time(15 * US_PER_MS),

@@ -25,7 +25,10 @@ export const RAFT = {
   maxSizePerMsgBytes: bytes(1 * MIB),
   /** Append messages that may be on their way to one follower without an answer. TiKV: `raftstore.raft-max-inflight-msgs`. */
   maxInflightMsgs: count(256),
-  /** Entries that all peers must have before the log is compacted. TiKV: `raftstore.raft-log-gc-threshold`. */
+  /**
+   * Entries that all peers must have before the log is compacted at once. With fewer, compaction is put off a few times. TiKV:
+   * `raftstore.raft-log-gc-threshold`.
+   */
   logGcThreshold: count(50),
   /** How often a leader checks whether its log can be compacted. TiKV: `raftstore.raft-log-gc-tick-interval`. */
   logGcTickUs: interval(3 * US_PER_S, 300 * US_PER_MS),

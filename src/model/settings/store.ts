@@ -65,7 +65,7 @@ export const STORE = {
   storeHeartbeatUs: interval(10 * US_PER_S, 1 * US_PER_S),
   /** A disk write that takes longer than this raises the store's slow score. TiKV: `raftstore.inspect-interval`. */
   slowWriteUs: time(100 * US_PER_MS),
-  /** The size above which a Region asks for a split; 0: no splits by size. TiKV: `coprocessor.region-split-size`. */
+  /** The size into which a Region is split once it is 1.5 times as large; 0: no splits by size. TiKV: `coprocessor.region-split-size`. */
   regionSplitBytes: integerSetting(0, 1_099_511_627_776, 256 * MIB),
   /**
    * How often a store asks PD for the safe point of garbage collection. TiKV: `POLL_SAFE_POINT_INTERVAL`

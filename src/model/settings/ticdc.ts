@@ -50,7 +50,7 @@ export const TICDC = {
   sinkWorkers: integerSetting(1, 256, 4),
   /** The most entries in one batch to the downstream cluster or to a queue. TiKV-CDC: a bound of the TiKV sink. */
   sinkBatchEntries: count(4_096),
-  /** The most bytes in one batch to the downstream cluster. TiKV-CDC: a bound of the TiKV sink. */
+  /** The most bytes in one batch of raw keys to the downstream cluster. TiKV-CDC: a bound of the TiKV sink. */
   sinkBatchBytes: bytes(40 * MIB),
   /**
    * Memory that the sinks of one changefeed may use on a capture, and its sorters too while the sinks take nothing more. It

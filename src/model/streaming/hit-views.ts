@@ -5,9 +5,9 @@ import type { ViewRow } from './rows.ts';
 type PlacedView = Pick<ViewRow, 'name' | 'process' | 'movedFrom'>;
 
 /**
- * Returns the materialized views that commands have directly affected by `at`: slowed, failed, or on a stopped node. These are late under
- * any checkpoint scope, so scopes are compared by the other views. If that would be all views, only the slowed and failed ones are
- * returned.
+ * Returns the materialized views that commands have directly affected by `at`: slowed, failed, moved, or on a node that was killed or
+ * paused. These are late under any checkpoint scope, so scopes are compared by the other views. If that would be all views, only the slowed
+ * and failed ones are returned.
  */
 export function viewsHitByCommands<V extends PlacedView>(
   views: readonly V[],

@@ -1,6 +1,6 @@
 import type { Action } from '../../model/command.ts';
 
-/** Returns the action that ends a lasting action, such as `restart` for `kill`; null for a one-off action. */
+/** Returns the action that ends a fault, kill, pause or leader eviction, such as `restart` for `kill`; null for any other action. */
 export function inverseAction(action: Action): Action | null {
   if (action.do === 'fault') return { do: 'heal', id: action.id };
   if (action.do === 'kill') return { do: 'restart', process: action.process };
@@ -14,7 +14,10 @@ export function inverseAction(action: Action): Action | null {
 export const REPAIR_ACTIONS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];
 const ONE_OFF = ['loseDisk', 'removeFailedStores', 'disaster', 'recover', 'rollingRestart'];
 
-/** True if the action begins or ends a fault of a process, a disk, the network, a changefeed or a view. */
+/**
+ * True if the action begins or ends a fault of a process, a disk, the network, a changefeed or a view. Leader evictions, rolling restarts
+ * and recoveries count too.
+ */
 export function isFaultOrRepair(action: Action): boolean {
   return (
     inverseAction(action) !== null ||

@@ -15,7 +15,7 @@ import { replaceCommands } from './renaming.ts';
 export const TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
 export type Target = (typeof TARGETS)[number];
 
-/** The redo log settings of a new scenario. They are faster than a real system's, like the scenario's other timers. */
+/** The redo log settings that the scenario editor gives a changefeed. They are faster than a real system's, to suit fast timers. */
 const REDO_LOG = { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS };
 const ALL_TABLES = 'bank.*';
 const SYNCPOINT_EVERY_US = 2 * US_PER_S;
@@ -30,7 +30,10 @@ export function sinkKindOf({ sink = DEFAULT_SINK }: ChangefeedSpec): SinkKind {
   return spec.ok ? spec.value.kind : 'blackhole';
 }
 
-/** Adds a changefeed into the downstream cluster, or into Kafka if another changefeed writes there. Also adds a capture if there is none. */
+/**
+ * Adds a changefeed into the downstream cluster, or into Kafka if that is refused, as when another changefeed writes there. Also adds a
+ * capture if there is none.
+ */
 export function addChangefeed(scenario: ScenarioDoc): EditResult {
   const { changefeeds, captures, clientAz: clientZone } = scenario.cluster;
   if (changefeeds.length >= LIMITS.changefeeds) return 'limit';
@@ -127,7 +130,10 @@ export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean):
   });
 }
 
-/** Adapts the changefeeds to a scenario's new workload: all keys, from the start, in a protocol that can carry them. */
+/**
+ * Adapts the changefeeds to a scenario's new workload: all keys and tables, no wait for a workload (`after`), no BDR mode, and a Kafka
+ * protocol that can carry the keys.
+ */
 export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
   const isRaw = scenario.workload.some(writesRawKeys);
   const changefeeds: ChangefeedSpec[] = [];
@@ -151,7 +157,7 @@ export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
   return withClusterChanges(scenario, { changefeeds });
 }
 
-/** Returns the sink URI for a target. Each changefeed gets its own topic, prefix or database. */
+/** Returns the sink URI for a target, with a topic, prefix or database of the changefeed's own; undefined for the downstream cluster. */
 function sinkUri(target: Target, id: string, hasRows: boolean): string | undefined {
   const name = id.toLowerCase().replaceAll('_', '-');
   const protocol = hasRows ? 'canal-json&enable-tidb-extension=true' : 'open-protocol';

@@ -47,7 +47,10 @@ export function unusedCityName({ cluster }: ScenarioDoc): string {
   return letters.find((letter) => !cluster.azs.some(({ city }) => city === letter)) ?? '';
 }
 
-/** Moves a zone to a city, or to a new one if `city` is null. The zone takes over the distances of that city's first zone. */
+/**
+ * Moves a zone to a city, or to a new one if `city` is null. The zone takes over the distances of that city's first other zone. If there is
+ * none, it is placed `NEW_CITY_US` from the clients.
+ */
 export function moveZoneToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | null): ScenarioDoc {
   const named = withCityNames(scenario);
   const id = city ?? unusedCityName(named);
@@ -80,7 +83,10 @@ export function setCityDistance(scenario: ScenarioDoc, city: string, us: number)
   });
 }
 
-/** Adds the commands with which the Layouts tool simulates losing a city. As there, clients in that city move to the nearest remaining zone. */
+/**
+ * Adds the commands with which the Layouts tool simulates losing a city. Clients in that city move to the nearest remaining zone, unless
+ * the loss is simulated as a disaster.
+ */
 export function addCityFailure(scenario: ScenarioDoc, city: string, at: SimTime): EditResult {
   const failure = possibleFailuresOf(withCityNames(scenario)).find(({ id }) => id === `city:${city}`);
   if (failure === undefined) return scenario;

@@ -59,8 +59,8 @@ export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: 
 }
 
 /**
- * Sets a zone's round trip to the clients to `us`. Its round trip to another zone becomes the greater of the two zones' round trips to the
- * clients, so no detour through a third zone is shorter than the direct link.
+ * Sets a zone's round trip to the clients to `us`. Its round trip to another upstream zone becomes the greater of the two zones' round
+ * trips to the clients, so no detour through the clients' zone is shorter than the direct link.
  */
 export function setZoneDistance(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
   const { clientAz: clientZone } = scenario.cluster;

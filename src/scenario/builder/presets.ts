@@ -62,8 +62,8 @@ function after(start: ScenarioDoc, edits: readonly Edit[]): ScenarioDoc {
 }
 
 /**
- * Returns an editable copy of a built-in scenario: the same run under another name, without the captions, which an edit would make untrue.
- * The copy does not stop when its workload ends, since an edit may remove that. Any other scenario keeps its name.
+ * Returns an editable copy of a built-in scenario: the same run under another name, without the built-in captions, which an edit would make
+ * untrue. The copy does not stop when its workload ends, since an edit may remove the workload. Any other scenario keeps its name.
  */
 export function editableCopy(scenario: ScenarioDoc, title: string): ScenarioDoc {
   const original = libraryDoc(scenario.id);

@@ -49,8 +49,8 @@ export function captionTimeOf({ id, on }: CaptionSpec, marks: readonly TimeAxisM
 }
 
 /**
- * Returns the latest time at which the event that triggers a caption still pauses a lesson, given the captions' times so far. A run that a
- * user has acted in lasts an hour, so an event is awaited only for a while after the last command or caption.
+ * Returns the latest time at which the event that triggers a caption still pauses a lesson, given the captions' times so far. A run with
+ * `continueRun` lasts an hour, so an event is awaited only for a while after the last command or caption. Infinity for any other run.
  */
 export function latestCaptionTime(
   { commands, beats, config }: ScenarioDoc,

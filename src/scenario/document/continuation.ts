@@ -6,8 +6,8 @@ import { LIMITS } from './limits.ts';
 /** How long a run with the command `continueRun` lasts. */
 
 /**
- * How many election timeouts a run goes on after its last command: enough for an election and a lease to expire, and for waiting work to
- * catch up.
+ * How many election timeouts a run with `continueRun` is given to settle after its last command, if that exceeds `AFTERMATH_MIN_US`: enough
+ * for an election and a lease to expire, and for waiting work to catch up.
  */
 const AFTERMATH_ELECTIONS = 4;
 const AFTERMATH_MIN_US = 8 * US_PER_S;

@@ -16,7 +16,10 @@ export interface ConfigDeviations {
   readonly departures: readonly SettingDeviation[];
 }
 
-/** Returns the settings in which a scenario differs from the real systems' defaults, and how much faster its timers are. */
+/**
+ * Returns the settings in which a scenario differs from the real systems' defaults, and how much faster its timers are. Lists, such as PD's
+ * schedulers, are not compared.
+ */
 export function configDeviationsOf(config: SystemConfig): ConfigDeviations {
   const departures = Object.entries(DEFAULT_CONFIG).flatMap(([room, standard]: [string, object]) => {
     const own: object = config[room as keyof SystemConfig];

@@ -32,7 +32,10 @@ export interface ScenarioDoc {
   readonly seed: number;
   /** The zones and servers at the start. */
   readonly cluster: ClusterSpec;
-  /** Settings of the servers. Those that are left out have their production values. */
+  /**
+   * Settings of the servers. Those that are left out have their production values, except for a few timers that are fast if a related timer
+   * is.
+   */
   readonly config: SystemConfig;
   /** Protocol rules that are switched off or on. */
   readonly rules: RuleSet;

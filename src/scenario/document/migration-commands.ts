@@ -2,7 +2,7 @@ import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
 /**
  * Returns the scenario's commands that move the data to the downstream cluster, each of which depends on the one before. A recovery without
- * a preceding disaster is not included.
+ * a preceding disaster is not included, nor is a disaster without a recovery.
  */
 export function migrationCommandsOf({ commands, untilUs }: ScenarioDoc): readonly ScenarioCommand[] {
   const disaster = commands.find((command) => command.do === 'disaster')?.at ?? Infinity;

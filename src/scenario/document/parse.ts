@@ -63,7 +63,7 @@ export function parseScenarioText(source: string, json: string): ParsedScenario 
   return parsed.ok ? parsed : fail(`${source}: ${parsed.error}`);
 }
 
-/** Every field name of a document, for "did you mean". */
+/** Returns field names for "did you mean": the server limits, and the fields of a sample document with its defaults filled in. */
 function fieldNames(): string[] {
   const names = new Set<string>(['limits', ...LIMIT_IDS]);
   const visit = (value: unknown) => {

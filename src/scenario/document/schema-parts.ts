@@ -138,7 +138,7 @@ export const typedKeySchema = patternSchema(
   LIMITS.typedKeyChars,
 );
 
-/** The schema of a range boundary: a key, or '' for the end of the key space. */
+/** The schema of a range boundary: a key, or '' for the start or the end of the key space. */
 export const keyBoundarySchema = patternSchema(
   `a key of at most ${LIMITS.nameChars} printable ASCII characters, or ""`,
   /^[\x20-\x7e]*$/,

@@ -139,7 +139,10 @@ function emptyOf(shape: Shape | undefined): Mutable {
   return entries === undefined && value === undefined ? null : {};
 }
 
-/** Parses an assigned value as JSON if it is JSON, and otherwise keeps it as text. Durations are left to the schema. */
+/**
+ * Parses an assigned value, as JSON if possible and otherwise as a size or as text. A text field takes unquoted text as it is, and a list
+ * also takes comma-separated items. Durations are left to the schema.
+ */
 function readValue(text: string, current: Mutable, name: string): Mutable {
   const trimmed = text.trim();
   if (name.endsWith('Us') && /^\d+(\.\d+)?\s*[a-zµ]+$/.test(trimmed)) return trimmed;

@@ -12,8 +12,8 @@ import { whySinkIsUnfit } from './sinks.ts';
 import { omitDefaults } from './sparse.ts';
 
 /**
- * The changes that make a variant of a scenario for comparison. The seed and the length stay the same, so that both runs get the same
- * client requests.
+ * The changes that make a variant of a scenario for comparison. The seed and the length stay the same unless `set` names them, so that both
+ * runs get the same client requests.
  */
 export interface VariantChanges {
   /** Field assignments, each as `path=value`. */

@@ -138,10 +138,7 @@ function limitsOn(limits: StoreLimits, timers: TimerPreset): StoreLimits {
   return Object.fromEntries(Object.entries<number>({ ...limits }).map(([kind, limit]) => [kind, on(limit)]));
 }
 
-/**
- * Scales the times of commands. A put that probes a split or transfer keeps its delay after that operation, which takes no longer on other
- * timers.
- */
+/** Scales the times of commands. A put that probes a split, merge or transfer keeps its delay after that operation. */
 function commandsOn(commands: readonly ScenarioCommand[], timers: TimerPreset): ScenarioCommand[] {
   return sortCommands(
     commands.map((command) => {

@@ -36,7 +36,7 @@ export interface LayoutFailure {
   readonly from: ZoneId;
 }
 
-/** Returns every failure that can happen to a layout. */
+/** Returns the failures that a layout is tested against. */
 export function possibleFailuresOf(layout: ScenarioDoc): LayoutFailure[] {
   const { azs, stores, clientAz, changefeeds } = layout.cluster;
   const cities = citiesOf(layout);

@@ -101,7 +101,10 @@ export function scenarioWithLoad(
   return { ...layout, seed, cluster, workload, untilUs, waitsUs: WAITS_US, rate: 2 };
 }
 
-/** Returns the scenario that measures a leader read and a stale read from each city. It always has a bank workload, whose accounts are read. */
+/**
+ * Returns the scenario that measures a leader read and a stale read from each city, as far as `LIMITS.workloads` allows. It always has a
+ * bank workload, whose accounts are read.
+ */
 export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>): ScenarioDoc {
   const base = scenarioWithLoad({ layout, load: 'txn', seed }, layout.cluster.clientAz, 2 * STALENESS_US);
   const readers = citiesOf(layout)

@@ -10,7 +10,10 @@ import type { Story } from './story.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-/** Stories in which the upstream cluster is lost during bank transfers. Each story responds differently. */
+/**
+ * Stories about moving to the downstream cluster: after the upstream cluster is lost during bank transfers, by a switchover, or from a
+ * backup.
+ */
 
 /** A changefeed with two spans on two captures, as two tables would have: a transfer between them arrives in two parts. */
 const CHANGEFEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, splitKeys: ['t1_r5'] };

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
-/** The default story: a whole system at work, calm enough to follow, with something happening every few seconds. */
+/** The story of a whole system at work, calm enough to follow, with something happening every few seconds. */
 export const systemTourStory = story({
   id: 'first-light',
   title: 'First light: a tour of the whole system',

@@ -33,8 +33,8 @@ export function quizQuestionAt(place: PathStepRef): Question | undefined {
 }
 
 /**
- * Returns the scenario of a lesson, with the lesson's captions; null if there is no such lesson. The lesson that shows a design's result
- * keeps its scenario's own captions.
+ * Returns the scenario of a lesson, with the lesson's captions except the interactive one; null if there is no such lesson. The lesson that
+ * shows a design's result keeps its scenario's own captions.
  */
 export function scenarioOfLesson(place: PathStepRef): ScenarioDoc | null {
   const step = learningStepAt(place);

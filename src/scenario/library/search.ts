@@ -80,7 +80,7 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
   };
 }
 
-/** Returns the action whose id the words of a query spell. Some operations, such as a rolling restart, have an action but no story. */
+/** Returns the action whose id of several words the query spells, such as `rollingRestart`. Some operations have an action but no story. */
 export function actionNamedBy(query: string): ActionSpec | undefined {
   const words = wordsOf(query).filter((word) => !FILLERS.has(word));
   return ACTIONS.find(({ id }) => /[A-Z]/.test(id) && id.toLowerCase() === words.join(''));

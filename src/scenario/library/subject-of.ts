@@ -50,7 +50,10 @@ function guessed(scenario: ScenarioDoc): SubjectId {
   return workload.length > 0 && workload.every(({ kind }) => kind === 'bank') ? 'accounts' : 'cluster';
 }
 
-/** True if the scenario adds captures, moves spans or has at least three captures, and has no schema changes. */
+/**
+ * True if the scenario has a changefeed and no schema changes, and adds captures, moves spans or has at least three captures. False for a
+ * scenario drawn at random.
+ */
 function isAboutCaptures({ id, cluster, commands }: ScenarioDoc): boolean {
   const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
   if (id.startsWith('drawn-') || cluster.changefeeds.length === 0 || has('ddl')) return false;

@@ -22,7 +22,7 @@ import type { LinkFingerprint } from './fingerprint.ts';
 import { UNKNOWN_LINK_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 import type { Viewpoint } from './viewpoint.ts';
 
-/** The only parser and writer of Raftide's URLs, for the page and the command line (docs/reference/links.md). */
+/** What one of Raftide's URLs opens, on the page or on the command line (docs/reference/links.md). */
 
 export type PageAddress =
   | RunAddress

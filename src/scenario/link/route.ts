@@ -53,7 +53,10 @@ export function queryString(params: readonly string[]): string {
   return params.length === 0 ? '' : `?${params.join('&')}`;
 }
 
-/** Decodes percent escapes, since mail and chat programs like to escape `:` and `@`. Anything malformed is left for later validation. */
+/**
+ * Decodes the percent escapes of ASCII characters, since mail and chat programs like to escape `:` and `@`. Anything else is left for later
+ * validation.
+ */
 function unescapeParam(text: string): string {
   return text.replaceAll(/%([0-7][0-9A-Fa-f])/g, (_, hex: string) =>
     String.fromCharCode(Number.parseInt(hex, 16)),

@@ -109,7 +109,10 @@ export function setPathsFittingLease(
   return withLease(Math.floor((9 * electionTicks * tickUs) / 10));
 }
 
-/** Returns values to try for a field: its current value, and the nearest round values that the document allows. */
+/**
+ * Returns values to try for a field, as far as the document allows them: for a number, its current value and the nearest round values;
+ * otherwise all of its choices.
+ */
 export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: VariableField): string[] {
   const isValid = (each: unknown) => {
     const run = setPathsFittingLease(scenario, [`${path}=${fieldText(path, each)}`]);

@@ -270,7 +270,10 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
   );
 }
 
-/** Returns the two metrics to plot by default: those of the run's design, or else those that its last failure affects. */
+/**
+ * Returns the two metrics to plot by default: the worst lag and the write latency if the last failure stops a capture, or else those of the
+ * run's design, or else those that its last failure affects.
+ */
 export function defaultFigures(scenario: ScenarioDoc): FigurePair {
   const design = designOf(scenario);
   const failure = scenario.commands.findLast((each) => ['kill', 'pause', 'fault'].includes(each.do));

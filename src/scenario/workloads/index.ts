@@ -52,7 +52,7 @@ export const workloadSchema = v.variant('kind', [
 interface KindRow {
   /** The default values, which a sparse document leaves out. */
   readonly defaults: object;
-  /** The number of keys that the workload writes, in all threads together. */
+  /** The number of keys that the workload counts against `LIMITS.keysTotal`, for all threads together. */
   readonly keys: number;
   readonly problem: WorkloadProblem | null;
 }

@@ -143,8 +143,8 @@ export const REGION_EXERCISE: Turn = {
 };
 
 /**
- * Builds a lesson's button for a PD operator. It is disabled while another change is running, so that each press acts on the Regions that
- * the learner sees.
+ * Builds a lesson's button for a PD operator. It is disabled while another operator runs or a Region has no leader, so that each press acts
+ * on the Regions that the learner sees.
  */
 function operator(label: string, on: (regions: readonly RegionRow[]) => readonly Action[]): ExerciseButton {
   return { label, does: (frame) => (isSettled(frame) ? on(frame.regions) : []) };
