@@ -63,7 +63,7 @@ export function changefeedLagUs(frame: Frame, changefeed: string | null | undefi
   return lagMs === null ? null : Math.round(lagMs * US_PER_MS);
 }
 
-/** The Regions that serve no write now, whether or not anybody writes to them. */
+/** Returns the Regions that are out of service now for lack of a leader or a majority, whether or not anybody writes to them. */
 export function unavailableRegions({ outcome }: Frame): { id: RegionId; hasMajority: boolean }[] {
   return outcome.service.gaps.flatMap(({ untilMs, cause, regions }) =>
     untilMs === null && (cause === 'no-majority' || cause === 'no-leader')

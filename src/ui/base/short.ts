@@ -21,7 +21,7 @@ export function shortenToBalance(value: string, others: readonly string[]): stri
     : read(value);
 }
 
-/** Shortens a key, which can be kilobytes long, to at most 32 characters that distinguish it from the `others`. */
+/** Shortens a key, which can be kilobytes long, to at most 32 characters, plus ellipses, that distinguish it from the `others`. */
 export const keyInSentence = (key: string, others: readonly string[] = []): string =>
   excerpt(key, 32, others);
 

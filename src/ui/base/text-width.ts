@@ -1,6 +1,6 @@
 import { widthInLetters } from '../strings/format.ts';
 
-/** A font in which text is measured. All text is measured through this module, whether on a canvas, in SVG or in HTML. */
+/** A font in which the page's text is measured, whether the text is drawn on a canvas, in SVG or in HTML. */
 
 export interface Font {
   readonly px: number;
@@ -23,7 +23,7 @@ const MONO = "'JetBrains Mono', ui-monospace, 'Liberation Mono', monospace";
  * frame.
  */
 const KEPT_MAX = 8_000;
-/** Without a browser, as in unit tests, every letter is this wide. */
+/** Without a browser, as in unit tests, a letter is this many em wide, and a Chinese character twice that. */
 const LETTER_EM = 0.55;
 
 /** A cache of text widths, because measuring is the slowest part of drawing labels. */

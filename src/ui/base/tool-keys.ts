@@ -1,6 +1,6 @@
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 
-/** The keyboard shortcut that opens each tool, as the command palette and the reference show it. */
+/** The keyboard shortcuts of the tools that have one, as the command palette and the reference show them. */
 export const TOOL_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
   inspector: 'I',
   log: 'L',

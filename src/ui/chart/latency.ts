@@ -25,7 +25,7 @@ export interface LatencyPlotInput {
   readonly dotRadius: number;
   /** Replaces the grey of the dots, for charts in which grey means a baseline. */
   readonly dotColour?: string;
-  /** If true, aborted and pending writes are highlighted as well as failed ones. */
+  /** If true, writes that are still waiting or whose outcome is unknown are highlighted as well as failed ones. */
   readonly showsOutcomes?: boolean;
   /** The journal of the run to compare with, and the writes that were made in both runs; null if there is no comparison. */
   readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly PairedWrite[] } | null;
@@ -37,8 +37,8 @@ export function comparisonLineStyle(colours: Palette) {
 }
 
 /**
- * Returns the layers common to all write latency charts, in µs: a dot where each write ended, a line through the slowest writes, a shade
- * for each gap in service, and a rising line for each waiting write.
+ * Returns the layers common to all write latency charts, in µs: dots where the journal's writes ended, a line through the slowest writes, a
+ * shade over gaps in service, and rising lines for writes that have waited long.
  */
 export function latencyLayers(latencies: LatencyPlotInput, colours: Palette): PlotLayer[] {
   const { journal, outcome, now, twin } = latencies;
@@ -114,7 +114,7 @@ function twinLayers(
   ];
 }
 
-/** Draws each write that waits long as a curve that rises with the write's age. */
+/** Draws writes that have waited long, at most `CLIMBS_MAX`, each as a curve that rises with the write's age. */
 function climbLayers({ journal, now, medianUs }: LatencyPlotInput, colours: Palette): PlotLayer[] {
   const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
   const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);

@@ -13,7 +13,10 @@ export interface ChartTooltip extends Point {
   readonly words: string;
 }
 
-/** Finds the nearest line or dot within `reachPx` of a point, and reads its nearest measurement. Values between measurements are never made up. */
+/**
+ * Finds the nearest line or dot with a tooltip within `reachPx` of a point, and reads its nearest measurement. Values between measurements
+ * are never made up.
+ */
 export function chartTooltipAt(
   plots: readonly Plot[],
   axis: TimeAxis,

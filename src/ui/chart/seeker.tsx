@@ -42,7 +42,7 @@ interface SeekerProps {
   readonly stepUs: number;
   /** If true, a click does not move the focus, so that the page's shortcuts keep working. */
   readonly leavesFocus?: boolean;
-  /** Called when a drag begins. Returns the time window that is shown, if that is not the whole range. */
+  /** Called when a pointer press begins. Returns the time window that is shown, which may be only a part of `range`. */
   readonly onGrab?: () => TimeWindow;
   readonly onSeek: (at: SimTime) => void;
   readonly onRelease?: () => void;

@@ -3,7 +3,7 @@ import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 
-/** Rounding may move an end of a dragged range by up to half this many pixels. */
+/** Rounding may move an end of a dragged range by up to half this many pixels, or by half of `RANGE_MIN_US` if that is more. */
 const ROUNDING_PX = 3;
 
 /**

@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { ChartLineId, SeriesWindow } from '../../model/series.ts';
 import type { Sample } from './chart.ts';
 
-/** Returns a sample for each bucket of a series that has a measurement, at the middle of the bucket. */
+/** Returns a sample for each bucket of a series whose value is above 0, at the middle of the bucket. */
 export function measuredSamples({ t, values, bucketUs }: SeriesWindow, id: ChartLineId): Sample[] {
   const samples = Array.from(values[id] ?? [], (value, i) => ({
     at: must(t[i], 'the start of a bucket') + bucketUs / 2,

@@ -3,7 +3,10 @@ import { needsNoConfirmation, RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.t
 import { readEffectClause } from '../../model/describe-outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
-/** The most effects that one sentence lists. Effects are sorted most serious first, and a run with ten views has a lag for each. */
+/**
+ * A sentence lists at most this many changes for the worse, and as many for the better. Effects are sorted most serious first, and a run
+ * with ten views has a lag for each.
+ */
 const CLAUSES_MAX = 3;
 
 /** Describes in one sentence how the second of two runs differs beyond chance. Changes for the worse come first. */

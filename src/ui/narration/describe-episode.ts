@@ -53,7 +53,7 @@ import { slowedTestWrite } from './write-steps.ts';
 
 /** The kinds of action that are described within the sentence about a disaster, instead of in a sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
-/** A sentence lists at most this many actions. */
+/** A sentence lists at most this many actions, unless it reports a harmful effect whose cause is unknown. */
 const ACTIONS_MAX = 3;
 /** When a sentence reports a harmful effect whose cause is unknown, it lists up to this many actions, since any of them may be the cause. */
 const SUSPECTS_MAX = 6;

@@ -31,8 +31,8 @@ export interface OutcomePart {
 }
 
 /**
- * Describes an outcome part by part, in the page's language. There is a part for reads only if the run has readers, and for commands only
- * if something is wrong with them.
+ * Describes an outcome part by part, in the page's language. There is a part for waits only if something is waiting, for reads only if the
+ * run has readers, and for commands only if something is wrong with them.
  */
 export function outcomePartsOf(run: JudgedRun): readonly OutcomePart[] {
   const { scenario, outcome } = run;

@@ -14,7 +14,10 @@ const READ_LETTER_US = 50_000;
 /** Playback returns to the story's own speed this much real time before a command. */
 const BEFORE_US = 500_000;
 const AFTER_US = 2 * US_PER_S;
-/** The idle time between two captions or commands is fast-forwarded to take at most this much real time. */
+/**
+ * The idle time between two captions or commands is fast-forwarded to take at most this much real time, unless `BLIND_SPEED_MAX` limits the
+ * speed.
+ */
 const QUIET_US = 2.5 * US_PER_S;
 /** The largest fast-forward factor while the next stop is unknown: a caption may wait for an event, or the run may end by itself. */
 const BLIND_SPEED_MAX = 16;

@@ -62,7 +62,7 @@ export function isDeliveryCatchingUp({ state, wrong, cause }: Delivery): boolean
   return state === 'behind' && wrong === 0 && cause !== null && isPassing(cause, undefined);
 }
 
-/** Describes the most serious wait. A wait caused by the action `told` comes first, and its root cause is not repeated. */
+/** Describes the most serious wait. Refused writes come first, then a wait caused by the action `told`, whose root cause is not repeated. */
 function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
   // Writes that fail are worse than anything that only waits.
   const refusal = waits.find(({ refused }) => refused);

@@ -10,7 +10,7 @@ export function unusedNewStoreOf(frame: Frame): StoreId | null {
   return isOff && store?.peers === 0 && store.health === 'up' ? store.id : null;
 }
 
-/** Describes what has become of an added store; null after any other action. */
+/** Describes what has become of the newest store, after an action that added a store or enabled PD's balancing; null after any other action. */
 export function addedStoreText(actions: readonly Action[], frame: Frame): string | null {
   const store = newestStoreOf(frame);
   const isAdded = actions.at(-1)?.do === 'addStore';

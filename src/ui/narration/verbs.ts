@@ -186,7 +186,10 @@ function heirOf(
   );
 }
 
-/** Returns the button that cuts off, or reconnects, the zone of the selected read client, or else of the first one. */
+/**
+ * Returns the button that cuts off, or reconnects, the zone of the selected read client, or else of the first one. Null if the cluster has
+ * no read client, has captures, or has only one zone.
+ */
 function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   const readers = frame.reads?.readers ?? [];
   const az = (readers.find(({ process }) => process === processOfRef(selection, frame)) ?? readers[0])?.az;

@@ -6,7 +6,10 @@ export interface InspectionChange {
   readonly now: string;
 }
 
-/** Returns the facts that differ between two inspections of the same entity, in the order of the newer inspection. */
+/**
+ * Returns the facts whose values differ between two inspections of the same entity, in the order of the newer inspection. A fact that only
+ * one inspection has is left out.
+ */
 export function diffInspections(
   before: Inspection<string>,
   now: Inspection<string>,

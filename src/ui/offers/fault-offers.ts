@@ -16,8 +16,8 @@ import { refsOfProcess, processDisplayName } from './process-offers.ts';
 const SLOW_TARGET_US = 500_000;
 
 /**
- * Returns the menu actions that start and heal faults. A fault's id, needed for healing, is derived from its target, so that the same fault
- * cannot start twice.
+ * Returns the menu actions that start and heal faults. The id of a one-click fault, needed for healing, is derived from its target, so that
+ * the same fault cannot start twice.
  */
 export function faultOffers(frame: Frame): readonly Offer[] {
   const start = (

@@ -30,7 +30,7 @@ export function allOffers(frame: Frame): readonly Offer[] {
   ];
 }
 
-/** Returns the menu actions for one entity. A peer has the actions of its Region, then those of its store. */
+/** Returns the menu actions for one entity. A peer has the actions of its Region, then those of its store's process. */
 export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
   // There are too many messages for `allOffers`, so a message's menu actions are built on request.
   if (messageOfRef(ref) !== null) return messageOffers(frame, ref);

@@ -24,7 +24,7 @@ const BreakScreen = lazy(async () => ({
 }));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).CourseStepScreen }));
 
-/** The page as embedded in another site: the story, one part of the story, or one tool. */
+/** The page as embedded in another site: a story, one part of a story, one tool, a lesson, or the screen that breaks a rule. */
 export function EmbeddedPage({ view }: { view: EmbedView }) {
   const page = usePage();
   const tool = toolOfView(view);

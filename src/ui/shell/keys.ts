@@ -14,7 +14,7 @@ import { stripEndTimeOf } from '../transport/layout-strip.ts';
 
 /**
  * Installs the page's keyboard shortcuts, by physical key position, and returns a function that removes them. Input fields and dialogs keep
- * their own keys.
+ * their own keys, except the shortcut of the command palette.
  */
 export function installKeyboardShortcuts(page: Page): () => void {
   const { store, controller } = page;

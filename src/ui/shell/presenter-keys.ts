@@ -9,8 +9,8 @@ import type { TradeOffState } from '../state/trade-off.ts';
 const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), textarea, [contenteditable=true]';
 
 /**
- * Installs the keys of a presenter's remote: PageDown, PageUp, and a period to blank the screen. In full screen they are captured before
- * any control gets them, since the speaker cannot move the focus. Returns a function that removes the listeners.
+ * Installs the keys of a presenter's remote, which work only in full screen: PageDown, PageUp, and a period to blank the screen. The keys
+ * are captured before any control gets them, since the speaker cannot move the focus. Returns a function that removes the listeners.
  */
 export function installPresenterKeys({ store, controller }: Page): () => void {
   const blank = document.createElement('div');

@@ -5,8 +5,8 @@ import type { Ts } from '../../model/ts.ts';
 import { regionsById } from '../base/lookup.ts';
 
 /**
- * Returns the resolved ts of a column of the cluster diagram; TS_ZERO if none was published. A column of several Regions has the lowest, so
- * that one stuck Region shows.
+ * Returns the resolved ts of a column of the cluster diagram; TS_ZERO if none of its Regions has one. A column of several Regions has the
+ * lowest of those that exist, so that one stuck Region shows.
  */
 export function columnResolvedTs(frame: Frame, ids: readonly RegionId[]): Ts {
   const regions = regionsById(frame.regions);

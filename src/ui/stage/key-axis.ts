@@ -6,15 +6,21 @@ import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import { clamp } from '../base/geometry.ts';
 import { lastIndexWhere } from '../../base/bisect.ts';
 
-/** The narrowest clickable column, in pixels. With less room, neighbouring Regions are grouped into bins. */
+/**
+ * The width in pixels that a column needs to be clickable. If the Regions would get less on average, neighbouring Regions are grouped into
+ * bins.
+ */
 const COLUMN_MIN = 9;
 const BIN = 4;
 /** A split leaves no column narrower than this many pixels, as long as there is room. */
 const CUT_MIN = 22;
-/** When Regions are grouped into bins, the chosen Region and its two neighbours get columns this many pixels wide. */
+/** When Regions are grouped into bins, the chosen Region and its two neighbours get columns up to this many pixels wide. */
 const LENS = 44;
 
-/** The share of the key axis that a Region takes while its Raft log is shown. `OPEN_CELL` gives how much of that column its cells keep. */
+/**
+ * The share of the key axis to which a Region is widened while its Raft log is shown, if the other columns stay clickable. `OPEN_CELL`
+ * gives how much of that column its cells keep.
+ */
 const OPEN_SHARE = 0.64;
 const OPEN_CELL = { share: 0.4, leastPx: 56, mostPx: 320 };
 

@@ -12,7 +12,7 @@ import type { PaintContext } from './scene.ts';
 
 /**
  * Paints the bins into which Regions are grouped when they are too many for a cell each. A bin is darker the more of its Regions the row's
- * stores lead, and blue if most hibernate.
+ * stores lead, blue if most hibernate, and in the accent colour if any has no leader.
  */
 export function paintRegionBins(context: PaintContext): void {
   const { ctx, colours, layout, axis, frame } = context;

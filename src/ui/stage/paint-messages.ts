@@ -51,7 +51,7 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
     const route = routeOf(context, cellExtentOf(column), from, to, isReplyLabel(arrow.label));
     const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
-    // One arrow of each kind carries its name, and no column has two names.
+    // At most one arrow of each kind carries its name, and no Region has two names.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
     const isNamed = isFree && route.hasRoomForName && !hasMarks;
     if (isNamed) named.add(name).add(arrow.region);
@@ -76,8 +76,8 @@ function progressOf({ state }: PaintContext, { progress }: MessageArrow, least: 
 }
 
 /**
- * Returns an arrow's route. Neighbouring rows are joined by a straight line. A longer route curves around the cells between, requests on
- * the left and replies on the right.
+ * Returns an arrow's route. Neighbouring rows are joined by a straight line. A longer route runs off the column's middle, requests on the
+ * left and replies on the right, and curves unless a zone has several rows.
  */
 function routeOf(
   { layout }: PaintContext,

@@ -64,8 +64,8 @@ export function StageButton({ box, ...props }: SpotProps) {
 }
 
 /**
- * The memoised button of a stage element. Most elements do not change between frames, and their props are plain values, so React can skip
- * them.
+ * The memoised button of a stage element. Its box is passed as four numbers, so that React can skip a button whose other props, children
+ * included, are unchanged.
  */
 const SpotButton = memo(function SpotButton({
   target,

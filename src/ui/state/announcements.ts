@@ -16,7 +16,10 @@ export interface AnnouncerInput {
   readonly marks: readonly TimeAxisMark[];
 }
 
-/** The most sentences announced at once. The rest are only counted: nobody listens to a list of twenty. */
+/**
+ * When two or more sentences beyond this many are due at once, only this many are announced and the rest are counted: nobody listens to a
+ * list of twenty.
+ */
 const TOLD_MAX = 3;
 
 /**

@@ -20,7 +20,7 @@ const BUDGET_MS = 150;
 const CORES_FOR_BOTH = 4;
 /**
  * During playback the baseline run is always a little behind. If it is further off than this, as after a seek, the two runs are not
- * compared.
+ * compared. Above real-time speed the limit is multiplied by the speed.
  */
 const IN_STEP_US = 1_000_000;
 

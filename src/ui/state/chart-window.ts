@@ -4,11 +4,14 @@ import { clamp } from '../base/geometry.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import type { UiState } from './store.ts';
 
-/** The chart's window covers this much real time of playback, at the story's own speed. */
+/**
+ * The chart's default window covers this much real time of playback at the story's own speed, within the limits that `defaultWindowUs`
+ * sets.
+ */
 const VIEWER_US = 12 * US_PER_S;
 /** The simulated time that a design's chart needs to show a pattern, since its metric moves with barriers, syncpoints and leases. */
 const DESIGN_US = 12 * US_PER_S;
-/** The simulated time that fetched series cover, unless the chart shows the whole run. */
+/** The least simulated time that fetched series cover, unless the run is shorter or the chart shows the whole run. */
 const SERIES_US = 60 * US_PER_S;
 /** The playhead's position, as a fraction of the chart's width. The current values are printed to its right. */
 export const PLAYHEAD_SHARE = 0.74;
@@ -65,7 +68,7 @@ export function chartWindowAt(known: Known, now: SimTime, pastUs = pastShownUs(k
 
 /**
  * Returns the time range and number of points of the series to fetch for the chart. A design draws its main curve from the series, so it
- * gets a point for each sample.
+ * gets more points.
  */
 export function seriesWindowOf(state: UiState): TimeWindow & { readonly points: number } {
   const { cursor, newest, scenario } = state;

@@ -58,7 +58,10 @@ function describePeer(frame: Frame, peer: PeerRow): EntityDescription {
   };
 }
 
-/** Describes any entity that can be hovered or selected; null if the frame no longer has it. */
+/**
+ * Describes an entity that can be hovered or selected. Null for a write or a lag, and for a replica, Region, store, process, zone, message
+ * or view that the frame no longer has.
+ */
 export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription | null {
   const colon = ref.indexOf(':');
   const kind = ref.slice(0, colon);

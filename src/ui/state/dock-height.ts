@@ -7,7 +7,10 @@ import type { UiStore } from './store.ts';
 export const DOCK_TAB_BAR_PX = 44;
 const USUAL_PX = 268;
 const LEAST_PX = 170;
-/** The height that the tool panel (dock) never covers: the header, the narration and the playback controls. On a phone, also the zones. */
+/**
+ * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
+ * a phone, also the zones.
+ */
 const KEPT_PX = { wide: 216, phone: 400 };
 const KEY = 'raftide.dock';
 

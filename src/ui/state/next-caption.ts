@@ -4,7 +4,7 @@ import { narrate } from '../narration/narrate.ts';
 
 /** The step of the search for the next narrated sentence, in real µs. No sentence is meant to be shown for less, so the search misses none. */
 const STRIDE_US = 1_700_000;
-/** The search for the next sentence gives up after this many strides: a minute of most stories. */
+/** The search for the next sentence gives up after this many strides: a little over two minutes of playback at the story's speed. */
 const STRIDES_MAX = 80;
 
 /** Returns the time at which the sentence at the playhead began. */

@@ -55,7 +55,7 @@ async function readingOf(file: File): Promise<ParsedText> {
   return parsePastedText(name, decodeText(new Uint8Array(buffer)));
 }
 
-/** Handles dropped files: a single scenario document is run; anything else is read as a dump of a real cluster. */
+/** Handles dropped files: a single scenario document is run. Anything else is read as a dump of a real cluster, or ignored in an embed. */
 export async function openDroppedFiles(files: readonly File[], page: Page): Promise<void> {
   const [only] = files;
   if (only === undefined) return;

@@ -17,7 +17,10 @@ const BUDGET_MS = 10;
 const BUDGET_BEHIND_MS = 30;
 /** The time budget per frame while a video is recorded, when each frame waits for the engine. */
 const BUDGET_RECORDING_MS = 60_000;
-/** The most real time that one frame counts for, so that a page that was hidden does not jump ahead when it comes back. */
+/**
+ * The most real time that one frame counts for, except while a video is recorded, so that a page that was hidden does not jump ahead when
+ * it comes back.
+ */
 const LONGEST_FRAME_MS = 100;
 
 export const PAUSED = { playing: false, achievedRate: null } as const satisfies Partial<UiState>;

@@ -5,7 +5,7 @@ export interface JobWorker<Job, Answer> {
 
 const WORKERS_MAX = 4;
 
-/** Returns how many workers to start, leaving one core to the page. */
+/** Returns how many workers to start: one fewer than the cores, to leave one to the page, but at least one and at most `WORKERS_MAX`. */
 export function workerCountForCores(cores: number): number {
   return Math.max(1, Math.min(WORKERS_MAX, cores - 1));
 }

@@ -12,8 +12,8 @@ export interface QueuedRequest {
 }
 
 /**
- * The queue of requests to the page's run. Each is carried out whole before the next begins, and reads the state only then. Only the last
- * one can be interrupted, because any other has a successor that depends on where it ends.
+ * The queue of requests to the page's run. Each request ends before the next begins, and reads the state only when it begins. A pause can
+ * interrupt only the last request, because any other has a successor that may depend on where it ends.
  */
 export class RequestQueue {
   private readonly queue: QueuedRequest[] = [];

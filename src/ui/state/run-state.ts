@@ -84,13 +84,13 @@ export interface RunState extends DisplayChoices {
   readonly isScrubbing: boolean;
   /** The playback speed, in simulated seconds per real second. */
   readonly rate: number;
-  /** The playback speed that the engine really achieves; null before it is measured. */
+  /** The playback speed that the engine really achieves; null while paused, and until it is measured. */
   readonly achievedRate: number | null;
   readonly selection: EntityRef | null;
   /** The entity by which the Log and Messages tools filter: the last selection that is neither a message nor a transaction. */
   readonly focus: EntityRef | null;
   readonly inspection: Inspection | null;
-  /** The selection's inspection before the last step, so that the inspector can show what changed. */
+  /** The selection's inspection before the last step, edit or start of playback, so that the inspector can show what changed. */
   readonly inspectionBefore: Inspection | null;
   /** The waterfall chart of the selected write or lag; null until it is computed, and `missing` if the run has no such write or lag. */
   readonly waterfall: Waterfall | LagWaterfall | 'missing' | null;

@@ -30,7 +30,10 @@ export interface LogFilter {
 
 /** The view settings of the space-time diagram. */
 export interface DiagramState {
-  /** The time span that the diagram shows; null for as much as it takes to show the newest Raft exchange. */
+  /**
+   * The time span that the diagram shows. If null, a paused diagram widens until it has the newest Raft exchange, and a playing one has a
+   * fixed span.
+   */
   readonly spanUs: SimTime | null;
   readonly showsPd: boolean;
   readonly hidden: readonly ProcessId[];

@@ -33,8 +33,8 @@ export interface FlagInput {
 }
 
 /**
- * Returns the timeline's flags: every command, in order, except test writes and those that only extend the run; then the events that no
- * command caused.
+ * Returns the timeline's flags: every command, in order, except test writes and those that only extend the run. Then come the marks that
+ * belong to no command: each check's first violation, outages, and the end of a drained run.
  */
 export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagInput): readonly Flag[] {
   const done = new Map<number, TimeAxisMark>();

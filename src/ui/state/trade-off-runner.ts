@@ -162,7 +162,10 @@ export class TradeOffRunner {
       : !this.staged.has(scenario);
   }
 
-  /** Returns the point to select first: the one selected before, else the one with the run's own value. */
+  /**
+   * Returns the point to select first: the one selected before, else the one on which a prerecorded plot opens or that has the run's own
+   * value, else the first.
+   */
   private firstPointOf({ points, dial, over }: VaryPlan): PlannedPoint {
     const before = this.state?.chosen ?? this.resumed;
     const isSameSetting = isDeepEqual(over, (this.state?.plan ?? this.recorded)?.over);

@@ -13,8 +13,8 @@ import type { Page } from './page.ts';
 import type { UiState } from './store.ts';
 
 /**
- * A lesson's interactive part ("Your turn") pauses this long after the last press of a switch, so that a forgotten tab does not compute for
- * an hour.
+ * A lesson's interactive part ("Your turn") pauses this much simulated time after the last press of a switch, so that a forgotten tab does
+ * not compute for an hour.
  */
 const PLAYS_US = 20 * US_PER_S;
 
@@ -74,7 +74,7 @@ export async function pressLessonSwitch(controller: Controller, pressed: Exercis
 
 /**
  * Keeps playback at the speed that the lesson's current "Your turn" explanation asks for, until the next press of a switch. The time limit
- * is lifted once a demo script has paused the run.
+ * is lifted once anything, such as a demo script, has paused the run.
  */
 function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const { store } = controller;

@@ -40,8 +40,8 @@ const SelectedFigures = lazyWithPrefetch(
 /** How far an arrow key moves the playhead, in µs of real playback time. */
 const KEY_STEP_US = 400_000;
 /**
- * The most that the comparison of two runs may trail the playhead, as it does after a seek. Older numbers would contradict the chart, and
- * are hidden.
+ * The most that an unfinished comparison of two runs may trail the playhead, as it does after a seek. Older numbers would contradict the
+ * chart, and are hidden.
  */
 const STALE_US = 250_000;
 /** When a finished comparison is this far behind the playhead, its heading names the time range that it covers. */

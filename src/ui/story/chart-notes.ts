@@ -32,8 +32,8 @@ export function chartTitleLayout(layout: StageLayout) {
 }
 
 /**
- * Moves each note that would overlap an earlier one to the right of it: the numbers follow the playhead, which passes the titles early in a
- * run. The returned `boxes` are the final positions of all notes.
+ * Moves a note that would overlap an earlier one to the right of that one, unless the note is right-aligned: the numbers follow the
+ * playhead, which passes the titles early in a run. The returned `boxes` are the final positions of the title and the text notes.
  */
 export function separateOverlappingNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
   const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];

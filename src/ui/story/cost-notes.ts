@@ -28,7 +28,7 @@ interface Placed extends Pick<DisruptionCauseLabel, 'cost' | 'words'> {
   readonly box: Rect;
 }
 
-/** Labels each outage and each lag spike with its causes, avoiding the boxes in `taken`. */
+/** Labels outages and lag spikes with their causes, as far as the labels fit without overlapping the boxes in `taken`. */
 export function placeDisruptionLabels(
   context: PaintContext,
   axis: TimeAxis,

@@ -93,7 +93,7 @@ function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
   return starts.map((start, i) => samples.slice(start, starts[i + 1]));
 }
 
-/** Places each curve's current value at the end of the curve, or as near as the other values allow. */
+/** Places the curves' current values, as many as fit, each at the end of its curve or as near as the other values allow. */
 export function curveEndLabels(
   context: PaintContext,
   axis: TimeAxis,

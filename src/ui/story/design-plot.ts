@@ -44,8 +44,8 @@ interface Quantity {
 const TITLE_LINE_PX = 19;
 
 /**
- * The longest gap that a curve bridges. Bytes per write are measured over a second, and are meaningless once no write was answered for that
- * long.
+ * The longest gap that the curve of bytes per write bridges, or two buckets if that is longer. Bytes per write are measured over a second,
+ * and are meaningless once no write was answered for that long.
  */
 const GAP_US = US_PER_S;
 

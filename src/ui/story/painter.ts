@@ -89,7 +89,7 @@ export class StagePainter {
   ): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
-    // Ease only during playback: a paused frame must be exact, and so must each frame of a video.
+    // Ease only during playback: a paused frame must be exact.
     const ease = this.easing.after(
       playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null,
     );

@@ -13,7 +13,7 @@ import { say } from '../strings/index.ts';
 
 const CAPTIONS_MAX = 9;
 
-/** Under the sentence: the protocol's steps with their times, or a dot for each caption so far. Each is a button that seeks. */
+/** Under the sentence: the protocol's steps with their times, or a dot for each of the latest captions. Each is a button that seeks. */
 export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrative: Narrative }) {
   const { controller } = usePage();
   const { scenario, marks, cursor, tracedFrom } = state;
@@ -75,7 +75,7 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
   );
 }
 
-/** Buttons that jump to the previous and next sentence, as the arrow keys do. A run that was playing continues from there. */
+/** Buttons that jump to the previous and next sentence. Unlike with the arrow keys, a run that was playing continues from there. */
 export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
   const { controller } = usePage();
   // A search for the next sentence takes several seeks, so a second click waits for it.

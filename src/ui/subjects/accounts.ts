@@ -10,7 +10,7 @@ import { isUpstreamLost } from '../base/playable.ts';
 export interface AccountRow {
   readonly key: string;
   readonly balance: number;
-  /** The change of balance that an undecided transfer would make; null if the account has no lock. */
+  /** The change of balance that an undecided transfer would make; null if no undecided transfer has locked the account. */
   readonly pending: number | null;
   /** Set if the account holds the primary lock, which decides whether the transfer commits. */
   readonly isPrimary?: true;

@@ -24,7 +24,7 @@ export interface TimestampClock {
   /** True if this process stamps the key's writes, or is PD's leader. */
   readonly leads: boolean;
   readonly ts: Ts;
-  /** True if the clock would hand out a timestamp older than one already used. */
+  /** True if the clock would hand out a timestamp older than one already used. A store that does not lead may trail by `CACHED_MAX`. */
   readonly isBehind: boolean;
   /** The clock's value before it last jumped ahead, on becoming leader or after a merge; null if it has not jumped. */
   readonly jumpedFrom: Ts | null;

@@ -102,7 +102,7 @@ interface Known {
   readonly ageOf: (ts: Ts) => number;
 }
 
-/** The tables of a changefeed, and the schema changes on their way through it. */
+/** Returns the picture of a changefeed's most recently changed tables, and of the schema changes on their way through the changefeed. */
 export function ddlBarrierPictureAt(
   frame: Frame,
   records: readonly TraceRecord[],

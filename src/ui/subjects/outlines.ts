@@ -26,7 +26,7 @@ export interface ClusterPicture {
   readonly stores: readonly {
     readonly id: number;
     readonly health: ProcessHealth;
-    /** True if a fault affects the store or its zone, or PD is emptying the store. */
+    /** True if a fault names the store or its zone first, the store is not in service, or PD evicts its leaders. */
     readonly isTroubled: boolean;
     readonly cells: readonly ReplicaCellState[];
     /** The locks of named transactions on this store; absent if there are none. */

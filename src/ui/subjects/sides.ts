@@ -41,7 +41,7 @@ export type ComparisonSideId =
 
 /** One side of a design's comparison, which is one column of its table. */
 export interface ComparisonSide extends MeasuredRun {
-  /** What sets this side apart; null for a streaming cluster that differs from another only by its id. */
+  /** What sets this side apart; null for all streaming clusters if two of them have the same checkpoint scope. */
   readonly id: ComparisonSideId | null;
   readonly stream: StreamSummary | null;
   readonly figures: FigureValues;

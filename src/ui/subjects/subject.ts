@@ -54,7 +54,10 @@ async function apart(
   return both.flat().sort((a, b) => a.n - b.n);
 }
 
-/** Fetches the trace records of these kinds, in order, limited to one Region if `region` is given. */
+/**
+ * Fetches the newest trace records of these kinds, at most `RECORDS` per query, in order. With a `region`, only that Region's records are
+ * fetched, plus those of processes and clients.
+ */
 export async function fetchTraceRecords(
   ask: TraceFetcher,
   before: SimTime,

@@ -12,9 +12,12 @@ import { say } from '../strings/index.ts';
 
 /** The number of colours that distinguish transactions. The first is the accent colour. */
 export const TXN_COLOUR_COUNT = 4;
-/** The most workload transactions that are drawn; only the oldest that block others are chosen. */
+/** The most transactions that are drawn besides the named ones and the followed one. Those that hold a resolved ts back are chosen first. */
 const BLOCKING_MAX = 3;
-/** The minimum age of a lock that is drawn, except in stories about transactions: a younger lock would only flicker. */
+/**
+ * The age from which a workload transaction is drawn merely for holding a lock: a younger lock would only flicker. `showsAll` draws the
+ * oldest lock at any age.
+ */
 const NOTICED_MS = 300;
 
 /** A transaction as the cluster diagram draws it. */
@@ -55,7 +58,7 @@ export function colourOfTxn(name: string | null, names: readonly string[], nth =
   );
 }
 
-/** Returns the transactions to draw: the followed one, the named ones, and those that block or are blocked. */
+/** Returns the transactions to draw: the followed one, the named ones, and a few others that block, are blocked or have an old lock. */
 export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: TxnDrawOptions): DrawnTxn[] {
   if (frame.transactions === null) return [];
   const { open, locks, waits } = frame.transactions;

@@ -5,7 +5,7 @@ import type { CardAnchorProps } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { NoBreakText } from './no-break-text.tsx';
 
-/** Lists the parts of a run's outcome, each in a few sentences: safety, service, delivery, and what was not judged. */
+/** Lists the parts of a run's outcome, such as safety, service, delivery and what was not judged, each in a few sentences. */
 export function OutcomeParts({ run }: { run: JudgedRun }) {
   return (
     <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">

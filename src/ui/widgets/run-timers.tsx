@@ -9,7 +9,10 @@ import { TimersLabel } from './timers-switch.tsx';
 
 const TimersCard = lazyWithPrefetch(async () => (await import('./timers-card.tsx')).TimersCard);
 
-/** A button that names the open run's timeout preset (production or fast), and opens the switch between them. */
+/**
+ * A button that names the open run's timeout preset (production or fast), and opens the switch between them; only a label if the preset
+ * cannot be switched.
+ */
 export const TimerPresetButton = memo(function TimerPresetButton() {
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
   const [isOpen, setOpen] = useState(false);

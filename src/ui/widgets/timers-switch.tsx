@@ -24,7 +24,7 @@ export function TimersLabel({ scenario }: { scenario: ScenarioDoc }) {
   );
 }
 
-/** The switch between fast and production timers, on which every duration depends. */
+/** The switch between fast and production timers; only a label if the scenario's timers cannot be switched. */
 export function TimersSwitch({
   scenario,
   onSwitch,

@@ -19,8 +19,8 @@ export function agentVerbs({ scenario, frame, region, selection, usual }: VerbCo
 }
 
 /**
- * Returns the follower-replication agent of each zone other than the leader's, the selected one first. For a zone in which no replica
- * relays now, returns the voters that could.
+ * Returns the follower-replication agents outside the leader's zone, the selected one first. For a zone with several live replicas of which
+ * none relays now, returns the voters that could.
  */
 function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId | null): StoreRow[] {
   const members = stores.filter(({ id, health }) => region.stores.includes(id) && health !== 'down');

@@ -19,7 +19,7 @@ export function spanVerbs({ frame, selection, changefeed = null }: VerbContext):
   ];
 }
 
-/** Returns the button that adds a capture, in the zone with the fewest captures. */
+/** Returns the button that adds a capture, in the zone with the fewest live captures among the zones that have a store. */
 function addVerb(frame: Frame): Verb {
   const running = (zone: string) =>
     frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;

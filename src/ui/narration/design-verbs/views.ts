@@ -32,8 +32,8 @@ interface Placed {
 }
 
 /**
- * Returns the action buttons for materialized views. They act on the selected view, else on a slow one, else on the last, and in all
- * streaming clusters alike, so that the clusters stay comparable.
+ * Returns the action buttons for materialized views. The buttons act on the selected view, else on a slow one, else on the last. If every
+ * streaming cluster has that view, they act in all clusters alike, so that the clusters stay comparable.
  */
 export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'selection'>): Verb[] {
   const all = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
