@@ -26,7 +26,7 @@ export interface ClusterPicture {
   readonly stores: readonly {
     readonly id: number;
     readonly health: ProcessHealth;
-    /** True if a fault names the store or its zone first, the store is not in service, or PD evicts its leaders. */
+    /** True if the store or its zone is a fault's first target, the store is being emptied or was removed, or PD evicts its leaders. */
     readonly isTroubled: boolean;
     readonly cells: readonly ReplicaCellState[];
     /** The locks of named transactions on this store; absent if there are none. */
