@@ -6,7 +6,7 @@ import { actionToCheck, markRefusedActions } from '../offers/refusals.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 
-/** Asks the engine which of the offered actions it would refuse at its current time, and returns them with the reasons. */
+/** Returns all the offered actions, with the reason set on each one that the engine would refuse at its current time. */
 export async function checkOffers<O extends Offer>(page: Page, offers: readonly O[]): Promise<readonly O[]> {
   const refusals = await fetchActionRefusals(page, offers.map(actionToCheck));
   const { frame } = page.store.getState();

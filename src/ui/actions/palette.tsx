@@ -23,7 +23,7 @@ import { type PaletteChoice, paletteChoiceForOffer, choicesForAllActionKinds } f
 import { takeOffer } from './take-offer.ts';
 import { allButtonAndMenuVerbs, runVerbButtonAction } from './take-verb.ts';
 
-/** The command palette: a searchable list of everything that can be done at the moment it opens. It also accepts any action typed as text. */
+/** The command palette: a searchable list of the actions and page commands at the moment it opens. It also accepts any action typed as text. */
 export function CommandPalette() {
   const page = usePage();
   const close = () => page.store.setState({ paletteOpen: false });
@@ -35,7 +35,10 @@ export function CommandPalette() {
   return <ChoiceList choices={choices} placeholder={say.palette.placeholder} onTyped={run} onClose={close} />;
 }
 
-/** Returns the palette rows that open a latency waterfall for the run so far: the slowest write and the worst lag. */
+/**
+ * Returns the palette rows that open a latency waterfall for the run so far: the slowest write and, if the run has a delivery lag, the
+ * worst lag.
+ */
 function questionsOf({ store, controller }: Page): (readonly [words: string, run: () => void])[] {
   const { frame, cursor } = store.getState();
   const { explainSlowest, explainLag } = say.story.chart;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MoreVerbId, VerbId } from '../narration/verbs.ts';
 
-/** The SVG icon of each action button: an outline of what is acted on, with the action itself in the accent colour. */
+/** The SVG icons of the action buttons: an outline of what is acted on, with the action itself in the accent colour. */
 export const VERB_BUTTON_ICONS: Readonly<
   Record<Exclude<VerbId, MoreVerbId>, ReactNode> & Partial<Record<VerbId, ReactNode>>
 > = {

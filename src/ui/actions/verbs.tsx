@@ -15,8 +15,8 @@ import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.tsx')).ActionsList);
 
 /**
- * The four main action buttons (verbs), in fixed positions, and a More menu with all other actions. Those in `more` come first in that
- * menu.
+ * The four main action buttons (verbs), in fixed positions, and a More menu with the actions on the selected entity or the chosen Region's
+ * leader. The verbs in `more` come first in that menu.
  */
 export function VerbButtonBar({
   verbs,

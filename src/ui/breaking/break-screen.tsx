@@ -159,10 +159,7 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
   );
 }
 
-/**
- * Returns the runs with and without the rule if their pictures are animated, else null. A chain of waits is a still picture, so its
- * verdicts appear at once.
- */
+/** Returns the runs with and without the rule if their pictures are animated, else null. */
 function playable(both: BrokenRuleResult | null): RuleComparisonSides | null {
   const halves = both?.halves ?? null;
   return halves?.broken.cause.is === 'line' ? null : halves;

@@ -6,8 +6,8 @@ import { pictureHasTrait } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
 
 /**
- * What is drawn to illustrate a violation: a picture of `subject` at the time `at` when the runs with and without the rule diverge, or the
- * chain of a changefeed's waits.
+ * What is drawn to illustrate a violation: a picture of `subject` up to the time `at` of that violation or of an earlier divergence of Raft
+ * logs, or the chain of a changefeed's waits.
  */
 export type ViolationIllustration =
   | { readonly is: 'picture'; readonly subject: Subject; readonly at: SimTime }

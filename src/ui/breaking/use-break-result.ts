@@ -31,8 +31,8 @@ export function currentScenarioIfForRule(
 }
 
 /**
- * Computes the runs with and without the rule. They start from the open run, with the user's actions, if that is about the rule, and
- * otherwise from the rule's story. If `rule` is null, the rule is searched for in the open run.
+ * Computes the runs with and without the rule. On the rule's own screen they start from the open run, with the user's actions, if that is
+ * about the rule; otherwise they start from the rule's story. If `rule` is null, the rule is searched for in the open run.
  */
 export function useBrokenRuleResult(rule: RuleSpec | null): BrokenRuleLoadState {
   const page = usePage();

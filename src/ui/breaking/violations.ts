@@ -48,7 +48,7 @@ export function timeOfFullViolation({ at, says }: TimedViolation): SimTime {
   return rankOf(says) === RANK.torn ? at + TORN_US : at;
 }
 
-/** True if no later violation could rank better than `found`, so that the search can stop. */
+/** True if the search can stop at `found`: a violation of the best rank, or a torn transaction whose full extent is known by `now`. */
 export function canStopViolationSearch(found: TimedViolation | null, now: SimTime): boolean {
   if (found === null) return false;
   const rank = rankOf(found.says);
@@ -79,8 +79,8 @@ export function lostWritesIn({ damage }: Outcome): number {
 const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-soundness.lacks' ? says[6] : 0);
 
 /**
- * Chooses the violation to show: the most visible to a user, and of those the largest or else the first. An internal invariant counts only
- * if the rule guards it, or if logs have diverged.
+ * Chooses the violation to show: the most visible to a user, and of those a divergence of logs, else the largest, else the first. An
+ * internal invariant counts only if the rule guards it, or if it is the divergence of logs.
  */
 export function violationToShow(
   violations: readonly TimedViolation[],

@@ -90,7 +90,7 @@ function Header() {
   const page = usePage();
   const { session, undo, redo } = useBuilder();
   const [showsJson, setShowsJson] = useState(false);
-  // A narrow header has room only for the title, Menu and Copy link.
+  // A narrow header has no room for the builder's tools, which then get a row of their own.
   const isWide = useWindowSize().w >= 1_000;
   const words = say.builder;
   const startFrom = (id: string) => {

@@ -78,7 +78,7 @@ function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
   );
 }
 
-/** A switch for each table that the run begins with, and the changefeed filter rules that result from the switches. */
+/** A switch for each of the first `TABLES_SHOWN` tables that the run begins with, and the changefeed's filter rules. */
 function Tables({ changefeed: { id: changefeed, filter } }: { changefeed: ChangefeedSpec }) {
   const { tables } = useBuilder().scenario.cluster;
   if (tables === undefined) return null;

@@ -73,8 +73,8 @@ function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): r
 }
 
 /**
- * Returns an operator's last resorts when a Region has lost its majority: remove the failed stores, or abandon the upstream cluster and
- * recover the downstream cluster.
+ * Returns an operator's last resorts when a Region has lost its majority: remove the failed stores, or abandon the upstream cluster. After
+ * such a disaster, returns the recovery from the redo log, if possible.
  */
 function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: SimTime): readonly Action[] {
   const isDone = (kind: Action['do']) => commands.some((command) => command.do === kind && command.at <= at);

@@ -19,8 +19,8 @@ interface Pole {
 }
 
 /**
- * Lays out the flags of commands, given from left to right, within `width` pixels. Flags that are close together get a row each. A label is
- * omitted if it would cross another flag, that flag's pole or the edge.
+ * Lays out the flags of commands, given from left to right, within `width` pixels. Flags that are close together take turns in up to `ROWS`
+ * rows. A label is omitted if it fits on neither side of its pole.
  */
 export function layoutFlags(poles: readonly Pole[], width: number): FlagLayout[] {
   const takenTo = Array.from({ length: ROWS }, () => 0);

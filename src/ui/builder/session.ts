@@ -115,7 +115,7 @@ export class BuilderSession {
     this.store.setState({ sideEffect: sideEffectOf(edit, scenario, next.value) });
   }
 
-  /** Replaces the whole scenario and runs it to `moment`. Undo restores the previous scenario. */
+  /** Replaces the whole scenario and runs it to `moment`, or to its end if that is earlier. Undo restores the previous scenario. */
   startFrom(scenario: ScenarioDoc, moment = FIRST_MOMENT_US): void {
     this.wanted = moment;
     this.replace(scenario);

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 
-/* The values at which the builder's sliders and steppers stop. A document may have any value between them. */
+/* The values at which the builder's sliders and steppers stop. A document may also have other values. */
 
 export const ROUND_TRIP_STEPS_US = [1, 2, 3, 5, 10, 20, 30, 40, 60, 80, 100, 150, 200, 300].map(
   (ms) => ms * US_PER_MS,

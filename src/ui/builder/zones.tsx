@@ -173,7 +173,7 @@ function ZoneCard({
   const { id } = zone;
   const words = say.builder;
   const name = zoneName(zone);
-  // False for the downstream cluster's zone, which is added and removed with its changefeed and cannot be edited here.
+  // False for the downstream cluster's zone, which cannot be removed or given servers here.
   const isOwn = upstreamZones(scenario.cluster).some((each) => each.id === id);
   const Heading = cities.length === 0 ? 'h3' : 'h4';
   return (

@@ -11,7 +11,10 @@ function zonesOf({ processes }: Network): (process: ProcessId) => string {
   return (process) => zones.get(process) ?? process;
 }
 
-/** Returns how many messages are queued behind a network cut. A one-way cut also holds up the handshakes of the other direction. */
+/**
+ * Returns how many messages are queued behind a network cut, in both directions: a one-way cut also holds up the handshakes of the other
+ * direction.
+ */
 export function messagesBehindCut(says: FaultStatement, network: Network): number {
   if (says[0] !== 'fault.zone-cut-off' && says[0] !== 'fault.link-cut') return 0;
   const zoneOf = zonesOf(network);

@@ -30,7 +30,7 @@ export function markForReplicaCell(
   const timers = frame.timers.filter((timer) => timer.region === region && timer.leftUs > 0);
   const process = storesById(frame.stores).get(store)?.process;
   const owned = timers.filter(({ owner }) => owner === process);
-  // Prefer a ban or lease timer: it explains why the election timer does not help.
+  // Prefer any other timer, such as a ban or a lease, to the election timer: it explains why the election timer does not help.
   const own = owned.find(({ what }) => what !== 'election') ?? owned[0];
   const timer = own === undefined ? null : timerCellMark(own, timers);
 

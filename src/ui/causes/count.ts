@@ -26,7 +26,7 @@ export function quorumCountMark(round: QuorumRoundRow, askerTerm: number, role: 
   return { is: 'count', names, detail: tallies.join('; '), dots };
 }
 
-/** Returns the mark for a voter's answer in a quorum round, with the reason for a refusal. */
+/** Returns the mark for a voter's answer in a quorum round, with the reason for a refusal. Null for a yes outside an election. */
 export function voterAnswerMark(
   { what, asker }: QuorumRoundRow,
   answer: VoterAnswer,

@@ -4,8 +4,8 @@ import './causes.css';
 export type VoteDot = 'yes' | 'no' | 'none';
 
 /**
- * The circles of a quorum count, one for each voter: yes, no, or empty for no answer. They are hidden from screen readers, so the caller
- * must also give the count as text.
+ * The circles of a quorum count, one for each voter: yes, no, or empty if no answer was counted. They are hidden from screen readers, so
+ * the caller must also give the count as text.
  */
 export function VoteDots({ dots }: { dots: readonly VoteDot[] }) {
   return (

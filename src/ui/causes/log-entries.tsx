@@ -22,14 +22,14 @@ export function totalWidthInSlots(log: LogPicture, indexes: readonly number[]): 
   return indexes.reduce((sum, index) => sum + entryWidthInSlots(log, index), 0);
 }
 
-/** Returns the log indexes that fit into `width` pixels, in ascending order. */
+/** Returns the log indexes that fit into `width` pixels, but at least the first two of `log.indexes`, in ascending order. */
 export function indexesThatFit(log: LogPicture, width: number, slotPx = SLOT_PX): number[] {
   return log.indexes
     .filter((_, i) => i < 2 || totalWidthInSlots(log, log.indexes.slice(0, i + 1)) <= width / slotPx)
     .toSorted((a, b) => a - b);
 }
 
-/** Formats a write as `a=1`. A workload's long key is shortened to its first letters. */
+/** Formats a write as `a=1`. A key of more than six characters is usually shortened to its first two. */
 export function formatWrite({ key, value }: KeyWrite): string {
   const shown = value === null ? '∅' : shortValue(value);
   // A workload's value begins with its key.
@@ -141,7 +141,7 @@ function partOf(entry: ReplicaLogEntry | null): string | undefined {
   return entry?.write ? String(entry.write.value) : regionChangeOf(entry);
 }
 
-/** Returns a log entry's label: its write if that fits into `w` pixels, or else its kind. */
+/** Returns a log entry's label: its write, or the value alone, if that fits into `w` pixels, or else its kind. */
 export function logEntryLabel(
   entry: ReplicaLogEntry | null,
   w = Infinity,

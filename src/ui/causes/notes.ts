@@ -67,7 +67,7 @@ export function noteTextWithLocation(
   return `${ends.map(nameOf).join(isOneWay === true ? ' → ' : ' ↔ ')}: ${words}`;
 }
 
-/** Returns a short label for every active fault and stopped process. After a disaster, one label replaces them all. */
+/** Returns short labels for the active faults and the stopped processes. After a disaster, one label replaces them all. */
 export function activeFaultLabels(frame: Frame): string[] {
   if (isUpstreamLost(frame)) return [say.lesson.upstreamLost];
   const nameOf = (end: string) => {
@@ -130,7 +130,10 @@ function noteAt(process: ProcessId, words: string, frame: Frame): Omit<StatusNot
   };
 }
 
-/** Returns notes for processes that are down or paused and have no row in the drawing of the cluster. A disaster is drawn separately. */
+/**
+ * Returns notes for clients, etcd and downstream processes that are down or paused, since those have no row in the drawing of the cluster.
+ * Empty once the frame has a recovery report.
+ */
 function stoppedOf(frame: Frame): StatusNote[] {
   const { processes, recovery } = frame;
   return processes.flatMap(({ id, kind, cluster, health }): StatusNote[] => {

@@ -27,7 +27,10 @@ export function storeWarningStates({
   return states;
 }
 
-/** Returns the timers that no replica cell shows. PD's wait for a silent store is included only if another store could take its replicas. */
+/**
+ * Returns the running session timers, and PD's wait for a silent store if another store could take a replica from that store. No replica
+ * cell shows these.
+ */
 export function timersOfProcesses({ timers, stores, regions }: Frame): TimerRow[] {
   return timers.filter(({ what, of, leftUs }) => {
     // An overdue timer is not shown, since the time at which its owner will act on it is unknown.

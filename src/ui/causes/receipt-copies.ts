@@ -18,7 +18,7 @@ export type ReplicationClaim =
 
 type Write = EventOf<'raw.proposed' | 'txn.commit-proposed'> & { readonly at: SimTime };
 
-/** The proposed writes, without those that a later leader has overwritten in the log. */
+/** The writes proposed by `now`, without those that a later leader's writes show to have been overwritten in the log. */
 function writesOf(records: readonly TraceRecord[], now: SimTime): Write[] {
   const writes = records.flatMap(({ at, event }) =>
     at <= now && (event.kind === 'raw.proposed' || event.kind === 'txn.commit-proposed')
@@ -64,7 +64,10 @@ function boundsOf(claim: ReplicationClaim, records: readonly TraceRecord[], now:
   return bounds;
 }
 
-/** Compares upstream and downstream for every key that `claim` says is replicated, in key order. */
+/**
+ * Compares upstream and downstream for every key that `claim` says is replicated, and for replicated keys that only downstream has, in key
+ * order.
+ */
 export function compareReplicatedKeys(
   claim: ReplicationClaim,
   records: readonly TraceRecord[],
@@ -101,7 +104,10 @@ export function replicatedRowsReceipt(
   return { form: 'rows', claim: claim.is, differing, rows, holds: all.length === 0 ? null : differing === 0 };
 }
 
-/** Compares the bank's correct total with the total furthest from it in any downstream snapshot of all accounts. */
+/**
+ * Compares the bank's correct total with the total furthest from it in any downstream snapshot of all accounts, leaving out the newest
+ * snapshots.
+ */
 export function downstreamSumReceipt(records: readonly TraceRecord[]): ValueComparisonReceipt {
   const writes = writesOf(records, Infinity).filter(({ value }) => balanceOf(value) !== null);
   const sumOf = (accounts: Iterable<Write>) =>

@@ -38,7 +38,7 @@ export interface ReceiptSide {
   readonly value: string | number | null;
 }
 
-/** True if the guarantee held. Null if there is nothing to compare, because no answer came or nothing was copied. */
+/** True if the guarantee held. Null if there is nothing to compare, for example because no answer came or nothing was copied. */
 type Holds = boolean | null;
 
 export interface ValueComparisonReceipt {
@@ -72,7 +72,10 @@ export interface RowComparisonReceipt {
 /** Evidence for or against a guarantee: what was promised, beside what was actually found. */
 export type Receipt = ValueComparisonReceipt | RowComparisonReceipt;
 
-/** Returns the comparison (receipt) of a promised and a found value that should be equal. */
+/**
+ * Returns the comparison (receipt) of a promised and a found value that should be equal. It has no verdict if `found` has neither a time
+ * nor a value.
+ */
 export function equalityReceipt(told: ReceiptSide, found: ReceiptSide): ValueComparisonReceipt {
   if (found.at === null && found.value === null) return undecidedReceipt(told, found);
   const holds = told.value === found.value;

@@ -3,7 +3,7 @@ import { shortenToBalance, keyInSentence, shortValue } from '../base/short.ts';
 import type { Receipt, RowComparisonReceipt, ReceiptSide, ValueComparisonReceipt } from './receipt-data.ts';
 import './receipt.css';
 
-/** Renders a receipt: what was promised, beside what was found. It is plain text, and as wide as its parent. */
+/** Renders a receipt: what was promised, beside what was found. */
 export function ReceiptView({ receipt }: { receipt: Receipt }) {
   return (
     <fieldset

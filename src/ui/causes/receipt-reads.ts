@@ -122,7 +122,10 @@ export function readVersusWriteReceipt(
     : receipt;
 }
 
-/** Compares a successful compare-and-swap with the write before it: the swap must have found that write's value. */
+/**
+ * Compares the last compare-and-swap that succeeded by `at` with the write acknowledged before it: the swap must have found that write's
+ * value.
+ */
 export function compareAndSwapReceipt(
   key: string,
   at: SimTime,

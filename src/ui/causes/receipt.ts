@@ -135,7 +135,10 @@ export function receiptQueryForViolation(
   }
 }
 
-/** Builds the receipt (what was promised, beside what was found) for a run whose `records` reach up to the frame. */
+/**
+ * Builds the receipt (what was promised, beside what was found) for a run whose `records` reach up to the frame. Null for a violation that
+ * has no values to compare.
+ */
 export function evaluateReceiptQuery(question: ReceiptQuery, frame: Frame, records: Records): Receipt | null {
   switch (question.is) {
     case 'read':
@@ -211,7 +214,7 @@ function viewReceipt(
 
 /**
  * Returns the comparison of totals (receipt) shown above a bank's accounts: the total after a disaster, or else the newest wrong total that
- * a client read.
+ * a client read. Null if there is neither.
  */
 export function bankReceiptAt(frame: Frame, records: Records): Receipt | null {
   const past = records.filter(({ at }) => at <= frame.at);

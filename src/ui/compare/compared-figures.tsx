@@ -9,7 +9,7 @@ import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { RangeMetricsTable } from '../widgets/figures-table.tsx';
 
-/** A table of both runs' metrics over the chart's selected range or, without a selection, from 0 to `end`. */
+/** A table of both runs' metrics over the chart's selected range, cut off at `end`, or else from 0 to `end`. */
 export function ComparedMetricsTable({ sides, end }: { sides: RunComparison; end: SimTime }) {
   const selected = useUi((state) => state.range);
   const isSelected = selected !== null && selected.from < end;

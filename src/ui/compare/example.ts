@@ -26,7 +26,10 @@ export interface ExampleVariant {
   readonly until: SimTime;
 }
 
-/** Returns a suggested variant to compare with this run: the rule of its story toggled, or else slower disks. */
+/**
+ * Returns a suggested variant to compare with this run: the rule of its story toggled if that alone changes the result, or else slower
+ * disks.
+ */
 export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const words = say.compare.example;
   const rule = RULES_WITH_FAILING_STORY.find((each) => decides(each, scenario));

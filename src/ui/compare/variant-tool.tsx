@@ -21,7 +21,7 @@ import { ComparedMetricsTable } from './compared-figures.tsx';
 import { exampleVariantFor } from './example.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 
-/** By default, a comparison runs at least this far, since a run that has hardly begun says little. */
+/** By default, a comparison runs at least this far unless the scenario ends earlier, since a run that has hardly begun says little. */
 const LEAST_US = 10_000_000;
 
 /**
@@ -33,7 +33,7 @@ export function VariantTool() {
   const scenario = useMemo(() => (opened === null ? null : { ...opened, commands }), [opened, commands]);
   return (
     <div className="@container relative h-full overflow-y-auto px-[14px] py-[5px]" data-view="variant">
-      {/* The key resets the comparison when the commands change, since its results no longer hold for the new run. */}
+      {/* The key resets the comparison when the times or kinds of the commands change, since its results no longer hold for the new run. */}
       {scenario !== null && (
         <Comparison
           key={commands.map((command) => `${command.at} ${command.do}`).join()}
@@ -78,7 +78,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
     });
     runButton.current?.focus();
   };
-  // If the page was opened from a link to a comparison, start the comparison at once.
+  // If there are changes but no comparison yet, as when the page was opened from a link to one, start the comparison at once.
   const begin = useRef(() => {
     if (!isEmpty && store.getState().variant === null) run(changes, until);
   });

@@ -31,13 +31,10 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   console: lazyWithPrefetch(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
 };
 
-/**
- * The tools that show the document rather than the run. They stay mounted while the document is run again, and so keep their search text
- * and focus.
- */
+/** The tools that stay mounted while the document is run again, and so keep their search text and focus. */
 const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector'];
 
-/** Renders one tool of the dock, filling its parent. The tool's code is loaded when it is first shown. */
+/** Renders one tool of the dock, filling its parent. The tool's code is loaded lazily. */
 export const Tool = memo(function Tool({ id }: { id: ToolId }) {
   const isWaiting = useUi(({ opening, shown }) => opening !== null || shown === null);
   const Shown = COMPONENTS[id];

@@ -8,7 +8,7 @@ import { REFERENCES } from './references.ts';
 
 const ALL: readonly Term[] = TERMS;
 
-/** The glossary dialog: a searchable list of every technical term that the page uses. */
+/** The glossary dialog: a searchable list of technical terms that the page uses. */
 export function GlossaryDialog() {
   const { store } = usePage();
 

@@ -4,7 +4,7 @@ import type { TermId } from '../strings/terms.ts';
 import type { MarkupPiece } from '../narration/markup.ts';
 import { TermPieces } from './term.tsx';
 
-/** Renders a sentence with highlights, in which the first occurrence of each technical term opens the glossary. */
+/** Renders a sentence with highlights. Outside the highlights, the first occurrence of each technical term opens its glossary card. */
 export function TextWithTerms({ pieces }: { pieces: readonly MarkupPiece[] }) {
   const seen = new Set<TermId>();
   return pieces.map(({ words, marked }, index) =>

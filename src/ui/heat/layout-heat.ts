@@ -8,7 +8,7 @@ export interface HeatLayout {
   readonly plot: Rect;
   readonly columnW: number;
   readonly bandH: number;
-  /** The value that gets the darkest colour; 0 if no cell has a positive value. */
+  /** The value that gets the darkest colour; 0 if no cell has a positive value, or if cells are coloured by leader. */
   readonly top: number;
   x(at: SimTime): number;
   timeAt(x: number): SimTime;

@@ -91,7 +91,7 @@ function figure(words: string): ReactNode {
 
 const WATER = { fill: 'var(--water)', stroke: 'var(--water)' };
 
-/** The symbols that the help dialog explains. They appear in the drawing of the cluster, and mean the same in every tool. */
+/** The symbols of the drawing of the cluster that the help dialog explains. */
 const SIGNS: readonly { readonly sign: ReactNode; readonly words: keyof Strings['guide']['signs'] }[] = [
   { sign: cell('var(--ink)', 'var(--ink)'), words: 'leader' },
   { sign: cell('var(--panel)', 'var(--ink-3)'), words: 'follower' },

@@ -160,7 +160,10 @@ export function ShrinkCard({
 
 const TRIED_MAX = 9;
 
-/** A bar chart of how often the search for a failing run tried each action, labelled with the names that links and the command line use. */
+/**
+ * A bar chart of the actions that the search for a failing run tried most often, labelled with the names that links and the command line
+ * use.
+ */
 function Tried({ actions }: { actions: CountsByName }) {
   const counts = Object.entries(actions).sort(([, a], [, b]) => b - a);
   const most = counts[0]?.[1];
@@ -182,8 +185,8 @@ function Tried({ actions }: { actions: CountsByName }) {
 }
 
 /**
- * Says whether a client or a changefeed's target could have noticed the violation. Renders nothing if the search only met a goal, such as a
- * lag limit.
+ * Says whether a client or a changefeed's target could have noticed the violation. Renders nothing if that is not known, or if the search
+ * only met a goal, such as a lag limit.
  */
 function Noticed({
   shrunk: { finding, noticed },
@@ -195,7 +198,7 @@ function Noticed({
   return <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>;
 }
 
-/** Says what caused the failure, if the search can tell: the rule that is off, or the system with all its rules on. */
+/** Says what caused the failure, if the search can tell: the rules that are off, or the system with all its rules on. */
 function Blame({ find, plan }: { find: FailingTrial; plan: HuntPlan }) {
   const words = say.hunt.damage;
   if (find.control === 'clean')

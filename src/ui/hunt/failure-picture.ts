@@ -14,7 +14,7 @@ import type { Subject } from '../subjects/subject.ts';
 
 /** The illustration of what goes wrong in the failing run that a search has found. */
 export interface FailurePicture {
-  /** A picture of the failure or, for a wrong read or row, the expected value beside the one found (a receipt). */
+  /** A picture of the failure or, for a wrong value that has no picture, the expected value beside the one found (a receipt). */
   readonly shown: { readonly receipt: Receipt } | { readonly picture: PictureData };
   /** The violation that is shown, which may come after the one that ended the trial. Null if no check reported a violation. */
   readonly says: ViolationStatement | null;
@@ -22,7 +22,7 @@ export interface FailurePicture {
 
 const BUDGET_MS = 200;
 
-/** Replays a failing run in a spare engine with its trace kept, and illustrates the violation as the "Now break it" screen would. */
+/** Replays a failing run in a spare engine with its trace kept, and returns a picture or the evidence (receipt) of its failure. */
 export async function drawFailure(
   startEngine: () => SpareEngine,
   { scenario: given, finding }: FailingRun,

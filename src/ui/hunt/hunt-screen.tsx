@@ -145,7 +145,10 @@ function hasChoices(request: HuntRequest): boolean {
   return 'scenario' in request ? request.brokenRule === undefined : 'drawn' in request;
 }
 
-/** Returns the story that is known to fail with the searched rule off; null once the search has found a failure of its own. */
+/**
+ * Returns the story that is known to fail with the searched rule off; null if there is none, or once the search has found a failure of its
+ * own.
+ */
 function knownFailureOf({ plan, state, earlier }: HuntSessionState): ScenarioDoc | null {
   const hasFound = state.find !== null || earlier.dots.some(({ outcome }) => outcome === 'failed');
   return hasFound ? null : libraryDoc(storyExcludedFromHunt(plan) ?? '');

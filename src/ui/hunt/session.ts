@@ -33,7 +33,7 @@ export interface HuntSessionState {
   readonly state: HuntState;
   /** The trial runs from before the user pressed "Hunt on" to continue the search. */
   readonly earlier: TrialsSoFar;
-  /** The illustration of the failure; null until shrinking is over. */
+  /** The illustration of the failure; null until shrinking is over and the illustration has been computed. */
   readonly damage: FailurePicture | null;
   readonly error: string | null;
 }
@@ -78,7 +78,10 @@ export function huntSessionFor(page: Page, request: HuntRequest): HuntSession {
   return session;
 }
 
-/** Runs one search for a failing run (a hunt) in the page's workers, and holds its state. It computes only between `resume` and `pause`. */
+/**
+ * Runs one search for a failing run (a hunt) in the page's workers, and holds its state. `resume` starts or continues the search, and
+ * `pause` suspends it.
+ */
 export class HuntSession {
   readonly store;
   private pool: WorkerPool<HuntJob, HuntJobResult> | null = null;

@@ -15,8 +15,8 @@ export type ShrunkCommandRow =
 const ROWS_MAX = 10;
 
 /**
- * Returns rows for all commands of the failing run. While the list is too long, the longest sequence of struck commands is folded into one
- * row.
+ * Returns rows for all commands of the failing run. While the list is too long, struck commands are folded into one row, from the end of
+ * the longest sequence and no more than needed.
  */
 export function shrunkCommandRows(
   find: Pick<FailingTrial, 'scenario'>,
@@ -53,7 +53,7 @@ export interface CommandLane {
 
 const LASTING: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause', 'pauseChangefeed']);
 
-/** Returns a lane for each command, except for commands that only end the effect of another. */
+/** Returns a lane for each command, except for commands that end the effect of another. */
 export function commandEffectLanes(commands: readonly ScenarioCommand[]): readonly CommandLane[] {
   const ends = faultEndingCommands(commands);
   return commands

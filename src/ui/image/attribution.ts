@@ -4,7 +4,7 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { timersLabelText } from '../widgets/timers-switch.tsx';
 
-/** The line below an exported image or video, which says that it is simulated, and which run and moment it shows. */
+/** The line below an exported image or video, which says that it is simulated and what it shows. */
 export interface Attribution {
   readonly words: string;
   readonly link: string;

@@ -286,7 +286,10 @@ function valuesOf(names: readonly string[], style: CSSStyleDeclaration): Record<
   return Object.fromEntries(names.map((name) => [name, style.getPropertyValue(name)]));
 }
 
-/** Converts a colour to `rgba()` by painting a pixel and reading it back, because other programs do not know `oklch()`. */
+/**
+ * Converts a colour to `rgba()` by painting a pixel and reading it back, because other programs do not know `oklch()`. A transparent colour
+ * gives `none`; `rgb()` and `url()` stay as they are.
+ */
 function rgba(colour: string): string {
   if (colour === 'none' || /^(url|rgb)\(/.test(colour)) return colour;
   pen().clearRect(0, 0, 1, 1);

@@ -5,7 +5,7 @@ import './lanes.css';
 
 interface Props {
   readonly drawing: LaneDiagramLayout;
-  /** Bars, shades and arrows are drawn only up to this x coordinate. */
+  /** Bars and shades are cut off at this x coordinate, and arrows that end beyond it are left out. */
   readonly edge: number;
   /** Content drawn over the lanes' background, below everything else. */
   readonly children?: ReactNode;

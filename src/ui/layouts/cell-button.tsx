@@ -49,7 +49,7 @@ export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellPr
   );
 }
 
-/** Returns the run that represents a cell: the first seed's, unless only a later seed needs an operator to act. */
+/** Returns the run that represents a cell: the first whose remedy equals the cell's, or else the first seed's. */
 export function representativeRun({ runs, remedy }: FailureCell): FailureRun {
   return runs.find((run) => run.remedy === remedy) ?? runs[0];
 }

@@ -14,7 +14,7 @@ const MARKS_MAX = 4;
 
 export type StoreIconKind = 'leads' | 'follows' | 'second';
 
-/** Draws a layout's cities as boxes around their zones, with an icon for each store. Zones in `lost` are hatched. */
+/** Draws a layout's cities as boxes around their zones, with icons for the stores. Zones in `lost` are hatched. */
 export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: readonly string[] }) {
   const cities = citiesOf(layout);
   const marks = marksOf(layout);
@@ -63,8 +63,8 @@ export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: r
 }
 
 /**
- * Returns an icon for each store. A store counts as leading if a placement rule puts leaders on it or, without a leader rule, if it may
- * hold a voter.
+ * Returns an icon for each store. A store that is not for learners counts as leading if a placement rule puts leaders on it or, without a
+ * leader rule, if it may hold a voter.
  */
 function marksOf({ cluster }: ScenarioDoc): { az: string; mark: StoreIconKind; n: number }[] {
   const rules = initialPlacementRules(cluster)?.[0]?.rules;

@@ -162,7 +162,7 @@ function Table(view: View) {
   );
 }
 
-/** The comparison on a phone: one page for the metrics without failures and one for each kind of failure, with the layouts stacked. */
+/** The comparison in a narrow window: one page for the metrics without failures and one for each kind of failure, with the layouts stacked. */
 function OneAtATime(view: View) {
   const { columns, request, opened } = view;
   const pages = [null, ...FAILURE_KINDS];

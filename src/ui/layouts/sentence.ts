@@ -31,8 +31,8 @@ export function finishedFailureCells({ layout, known }: LayoutColumn): FailureCe
 }
 
 /**
- * Returns the comparison's headline: the largest failure that only some layouts survive without an operator, and what that costs in normal
- * operation. Uses the narration's markup.
+ * Returns the comparison's headline, in the narration's markup. Once all layouts have run without a violation, it names the largest failure
+ * that only some survive without an operator, if any, and what that costs in normal operation.
  */
 export function comparisonSentence(all: readonly LayoutColumn[]): string {
   const words = say.layouts.sentence;

@@ -16,7 +16,7 @@ function figure(value: number): string {
   return String(value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
 }
 
-/** Formats a range over seeds as `14–18 s`, or as `16 s` if the seeds agree. */
+/** Formats a range over seeds as `14–18 s`, or as `16 s` if both ends round to the same. For the unit `s`, the values are given in ms. */
 export function formatMinMax({ min, max }: SeedMinMax, unit: 's' | 'ms' | ''): string {
   const ends = new Set([min, max].map((value) => figure(unit === 's' ? value / 1_000 : value)));
   return `${[...ends].join('–')}\u00a0${unit}`.trim();

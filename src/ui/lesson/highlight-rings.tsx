@@ -15,7 +15,10 @@ const RING_PX = 5;
  */
 const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
 
-/** Draws a ring around whatever a reference names: an entity by its `data-ref`, or a part of a picture by one of its `data-parts`. */
+/**
+ * Highlights whatever a reference names, usually with a ring: an entity by its `data-ref`, or a part of a picture by one of its
+ * `data-parts`.
+ */
 export function HighlightRings({ at }: { at: string | undefined }) {
   const anchor = useRef<HTMLSpanElement>(null);
   const refs = useUi(({ shown }) => (at === undefined ? [] : drawnRefs(at, shown)));
@@ -88,7 +91,10 @@ function scrollersOf(element: Element | undefined): Element[] {
   return scrolls ? [parent, ...scrollersOf(parent)] : scrollersOf(parent);
 }
 
-/** Returns the measurements that scrolling does not change: the element's offset within its scrolling ancestors, and their heights. */
+/**
+ * Returns the measurements that scrolling does not change: the element's y position as if its ancestors were not scrolled, and the heights
+ * of those that scroll.
+ */
 function layoutAround(element: Element): number[] {
   const scrollers = scrollersOf(element);
   const y = scrollers.reduce((sum, { scrollTop }) => sum + scrollTop, boxOf(element).y);

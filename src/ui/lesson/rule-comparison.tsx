@@ -6,7 +6,7 @@ import { useBrokenRuleResult, useSignalRuleScreenReady } from '../breaking/use-b
 import { ruleById } from '../state/rules.ts';
 import { say } from '../strings/index.ts';
 
-/** Shows a lesson's story side by side with and without a rule, both stopped at the moment of the violation. */
+/** Shows a lesson's story side by side with and without a rule, both at the end of their animation. */
 export function RuleComparison({ rule, story, isShown }: { rule: string; story: string; isShown: boolean }) {
   const broken = useMemo(() => {
     const known = must(ruleById(rule), 'the rule of a lesson’s pair');

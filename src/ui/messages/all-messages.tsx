@@ -83,7 +83,10 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** A space-time diagram of all messages, with a line for each process. For a selected message it shows the causes and the effects. */
+/**
+ * A space-time diagram of the messages that pass the filter, with lines for the processes. For a selected message it shows the causes and
+ * the effects.
+ */
 export function AllMessagesDiagram({ note, isBehind, children }: Props) {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);

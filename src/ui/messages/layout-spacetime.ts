@@ -11,7 +11,10 @@ import { isPdOrEtcd, filteredMessages } from './message-filter.ts';
 
 export interface ProcessLane {
   readonly row: ProcessRow;
-  /** The processes that share this lane: all of PD's members unless the messages between them are shown, and otherwise a single process. */
+  /**
+   * The processes that share this lane: the members of one PD or etcd cluster unless the messages between them are shown, and otherwise a
+   * single process.
+   */
   readonly members: readonly ProcessId[];
   readonly y: number;
 }

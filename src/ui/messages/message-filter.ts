@@ -14,7 +14,7 @@ export interface MessageFilter {
   readonly process: ProcessId | null;
   readonly hidden: readonly ProcessId[];
   readonly familiesOff: readonly MessageFamily[];
-  /** True to include the messages between PD's members, which are mostly PD's own Raft traffic. */
+  /** True to include the messages between members of PD or etcd, which are mostly their own Raft traffic. */
   readonly showsPd: boolean;
 }
 
@@ -33,7 +33,7 @@ export function currentMessageFilter(
     process,
     hidden: state.diagram.hidden,
     familiesOff: state.familiesOff,
-    // Selecting a member of PD also shows the messages between PD's members.
+    // Filtering by a member of PD or etcd also shows the messages between such members.
     showsPd: state.diagram.showsPd || isPdOrEtcd(process ?? ''),
   };
 }
@@ -54,7 +54,7 @@ export function filteredMessages(
 }
 
 /**
- * The growing time ranges in which to look for the next message. It is usually near the playhead, and the search gives up after a
+ * The growing time ranges in which to look for the next message. It is usually near the playhead, and the search gives up after the longest
  * production election timeout.
  */
 const REACHES_US = [10_000, 100_000, 1_000_000, 5_000_000, 20_000_000];

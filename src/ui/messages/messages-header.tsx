@@ -12,7 +12,10 @@ import { RangeChip } from '../widgets/range-chip.tsx';
 import { MessageFamiliesCard } from './families.tsx';
 import { seekToAdjacentMessage } from './message-filter.ts';
 
-/** The toolbar of the message diagram: filters, buttons that step between messages, and the time span. A `note` replaces the default hint. */
+/**
+ * The toolbar of the message diagram: filters, buttons that step between messages, and the time span. A `note` replaces the default hint,
+ * unless the diagram is cut short.
+ */
 export function MessagesHeader({ note, children }: { note: string | null; children?: ReactNode }) {
   const { controller } = usePage();
   const range = useUi((state) => state.range);

@@ -34,9 +34,12 @@ export interface SpaceTimeOptions {
   readonly hovered: number | null;
 }
 
-/** With more arrows than this, the arrows are drawn fainter so that the diagram stays readable, and only highlighted arrows get labels. */
+/**
+ * With more arrows than this, the arrows are drawn fainter so that the diagram stays readable, and only arrows in the accent colour get
+ * labels.
+ */
 const CROWD = 160;
-/** With more arrows than this, a label is placed only where it crosses no arrow. */
+/** With more arrows than this, a label is placed only where it crosses no arrow, unless a message is selected. */
 const SPARSE_MAX = 12;
 
 export function paintSpaceTime(
@@ -240,7 +243,7 @@ function paintArrow(ctx: CanvasContext, arrow: SpaceTimeArrow, weight: Weight, c
   ctx.globalAlpha = 1;
 }
 
-/** Draws an arrowhead: filled for a request, open for a reply. */
+/** Draws an arrowhead, filled or open. A very short arrow gets none. */
 function paintHead(ctx: CanvasContext, { from, to }: SpaceTimeArrow, width: number, filled: boolean): void {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length < 7) return;
@@ -287,7 +290,7 @@ function paintAxis(ctx: CanvasContext, layout: SpaceTimeLayout, colours: Palette
   }
 }
 
-/** Returns how many decimals the time axis's labels need to distinguish neighbouring ticks. */
+/** Returns how many decimals the time axis's labels get: at least three, and enough to distinguish neighbouring ticks. */
 function digitsOf({ ticks }: SpaceTimeLayout): number {
   const [first, second] = ticks;
   const step = first === undefined || second === undefined ? 1_000 : second.at - first.at;

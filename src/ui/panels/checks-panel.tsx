@@ -18,7 +18,10 @@ function reachable(area: HTMLElement | null): void {
   area?.setAttribute('tabindex', '0');
 }
 
-/** Lists every check with its number of evaluations, the violations as links to their moments, the caveats, and the active faults. */
+/**
+ * Lists every check with its number of evaluations, the first violations as links to their moments, the run's outcome, the caveats, the
+ * active faults and the alerts.
+ */
 export function ChecksPanel() {
   const { controller } = usePage();
   const { shown, marks, scenario } = useUi((state) => ({

@@ -33,8 +33,8 @@ export async function runExample(controller: Controller): Promise<void> {
 }
 
 /**
- * Returns the console example's actions: a transfer in a bank workload, otherwise a put, a get, and the same get at a follower, which
- * refuses it. A string says why there is no example.
+ * Returns the console example's actions: a transfer in a bank workload, otherwise a put, a get and, if a follower is up, the same get at
+ * that follower, which refuses it. A string says why there is no example.
  */
 function linesOf({ scenario, commands, frame, selection, lastRegion }: UiState): readonly Action[] | string {
   if (scenario === null || frame === null) return [];

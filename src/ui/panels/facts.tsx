@@ -10,7 +10,7 @@ type Fact = InspectionFact<string>;
 const TEXT_MIN = 90;
 /** A fact's value longer than this many characters is laid out as a phrase, not as a number. */
 const PHRASE_MIN = 26;
-/** The most facts in one column. A longer column would end well below the dock's edge. */
+/** The most facts with short values in one column. A longer column would end well below the dock's edge. */
 const COLUMN_ROWS = 6;
 /** The facts that are rates. Scripts depend on these labels, so the period of measurement is given in a tooltip instead. */
 const RATES = ['writesPerSecond', 'readsPerSecond', 'rowsPerSecond'] as const;

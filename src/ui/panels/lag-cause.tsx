@@ -16,8 +16,8 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 /**
- * Says in a sentence why a changefeed lags, and lists the chain of causes below. Each link selects its entity, and the last seeks to the
- * command at the root.
+ * Says in a sentence why a changefeed lags, and lists the chain of causes below. Each link selects its entity. If a command is at the root,
+ * a last link seeks to that command.
  */
 export function LagCause({ frame, changefeed }: { frame: Frame; changefeed: ChangefeedRow }) {
   const { lagMs = null, starting = true, cause = null } = changefeedDeliveryOf(frame, changefeed.id) ?? {};

@@ -30,8 +30,8 @@ export function LogPanel() {
     if (range !== null) return firstN;
     return logFilter.showsAll || playing ? undefined : commandN;
   });
-  // Scroll only when the last line or the start line changes, so that reading back is not disturbed. The log of important events starts at
-  // the newest command, and a range at its first line.
+  // Scroll only when the last line or the start line changes, so that reading back is not disturbed. While the run is paused, the log of
+  // important events starts at the newest command. A range starts at its first line.
   useEffect(() => {
     const first = scroller.current?.querySelector<HTMLElement>(`[data-line="${startsAt}"]`);
     if (lastN >= 0) scroller.current?.scrollTo({ top: first?.offsetTop ?? scroller.current.scrollHeight });

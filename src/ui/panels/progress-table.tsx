@@ -3,7 +3,7 @@ import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 import { HorizontalScroll } from '../widgets/horizontal-scroll.tsx';
 
-/** A table of the Raft leader's replication progress for each follower. Renders nothing if the Region has no leader. */
+/** A table of the Raft leader's replication progress for each follower. Renders nothing if the Region has no leader, or no follower. */
 export function FollowerProgressTable({ log }: { log: LogMatrix }) {
   const followers = log.rows.flatMap(({ store, progress }) =>
     progress === null ? [] : [{ store, progress }],

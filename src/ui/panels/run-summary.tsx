@@ -33,7 +33,10 @@ function timer(us: number): string {
   return us >= 120 * US_PER_S ? formatLongDuration(us) : `${us / US_PER_S} s`;
 }
 
-/** The inspector's content while nothing is selected: the run's fast and production timers side by side, and the story's summary. */
+/**
+ * The inspector's content while nothing is selected: the run's timers, with the fast and production values side by side if the run can
+ * switch between them, and the story's summary.
+ */
 export const RunSummary = memo(function RunSummary() {
   const { store, openStory } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);

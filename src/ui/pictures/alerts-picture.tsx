@@ -78,7 +78,10 @@ function stateOf(fires: boolean, heldS: number | null, forS: number): string {
   return heldS === null ? words.silent : words.pending(heldS, forS);
 }
 
-/** Returns an alert rule's display priority: highest if pending or firing, next if its metric has risen above 0. */
+/**
+ * Returns an alert rule's display priority: highest if pending or firing, next if its metric is above 0 and its comparison is neither `<`
+ * nor `>=`.
+ */
 function rankOf({ heldS, value, comparison }: AlertGauge): number {
   if (heldS !== null) return 2;
   return comparison !== '<' && comparison !== '>=' && (value ?? 0) > 0 ? 1 : 0;

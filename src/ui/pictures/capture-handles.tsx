@@ -8,7 +8,10 @@ import { InlineRepairButton } from '../stage/zone-rows.tsx';
 import { processTitle } from './drawing.tsx';
 import { roleOrHealthText } from './status.ts';
 
-/** Click targets over a picture that draws the captures itself: each capture can be selected, and restarted when it is down. */
+/**
+ * Click targets over a picture that draws the captures itself: each capture can be selected, restarted when it is down, and resumed when it
+ * is paused.
+ */
 export function CaptureHandles({
   frame,
   boxOf,

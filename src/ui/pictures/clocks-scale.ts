@@ -41,7 +41,7 @@ export function timestampScaleOf(
     from + shareOf(ts) * (w - gap * later.length) + gap * later.filter((each) => each <= ts).length;
 }
 
-/** Leaves out each item that lies within `px` of an earlier one. */
+/** Leaves out each item that lies within `px` of an earlier item that was kept. */
 export function dropCrowdedItems<T extends { readonly ts: Ts }>(
   items: readonly T[],
   x: (ts: Ts) => number,

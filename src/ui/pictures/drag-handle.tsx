@@ -9,7 +9,7 @@ export interface DragDestination {
   readonly take: () => void;
 }
 
-/** A press that moves fewer pixels than this is a click, not a drag. */
+/** A press that moves at most this many pixels is a click, not a drag. */
 const DRAG_MIN_PX = 5;
 
 /** Something in a picture that can be dragged to one of several places. A click, or Enter, offers the places as buttons instead. */
@@ -75,7 +75,7 @@ export function DragHandle({
   );
 }
 
-/** True if the centre of `held` is inside `box`. */
+/** True if the centre of `held` is inside `box`, or at most 4 pixels above or below it. */
 function holds(box: Rect, held: Rect): boolean {
   return (
     Math.abs(held.x + held.w / 2 - box.x - box.w / 2) <= box.w / 2 &&

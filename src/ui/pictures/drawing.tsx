@@ -135,7 +135,7 @@ export function firstFittingLabel(choices: readonly string[], px: number, room: 
   return choices.find((each) => boldTextWidth(each, px) <= room) ?? '';
 }
 
-/** Returns the width in pixels that a `Text` of this font size needs, bold or not. */
+/** Returns the width in pixels of a bold `Text` of this font size, which is also enough for one that is not bold. */
 export function boldTextWidth(words: string, px: number): number {
   return textWidth(words, { px, weight: 650, tabular: true });
 }

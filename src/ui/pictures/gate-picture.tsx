@@ -188,7 +188,10 @@ function Dots({
   ));
 }
 
-/** A label that says how many rows of a lane are waiting, were lost or arrived early. */
+/**
+ * A label that says how many rows of a lane are waiting, were lost or arrived early, or that the lane's replication is paused, failed or
+ * idle.
+ */
 function Pile({ lane, index, picture, layout, sheet }: Props & { lane: TableLane; index: number }) {
   const box = layout.lane(index);
   const text = pileWords(lane, index, picture);
@@ -290,8 +293,8 @@ function Jobs(props: Props) {
 }
 
 /**
- * Draws the schema changes as gates, with labels below them, where no row waits. Of overlapping labels the most important is kept; an open
- * gate is labelled only if its lane has no other label.
+ * Draws the schema changes as gates, with labels below them. Of overlapping labels the most important is kept; an open gate is labelled
+ * only if no other gate in its lanes is.
  */
 function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
   const { lane, yOf, foot, tide } = layout;
@@ -382,7 +385,7 @@ const URGENCY: readonly DdlBarrier['is'][] = [
   'open',
 ];
 
-/** Returns the longest label of a schema change that fits. A state that indicates damage is always named. */
+/** Returns the longest label of a schema change that fits, or else the shortest. A state that indicates damage is always named. */
 function labelOf({ verb, column, is, runningUs }: DdlBarrier, room: number, em: number): string {
   const words = say.pictures.gate;
   const state = runningUs === null ? words.gates[is] : words.running(secondsWithTenths(runningUs));

@@ -19,7 +19,7 @@ interface Props {
 }
 
 /**
- * Draws upstream's transactions above downstream's commits, with a curve for where each row arrived. The syncpoint is a vertical line that
+ * Draws upstream's transactions above downstream's commits, with curves for where their rows arrived. The syncpoint is a vertical line that
  * no curve should cross.
  */
 export function HistoriesPicture({

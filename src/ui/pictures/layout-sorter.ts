@@ -59,7 +59,7 @@ export function layoutSorter(
       region: column.regions[0] ?? 0,
       x,
       w: right - x,
-      /** The space for a label just below the Region's resolved-ts level; null if there is none. */
+      /** The space for a label just below the Region's resolved-ts level; null if the level is too close to the watermark. */
       surface: level + em < markY ? roomBeside(lines[covered - 1]?.chips ?? [], x, right) : null,
       resolved,
       isScanning,

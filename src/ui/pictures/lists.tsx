@@ -8,7 +8,10 @@ import { processTitle } from './drawing.tsx';
 import { roleOrHealthText } from './status.ts';
 import './lists.css';
 
-/** Lists the Regions in key order, with their leaders. If a key is `followed`, the list also shows each Region's range and marks that key. */
+/**
+ * Lists the upstream Regions in key order, with their leaders. If a key is `followed`, the list also shows each Region's range and marks
+ * that key.
+ */
 export function RegionList({ frame, followed }: { frame: Frame; followed: string | null }) {
   const words = say.pictures.lists;
   const regions = upstreamRegions(frame.regions);

@@ -43,7 +43,10 @@ export function layoutTag(
   };
 }
 
-/** True if the max-ts tag should be drawn. In a narrow row it gives way to the reading of a clock that is behind, which matters more. */
+/**
+ * True if the max-ts tag should be drawn: its label must fit. In a narrow row it also gives way to the reading of a clock that is behind,
+ * which matters more.
+ */
 export function isTagVisible(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
   return tag !== null && tag.lines[0] !== '' && (tag.isBelow || clockTs >= tag.ts || readingEnd <= tag.x);
 }

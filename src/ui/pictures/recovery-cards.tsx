@@ -92,7 +92,10 @@ function Sum({ picture: { sum, rightSum }, layout: { em, lineX }, box: { x, y, h
   );
 }
 
-/** Draws the rollback: an arrow from each undone commit to the one before, or a single arrow from the last commit to the syncpoint. */
+/**
+ * Draws the rollback: an arrow from each commit whose undo has begun to the one before, or a single arrow from the last commit to the
+ * syncpoint. Redo has no arrow.
+ */
 function WayBack({ picture: { way, undo }, layout: { commits, commitY, commitH, band, lineX, em } }: Props) {
   const later = commits.filter(({ isLater }) => isLater);
   const last = later.at(-1);
@@ -161,7 +164,7 @@ function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRo
   );
 }
 
-/** Shows as many SQL statements of an undo transaction as fit. */
+/** Shows as many SQL statements of an undo transaction as fit, up to `ROWS_MAX`. */
 function Sql({
   inverse: { rows, count, state },
   box: { x, y, w, h },

@@ -86,7 +86,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
   );
 }
 
-/** Adds agents and log copies that have only just started, which the picture lacks because it is measured over the last second. */
+/** Adds the agents, and one log copy, that have only just started. The picture lacks them because it is measured over the last second. */
 function withPresentWork(picture: Picture, { messages, reads }: FollowerRelayRow): Picture {
   const agents = new Set([
     ...reads.map(({ store }) => store),

@@ -14,7 +14,10 @@ import type { PaneOptions } from '../../scenario/library/staging.ts';
 import { RelayDetails } from './relay-details.tsx';
 import type { DesignComparison } from '../subjects/sides.ts';
 
-/** Shows this run beside the same run with the other replication mode. The leader can be dragged to another voter, which affects both runs. */
+/**
+ * Shows this run and, except on a phone, the same run with the other replication mode beside it. The leader can be dragged to another
+ * voter, which affects both runs.
+ */
 export function RelayStage({
   picture: alone,
   compared,

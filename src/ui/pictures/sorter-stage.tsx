@@ -142,7 +142,7 @@ function Labels({
   );
 }
 
-/** Shows how many rows wait in the sorter, or instead the target's sum if that is wrong. */
+/** Shows how many rows wait in the sorter. If timestamps are concealed and there is room, a wrong sum at the target is shown instead. */
 function Figure({
   view: { depth },
   layout: { em, markY, hasShortLabels, hasStamps },
@@ -242,7 +242,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
       ),
     };
   });
-  // Of the commits that leave together, the newest is the one whose SQL is shown.
+  // A lesson's example of a transfer is the newest waiting commit with rows in several Regions.
   const example = layout.lines.findLast(
     ({ chips }) => new Set(chips.map(({ region }) => region)).size > 1,
   )?.ts;

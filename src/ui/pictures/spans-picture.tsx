@@ -14,7 +14,7 @@ import { roleOrHealthText } from './status.ts';
 
 const SQUARES_MAX = 5;
 
-/** A lane for each capture and a column for each span. Two captures that can write in one column are framed. */
+/** A lane for each capture and a column for each span. Several running captures that can write in one column are framed. */
 export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { captures, columns } = picture;
   const { em } = sheet;

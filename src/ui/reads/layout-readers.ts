@@ -14,7 +14,10 @@ export interface PlacedReadClient {
   readonly wordsY: number;
 }
 
-/** Places the read clients, which share the key axis evenly in the order of their keys. Each is as near to its keys as its share allows. */
+/**
+ * Places the read clients, which share the key axis evenly in the order of their keys. Each is as near to its keys as its share allows. A
+ * client whose zone has no band is left out.
+ */
 export function layoutReadClients(
   readers: readonly ShownReadClient[],
   { layout, axis }: Pick<StageRenderState, 'layout' | 'axis'>,

@@ -113,7 +113,7 @@ function paintCollected(context: PaintContext, box: Rect, y: number): void {
   if (floor.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
 }
 
-/** Paints a dot for each acknowledged write that a stuck safe ts does not cover. */
+/** Paints a dot for each acknowledged write in the journal that a stuck safe ts does not cover, unless the dot would touch the safe ts line. */
 function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (us: number) => number): void {
   const { state, axis, colours, unit } = context;
   for (const each of state.journal?.writes ?? []) {

@@ -37,8 +37,8 @@ import { quantile } from 'd3-array';
 const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
 
 /**
- * Returns the range of the age axis for reads: enough for the moment that the shown read client asks for, and for the oldest visible safe
- * ts.
+ * Returns the range of the age axis for reads: enough for the moment that the shown read client asks for, and for the largest age of its
+ * safe ts in the time window.
  */
 export function readAgeAxisDepth({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
   const reader = readClientShownInTide(readClientsAt(frame, state.journal, now), state.reader);
@@ -62,7 +62,7 @@ export function readLatencyAndAgePlots(
 }
 
 /**
- * Returns a read client's reads since `from`. The sampled history is a tenth of a second behind the frame, so the frame's newest reads are
+ * Returns a read client's reads that ended at or after `from`. The sampled history lags behind the frame, so the frame's newest reads are
  * added.
  */
 function readsOf({ history, ended }: ShownReadClient, from: number): ReadRow[] {

@@ -8,7 +8,8 @@ import type { ShownReadClient } from './readers.ts';
 
 /**
  * Returns the read whose path is drawn: one that is kept waiting, else a recent one that went wrong, else the newest. Reads of the Regions
- * in `nearby` are preferred, or the drawing would jump between columns with every read.
+ * in `nearby` are preferred, or the drawing would jump between columns with every read. Undefined if the client is down or has no such
+ * read.
  */
 export function readToDraw(
   reader: ShownReadClient,

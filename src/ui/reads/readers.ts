@@ -9,7 +9,7 @@ import { say } from '../strings/index.ts';
 
 /** A read counts as recent for this long after it ends. A read client's displayed state and typical latency use its recent reads. */
 const RECENT_US = 2 * US_PER_S;
-/** The number of recent reads whose median is the typical latency; small, so that the value follows a change at once. */
+/** The number of recent reads whose median is the typical latency; small, so that the value follows a change quickly. */
 const TYPICAL_OF = 5;
 const COLOURS = ['ink', 's3', 's4', 's2', 's6', 's5', 's1'] as const;
 

@@ -54,7 +54,10 @@ export function causeLineOfSafeTs(frame: Frame, { cause }: SafeTsRow): RootCause
   return cause && lineToRootCause(frame, cause);
 }
 
-/** Returns the locks that hold a safe ts back; undefined while the resolved-ts view (tide) shows a changefeed, which marks its own locks. */
+/**
+ * Returns the locks that hold a safe ts back; undefined unless the resolved-ts view (tide) shows reads. A changefeed's view marks its own
+ * locks.
+ */
 export function locksHoldingSafeTs(frame: Frame, { showsReads }: StageLayout): BlockingLock[] | undefined {
   if (!showsReads) return undefined;
   return (frame.reads?.replicas ?? []).flatMap((row) => causeLineOfSafeTs(frame, row)?.lock ?? []);

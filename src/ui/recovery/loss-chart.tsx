@@ -24,7 +24,7 @@ const RIGHT = 14;
 const DRAWN = ['nothing', 'undo', 'redo'] as const;
 const GRID = { tickPx: 28, label: (ms: number) => `${ms / 1_000} s` };
 
-/** Plots the RPO that a disaster would cause at each moment of the run. The disaster's moment is a marker that can be dragged. */
+/** Plots the RPO that a disaster would cause at evenly spaced moments of the run. The disaster's moment is a marker that can be dragged. */
 export function LossChart({
   prospects,
   place,

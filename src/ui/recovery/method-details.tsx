@@ -10,7 +10,7 @@ import { ok } from '../../base/result.ts';
 const RUN_UP_US = 300 * US_PER_MS;
 const SHOWN_MAX = 40;
 
-/** The details of one recovery method: its command, its phases, and the transactions that it does not restore. */
+/** The details of one recovery method: its command, its phases, and the first `SHOWN_MAX` transactions that it does not restore. */
 export function RecoveryMethodDetails({
   way,
   prospect,

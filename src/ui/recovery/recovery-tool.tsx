@@ -10,7 +10,7 @@ import { Watermarks } from './watermarks.tsx';
 import { RecoveryMethodDetails } from './method-details.tsx';
 import { RecoveryMethodsTable } from './methods-table.tsx';
 
-/** The dock's tool that simulates a disaster at any moment of the run, and compares the results of the recovery methods. */
+/** The dock's tool that simulates a disaster at a chosen moment of the run, and compares the results of the recovery methods. */
 export function RecoveryTool() {
   const { scenario, commands, ready } = useUi((state) => ({
     scenario: state.scenario,

@@ -12,7 +12,7 @@ const WAYS: Partial<Record<(typeof WATERMARKS)[number], DrillMethod>> = {
   syncpoint: 'undo',
 };
 
-/** A bar for the watermark of each stage of replication, on a shared time axis that ends at the disaster. */
+/** A bar for the watermark of each stage of replication that has one, on a shared time axis that ends at the disaster. */
 export function Watermarks({ prospect: { at, marks } }: { prospect: DisasterForecast }) {
   const colours = useColours();
   const nowMs = at / US_PER_MS;

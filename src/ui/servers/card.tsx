@@ -17,7 +17,10 @@ const WIDTHS = {
   double: 'w-[520px]',
 } as const;
 
-/** A server's card, as a button: a click selects the server, and a right click opens its actions. A server that is not up is hatched. */
+/**
+ * A server's card, as a button: a click selects or deselects the server, and a right click opens its actions. A server that is not up is
+ * hatched.
+ */
 export function Card({
   refName,
   title,

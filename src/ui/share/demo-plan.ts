@@ -13,7 +13,7 @@ import type { UiState } from '../state/store.ts';
 import { splitScriptAndDemoActions } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';
 
-/** The video of a run that has not been played yet lasts at most this long. */
+/** The demo of a run that has not been played yet plays the run for at most this many seconds of video. */
 const UNWATCHED_S = 60;
 const FREEZES_MAX = 1_000;
 
@@ -71,8 +71,8 @@ function captionOf({ caption, points }: CaptionSpec): string {
 }
 
 /**
- * Returns when a demo ends: at the playhead if that is after the last click, else once that click has had its effect. An unplayed run ends
- * after `UNWATCHED_S` of video.
+ * Returns when a demo ends: at the playhead if that is after the last click, else once that click has had its effect, or at the newest
+ * computed moment if that is later. An unplayed run ends after at most `UNWATCHED_S` of video.
  */
 function endOf(
   scenario: ScenarioDoc,

@@ -17,14 +17,14 @@ const GAP_Y = 18;
 const FLAGS_MAX = { long: 5, short: 2 };
 /** The height that a pipe needs, with barrier flags above it and a label below. */
 const LABELLED_PIPE_PX = 31;
-/** The least width of a view's card. A narrower card has no room to say why the view is late. */
+/** The least width of a view's card in the grid. A narrower card has no room to say why the view is late. */
 const CARD_MIN = 140;
 /** From this height on, a view's card stacks its epochs vertically. */
 const TALL_EM = 16;
 
 /**
- * Draws a streaming cluster's materialized views in the direction of the data, with an outline around each graph. Without room for pipes,
- * the views are a list.
+ * Draws a streaming cluster's materialized views in the direction of the data, with an outline around each graph of several views. Without
+ * room for pipes, the views are a list.
  */
 export function ClusterPicture({
   stream,
@@ -122,7 +122,7 @@ function arrivesIn(from: ViewGridCell | undefined, to: ViewGridCell): number {
   return from?.column === to.column - 1 ? from.row : Math.max(1, to.row) - 0.5;
 }
 
-/** Draws a pipe into a view, routed through the gaps between cards. Barriers that wait in the pipe are drawn as flags. */
+/** Draws a pipe into a view, routed through the gaps between cards. Barriers that wait in the pipe are drawn as flags, up to `FLAGS_MAX`. */
 function Pipe({
   pipe,
   from,

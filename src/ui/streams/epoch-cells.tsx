@@ -60,8 +60,8 @@ export function EpochLegend() {
 }
 
 /**
- * A line between the epoch cells that the last query read, slanted if their epochs differ. It measures the cells once, so give it a `key`
- * that changes when they move.
+ * A line between the two leftmost epoch cells that the last query read, slanted if they are at different heights. It measures the cells
+ * once, so give it a `key` that changes when they move.
  */
 export function QueryLine({ area }: { area: RefObject<HTMLElement | null> }) {
   const line = useRef<SVGGElement>(null);

@@ -11,8 +11,8 @@ import './streams.css';
 import { BalanceByStageStrip } from './balance-by-stage-strip.tsx';
 
 /**
- * Shows every streaming cluster, the selected view's details, and an SQL input. `lit` holds the entities on which the hovered action button
- * would act.
+ * Shows every streaming cluster, the selected view's details, and an SQL input once a statement was sent or if there are no action buttons.
+ * `lit` holds the entities on which the hovered action button would act.
  */
 export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefined }) {
   const { streams, selection, hasVerbs } = useUi((state) => ({

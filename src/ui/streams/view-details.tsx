@@ -25,7 +25,8 @@ export function ViewDetails({
   const act = usePerformAction();
   const { name, process, rowUs, cause, logBytes, logFor } = view;
   const health = stream.processes.find(({ id }) => id === process)?.health ?? 'up';
-  // Several clusters are shown in order to be compared, so an action applies to all of them if all have this view.
+  // Several clusters are shown in order to be compared, so an action on a view applies to all of them if all have this view and it is not
+  // restarting.
   const everywhere = streams.every(({ views }) =>
     views.some((other) => other.name === name && other.state !== 'restarting'),
   );

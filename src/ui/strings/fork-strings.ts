@@ -14,7 +14,7 @@ export interface ForkFormatters {
   readonly entry: number;
   /** True if a Region splits or merges in this history, so that cards should say which Region a write goes to. */
   readonly hasRegions: boolean;
-  /** Formats a key. A key that looks like an ordinary word is introduced as a key. */
+  /** Formats a key. A key shown as letters only is introduced as a key. */
   key(key: string): string;
   ts(ts: Ts): string;
   /** Formats one timestamp of a granted batch: the last if the violation names it, or else the first. */

@@ -20,7 +20,7 @@ export function ms(value: number): string {
   return formatDuration(Math.round(value * 1_000));
 }
 
-/** Formats an age or lag with at most three digits: `240 ms`, `2.5 s`, `12 s`. */
+/** Formats an age or lag briefly: `240 ms`, `2.5 s`, `12 s`, `3 min`. */
 export function formatAge(valueMs: number): string {
   if (valueMs < 1_000) return `${Math.round(valueMs)} ms`;
   if (valueMs < 10_000) return `${(valueMs / 1_000).toFixed(1)} s`;
@@ -83,7 +83,7 @@ export function seconds(us: number): string {
   return `${trim(us / US_PER_S)} s`;
 }
 
-/** Formats a timestamp in the page's short form, with its physical and logical parts: `12 480 · 7`. */
+/** Formats a timestamp in the page's short form, with its physical and logical parts: `12 480 · 7`. The zero timestamp gives a dash. */
 export function shortTs(ts: Ts): string {
   return ts === TS_ZERO ? '–' : withShortTs(formatTs(ts));
 }
@@ -112,7 +112,10 @@ export function widthInLetters(text: string): number {
   return text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
 }
 
-/** Returns a text up to its first full stop, English or Chinese. */
+/**
+ * Returns a text up to and including its first full stop: a Chinese one, or an English one before a space. Without one, returns the whole
+ * text.
+ */
 export function firstSentence(text: string): string {
   return /^.*?(\.(?= )|。)/.exec(text)?.[0] ?? text;
 }
@@ -133,8 +136,8 @@ export function formatRoundTrip(us: number): string {
 }
 
 /**
- * Shortens a stored value for display. A workload's value (key, number and dots) becomes just its number. Any other value loses its padding
- * of four or more dots, unless only the padding distinguishes it from one of `others`.
+ * Shortens a stored value for display. A workload's value (key, number and dots) becomes `#` and its number. Any other value loses its
+ * padding of four or more dots, unless only the padding distinguishes it from one of `others`.
  */
 export function valueWithoutPadding(value: string, others: readonly (string | null)[] = []): string {
   const number = /^[^=]*t\d{3,}k\d{4,}=(\d+)(?:\.|…?$)/.exec(value)?.[1];

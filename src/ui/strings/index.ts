@@ -147,7 +147,7 @@ export async function loadLanguage(language: Language): Promise<void> {
 
 const KEY = 'raftide.language';
 
-/** Returns the language that the user chose earlier, or else the browser's preferred language. */
+/** Returns the language that the user chose earlier; else Chinese if the browser prefers it, else English. */
 export function storedLanguage(): Language {
   const value = browserStorage.get(KEY);
   if (value === 'en' || value === 'zh') return value;

@@ -4,8 +4,7 @@ export type GlossaryArea = (typeof GLOSSARY_AREAS)[number];
 
 /**
  * The technical terms that the page explains in place. A term is listed under its first name; its other names are also recognized in
- * sentences, and its `zh` names in Chinese ones. Definitions are in `strings/` and sources in `references.ts`; both are loaded when a term
- * is first opened.
+ * sentences, and its `zh` names in Chinese ones. Definitions are in each language's `glossary.ts`, and sources in `glossary/references.ts`.
  */
 export const TERMS = [
   { id: 'leader', area: 'raft', names: ['leader', 'leaders', 'leadership'] },

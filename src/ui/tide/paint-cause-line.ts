@@ -23,8 +23,8 @@ interface Start {
 }
 
 /**
- * Paints a line from each stuck resolved ts to its root cause, and to the lock involved. The line's label avoids the boxes in `taken`, and
- * is added to them.
+ * Paints a line from each of `starts` to the root cause, and to the lock involved; only the first start gets a line if the cause is at PD.
+ * The line's label avoids the boxes in `taken`, and is added to them.
  */
 export function paintCauseLine(
   context: PaintContext,

@@ -51,7 +51,7 @@ function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
 
 /**
  * Paints the resolved-ts view (tide), with now at the top edge and age increasing downwards. Each column is filled up to its resolved ts,
- * and everything below the checkpoint is replicated. Returns the y of the checkpoint's line.
+ * and darker below the checkpoint. Returns the y of the checkpoint's line, or null if there is no checkpoint.
  */
 export function paintTide(
   context: PaintContext,
@@ -136,8 +136,8 @@ function paintLines(
 }
 
 /**
- * Returns the column at which a cause's line starts: that of the Region in the cause's chain, or else the last column that ends within the
- * cause's span.
+ * Returns the column at which a cause's line starts: that of the Region in the cause's chain, or else the last column that does not end
+ * beyond the cause's span.
  */
 function columnOfCause(cause: Cause, context: PaintContext): KeyAxisColumn | undefined {
   const { frame, changefeed, axis } = context;
@@ -229,8 +229,8 @@ export function paintResolvedTsColumn(
 }
 
 /**
- * Paints a dot for each write, which sinks as it ages: hollow until its Region's resolved ts has passed it, and gone once the checkpoint
- * has.
+ * Paints a dot for each acknowledged write, which sinks as it ages: hollow until its column's resolved ts has passed it, and gone once the
+ * checkpoint has.
  */
 function paintSinking(
   context: PaintContext,

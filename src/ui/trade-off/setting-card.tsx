@@ -32,8 +32,8 @@ import type { CardAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
 /**
- * By default, each run of a trade-off ends this long after the last command. Long stories continue uneventfully for minutes, which would
- * only make the user wait.
+ * By default, each run of a trade-off on a long story ends about this long after the last command. Such stories continue uneventfully for
+ * minutes, which would only make the user wait.
  */
 const AFTER_SCRIPT_US = 15 * US_PER_S;
 

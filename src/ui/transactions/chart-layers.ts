@@ -12,8 +12,8 @@ import type { Rect } from '../base/geometry.ts';
 import { penTextWidth } from '../base/pen.ts';
 
 /**
- * Adds to the charts a shaded band for each period in which prewritten locks held the resolved ts back, and a dot for the followed
- * transaction.
+ * Adds to the charts a shaded band for each long period in which prewritten locks held the resolved ts back, and a dot for the followed
+ * transaction once it has committed.
  */
 export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
   const { txns, colours, now, layout } = context;
@@ -23,7 +23,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
     const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
     return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
   });
-  // Skip overlapping holds of unnamed transactions: a dead client leaves several at once, and their shading would add up.
+  // Skip an unnamed transaction's hold that overlaps an earlier hold: a dead client leaves several at once, and their shading would add up.
   const apart = holds.filter(
     ({ life, from }, i) => life.name !== null || holds.slice(0, i).every(({ to }) => to <= from),
   );

@@ -80,7 +80,10 @@ export function layoutLocks(
   return marks;
 }
 
-/** Returns the position of `holder`'s lock on `key` in the Region leader's cell; null if the leader has no such lock. */
+/**
+ * Returns the position of `holder`'s lock on `key` in the Region leader's cell; null if no lock mark of `holder` on a leader covers the
+ * key.
+ */
 export function pointOfLock(
   key: string,
   holder: DrawnTxn,
@@ -101,7 +104,7 @@ function covers({ firstKey, lastKey }: LockMark['row'], key: string): boolean {
   return encodeRawKey(firstKey) <= encoded && encoded <= encodeRawKey(lastKey);
 }
 
-/** Returns the locks that an open transaction believes it holds, but that a store has lost. */
+/** Returns up to `LOST_MAX` locks that an open transaction believes it holds, but that a store has lost. */
 function lostRowsOf({ life, open, locks, startTs }: DrawnTxn, frame: Frame): LockMark['row'][] {
   const lost =
     open === undefined ? [] : (life?.lost ?? []).filter(({ at }) => at <= frame.at).slice(0, LOST_MAX);

@@ -23,7 +23,7 @@ export interface LockWaitArrow {
 
 type Stage = Pick<StageRowProps, 'axis' | 'layout'>;
 
-/** Returns an arrow for each transaction that waits for a lock. A label that would cover a padlock or another label is left out. */
+/** Returns an arrow for each transaction that waits for a drawn lock. A label that would cover a padlock or another label is left out. */
 export function layoutLockWaitArrows(
   pills: readonly TxnPill[],
   drawn: readonly DrawnTxn[],
@@ -46,8 +46,8 @@ export function layoutLockWaitArrows(
 }
 
 /**
- * Returns the arrow from a waiting transaction's own lock, or else its label, to the lock that it wants. Every arrow bends to its left, so
- * a deadlock forms a ring.
+ * Returns the arrow from a waiting transaction's own lock, or else its label, to the lock that it wants; null if no such lock is drawn. An
+ * arrow from a lock bends to its left, so a deadlock forms a ring.
  */
 function arrowOf(
   { txn, box }: TxnPill,

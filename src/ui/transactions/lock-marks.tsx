@@ -14,7 +14,7 @@ import { layoutLockWaitArrows } from './layout-waits.ts';
 import type { LockWaitArrow } from './layout-waits.ts';
 import { countPrewritten, rowName } from './text.ts';
 
-/** A transaction with more locks than this gets a connecting line only to its primary lock. */
+/** A transaction with more lock marks on leaders than this gets a connecting line only to its primary lock. */
 const THREADS_MAX = 4;
 
 /** Draws the locks in their replicas' cells, a label for each transaction in the client's row, and an arrow for each lock wait. */

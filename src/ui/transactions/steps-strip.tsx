@@ -29,7 +29,10 @@ export function TxnSummary({ life: { mode, end, startTs, commitTs } }: { life: T
   );
 }
 
-/** Shows the steps of one transaction, from its start ts to the sink. Each step that has begun is a button that seeks to it. */
+/**
+ * Shows the steps of one transaction, from its start ts to the sink. Each step that has begun is a button that seeks to its end, or to its
+ * start while it is running.
+ */
 export function StepsStrip({
   life,
   frame,

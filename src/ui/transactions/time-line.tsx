@@ -27,7 +27,10 @@ interface Phase {
   readonly words: readonly string[];
 }
 
-/** A timeline of the named transactions: when each held pessimistic locks, waited, held the resolved ts back, and reached the sink. */
+/**
+ * A timeline of up to `ROWS_MAX` named transactions: when each held pessimistic locks, waited, held the resolved ts back, and reached the
+ * sink.
+ */
 export function TimeLine({ box, txns, ...props }: StageRowProps & { box: Rect; txns: TxnRenderState }) {
   const {
     layout,

@@ -35,8 +35,8 @@ export function stripAxis(width: number, horizonUs: SimTime): StripAxis {
 }
 
 /**
- * Returns the time at the timeline strip's right end, a little after the last command or the newest moment. It grows in steps, so that the
- * strip rarely rescales.
+ * Returns the time at the timeline strip's right end: a little after the last command or the newest moment, but not past the run's end. It
+ * grows in steps, so that the strip rarely rescales.
  */
 export function stripEndTimeOf(run: {
   readonly untilUs: SimTime;
@@ -72,7 +72,7 @@ export function layoutStripFlags(
     left >= 0 &&
     right <= track.x + track.w - END_LABEL_WIDTH &&
     taken.every((other) => right <= other.left || left >= other.right);
-  // Place the labels of later flags first: what was just done must be readable.
+  // Among flags of equal rank, place the labels of later flags first: what was just done must be readable.
   for (const each of placed.toReversed().sort((a, b) => rankOf(b.flag) - rankOf(a.flag))) {
     const w = measure(each.flag.words);
     const left = [each.x + 10, each.x - 4 - w].find((x) => isFree(x, x + w));

@@ -62,7 +62,7 @@ export function PlaybackControls({ state, children }: { state: UiState; children
   );
 }
 
-/** The playback speed menu. `now` is the current rate, which is lower during slow motion; `own` is the story's default rate. */
+/** The playback speed menu. `now` is the current rate, which differs from `rate` during slow motion; `own` is the story's default rate. */
 const Speed = memo(function Speed({ rate, now, own }: { rate: number; now: number; own: number }) {
   const { controller, store } = usePage();
   const words = say.story.transport;
@@ -143,7 +143,7 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
   );
 }
 
-/** One button for pacing: Next step if motion is reduced, Skip during slow motion, and Replay afterwards. */
+/** One button for pacing: Next step if motion is reduced, Skip while slow motion remains, and otherwise Replay for the user's own action. */
 function PaceButton({ state, steps }: { state: UiState; steps: Narrative['steps'] }) {
   const { controller, store } = usePage();
   const { cursor, rate, pace, episode, reducedMotion } = state;

@@ -33,7 +33,7 @@ export function latencySentence(write: Waterfall, names: Names): string {
 
 /**
  * Returns the main reason for a write's latency: an obstacle, else the error that failed the write, else its costliest error, else its
- * longest wait.
+ * longest wait. An obstacle or a retried error counts only from `TELLING_SHARE` of the latency on.
  */
 function reasonOf(write: Waterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;

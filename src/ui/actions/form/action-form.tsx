@@ -164,8 +164,8 @@ function typedAction(text: string): Result<Action, FieldErrors> {
 }
 
 /**
- * Returns the frame that the form takes its choices from. It includes the action's message even after arrival, since the page still draws
- * that message.
+ * Returns the frame that the form takes its choices from. The frame includes the action's message even after arrival, as long as the page
+ * still draws that message.
  */
 function frameFor({ action }: FormRequest, state: UiState) {
   const frame = 'message' in action ? frameWithMessage(state, refTo.message(action.message)) : state.frame;

@@ -28,7 +28,7 @@ export type FieldErrors = Readonly<Record<string, string>>;
 
 /**
  * Returns the initial text of each field: the draft's value, or else the default. A required field with neither takes the declared example,
- * or the first choice.
+ * or the first choice if its dropdown lacks the example.
  */
 export function initialFieldTexts(draft: DraftAction, frame: Frame): FieldTexts {
   const given = valuesOf(draft);
@@ -91,7 +91,10 @@ export function parseTypedAction(text: string): Result<Action> {
   return params.ok ? action : fail(tell(params.error));
 }
 
-/** Puts the engine's refusal beside the last field whose value it names. Names come before numbers, which may be equal by chance. */
+/**
+ * Puts the engine's refusal beside the last field whose value it names, or else on the whole form. Text values come before numbers, which
+ * may be equal by chance.
+ */
 export function fieldErrorsForRefusal(refusal: RefusalReason, action: Action, frame: Frame): FieldErrors {
   if (typeof refusal === 'string') return { '': refusal };
   const values = valuesOf(action);

@@ -74,7 +74,7 @@ function linesIn(fork: HTMLElement, arrows: readonly CardArrow[]): Line[] {
 
 /**
  * Returns the line of a message, which leaves a card for the receiver's lane and follows that lane. Empty if the line would cross a card,
- * or leave no room for its label.
+ * or if the two cards are neighbours on one lane.
  */
 function messageLine(from: DOMRect, to: DOMRect, between: readonly DOMRect[], text: string): Line[] {
   const y = to.top + to.height / 2;

@@ -86,7 +86,10 @@ export const toDisplayText = (text: string): string => stripQuoteMarks(named(tex
 const isRequest = (command: ScenarioCommand): boolean =>
   command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
 
-/** Describes the commands that the failure needs and no event card shows. Client requests come last, since the cards show their outcome. */
+/**
+ * Describes the commands that the failure needs and no event card shows. Client requests always go in the collapsed section, since the
+ * cards show their outcome.
+ */
 function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
   const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
@@ -190,7 +193,7 @@ const named = (text: string): string =>
     withDisplayNames(own.replaceAll(/\br-store-/g, `${forkStrings().downstream} store-`)),
   );
 
-/** Capitalizes a sentence's first word, unless that is a key or an id. */
+/** Capitalizes a sentence's first word if that is a plain lower-case word, so that an id such as `client-1` stays as it is. */
 const capitalized = (text: string): string =>
   text.replace(/^(?:[a-z]{2,}|a(?= [a-z]{3}))(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 

@@ -26,8 +26,8 @@ interface ForkProps {
 }
 
 /**
- * The explanation of a failure: event cards on a lane for each process, and the outcomes with and without the rule. For a race the cards
- * are above the lanes, which show states as bars. Below the pictures of both runs the cards form a single row.
+ * The explanation of a failure: event cards on a lane for each process, and the outcomes with and without the rule. For a race on a wide
+ * screen the cards are above the lanes, which show states as bars. Below the pictures of both runs the cards form a single row.
  */
 export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   const { title, leadUp, open, step: stepLabel } = forkStrings();
@@ -211,7 +211,7 @@ function Needs({ named, folded, isProved }: Told['needs'] & { isProved: boolean 
   );
 }
 
-/** Returns the first sentence of a rule's description. The rest is about the rule's settings. */
+/** Returns the first sentence of a rule's description. */
 const firstSentence = (text: string): string => text.replace(/(\. |。).+/, '$1');
 
 function roleOf({ isStep, events }: DescribedEventCard): string {

@@ -41,7 +41,10 @@ const EPOCHS: readonly ViolationCase<Pair>[] = [
   violationCase(['stream-epoch-order.not-next'], (says) => [says[3], says[4]]),
 ];
 
-/** Returns the two values whose order is the bug, formatted as on the cards, the smaller first. Null if the bug is not about order. */
+/**
+ * Returns the two values whose order is the bug, formatted as on the cards, the smaller first. Null if neither the violation nor the cards
+ * give such a pair.
+ */
 export function misorderedValuesIn(fork: Fork): readonly [string, string] | null {
   const { says } = fork.origin;
   const written = (pair: Pair | null | undefined, format: (value: number) => string) =>

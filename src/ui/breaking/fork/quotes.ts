@@ -32,7 +32,10 @@ export const stripQuoteMarks = (text: string): string =>
  * the search ends.
  */
 export class KeyValueFormatter {
-  /** A letter for each long key on a card, starting with the violation's key. No letter is itself a key of the run's commands or cards. */
+  /**
+   * A letter for each long key of the violation or of a card's event, in that order, until the letters run out. No letter is itself a key
+   * of the run's commands or cards.
+   */
   readonly letters: ReadonlyMap<string, string>;
   private readonly keys: readonly string[];
   /** The strings in the violations' statements, which include the values that they quote. */
@@ -70,7 +73,7 @@ export class KeyValueFormatter {
     return this.letters.get(key) ?? this.spelt(key);
   }
 
-  /** Formats a key for a sentence. A key that looks like a word gets "key" before it. */
+  /** Formats a key for a sentence. A key shown as letters only, such as `a` or `fee`, gets "key" before it. */
   key(key: string): string {
     return `${/^[a-z]+$/i.test(this.name(key)) ? 'key ' : ''}${verbatim(this.name(key))}`;
   }
@@ -87,7 +90,10 @@ export class KeyValueFormatter {
     return shortenToBalance(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
   }
 
-  /** Formats a violation with the log's wording, with its keys quoted. If a value equals its key, the first occurrence is the key. */
+  /**
+   * Formats a violation with the log's wording, with its keys formatted by `bareKey`. If a value equals its key, the first occurrence is
+   * the key.
+   */
   tell([id, ...about]: AnyStatement): string {
     const isKey = (part: unknown, i: number): part is string =>
       typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;

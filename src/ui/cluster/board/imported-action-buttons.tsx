@@ -16,8 +16,8 @@ type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }
 const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
 /**
- * The action buttons for a cluster imported from real output, which replace the four default buttons. They act on the selected store and on
- * its zone.
+ * The action buttons for a cluster imported from real output, which replace the four default buttons. The first three act on the selected
+ * store, or else a default one, and on its zone.
  */
 export function ImportedActionButtons() {
   const page = usePage();
@@ -27,7 +27,8 @@ export function ImportedActionButtons() {
   if (shown === null) return <div />;
   const { scenario, frame } = shown;
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
-  // Without a selection, the target store depends only on the document, so that an action and its opposite hit the same store.
+  // Without a selection, the target store is chosen by the document and not by its health, so that an action and its opposite hit the same
+  // store.
   const store =
     stores.find(({ id }) => id === storeOfRef(selection)) ??
     stores.find(({ az: zone }) => refTo.zone(zone) === selection) ??

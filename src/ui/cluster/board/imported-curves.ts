@@ -12,7 +12,10 @@ const SPAN_MIN_US = 5 * US_PER_S;
 /** The time axis grows in jumps of this factor, so that a growing curve is not rescaled on every frame. */
 const GROWTH = 1.5;
 
-/** Returns the curves of unavailable Regions and of finished work up to `now`, and an axis end that fits the plan and all computed time. */
+/**
+ * Returns the curves of unavailable Regions and of finished work up to `now`, and an axis end that fits the plan and all computed time, but
+ * is not past the scenario's end.
+ */
 export function outageAndProgressCurves(
   scenario: ScenarioDoc,
   counts: ImportedRegionCounts,

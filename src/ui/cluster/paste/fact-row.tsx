@@ -20,7 +20,7 @@ interface Props {
   readonly fact: ClusterFact;
   readonly imported: ImportedCluster;
   readonly regionsById: ReadonlyMap<number, Region>;
-  /** Starts a simulation of an outage. Null if the pasted texts are not enough for a simulation. */
+  /** Starts a simulation of an outage. Null if none is offered, as when the pasted texts are not enough for a simulation. */
   readonly run: ((outage: Outage) => void) | null;
 }
 

@@ -17,7 +17,8 @@ export function PasteBox() {
   const picker = useRef<HTMLInputElement>(null);
   const isEmpty = readings.length === 0;
   useEffect(() => {
-    // Handles a paste wherever the focus is. The text bypasses the textarea, which would be too slow with megabytes.
+    // Handles a paste wherever the focus is, except in a number field. The text bypasses the textarea, which would be too slow with
+    // megabytes.
     const take = (event: ClipboardEvent) => {
       if (
         event.clipboardData === null ||

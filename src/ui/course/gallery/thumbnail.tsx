@@ -5,7 +5,7 @@ import { SubjectPicture } from '../../pictures/subject-picture.tsx';
 
 export const RECORDINGS = readRecordings(text);
 
-/** A thumbnail of a story's main picture at its key moment. It is drawn only once its card comes near the viewport. */
+/** A thumbnail of a story's main picture at its key moment. It is drawn only once it comes into view. */
 export function Thumbnail({ id }: { id: string }) {
   const box = useRef<HTMLSpanElement>(null);
   const [isNear, setNear] = useState(false);

@@ -12,7 +12,7 @@ export interface Message {
   readonly to: StoreId;
   /** The fraction of its way that the message has travelled, from 0 to 1. */
   readonly share: number;
-  /** True if the message's receiver is down. */
+  /** True if the message's receiver is down or paused. */
   readonly isLost: boolean;
 }
 
@@ -40,7 +40,10 @@ export function messageExchangeAt(
   return catchingUp(frame, leader.store, puts, now) ?? heartbeats(frame, leader, now);
 }
 
-/** Returns the newest election round, unless its candidate has died or another store leads by now. */
+/**
+ * Returns the newest election round of a running candidate. A round that has ended counts only if its winner leads now, or if no store won
+ * it and none leads.
+ */
 function electionIn(frame: Frame, leader: PeerRow | undefined): QuorumRoundRow | undefined {
   const [round] = frame.rounds
     .filter(({ what, asker }) => (what === 'vote' || what === 'pre-vote') && isUp(frame, asker))

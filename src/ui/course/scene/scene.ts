@@ -22,7 +22,7 @@ export interface SceneStore {
   readonly role: 'leader' | 'follower' | 'candidate' | 'down';
   readonly term: number;
   readonly isStalled: boolean;
-  /** The store's election timer; null for a leader and for a store that is down. */
+  /** The store's election timer; null for a leader and for a store that is down or paused. */
   readonly timer: ElectionTimer | null;
 }
 
@@ -40,7 +40,7 @@ export interface BasicsScene {
   readonly puts: readonly WriteProgress[];
   readonly talk: MessageExchange | null;
   readonly count: MajorityTally;
-  /** The value that a read returned instead of the newest acknowledged write; null if no read was stale. */
+  /** The value that a later read returned instead of the newest write, once that write was acknowledged; else null. */
   readonly staleRead: KeyWrite | null;
 }
 
@@ -52,7 +52,7 @@ export interface SceneInput {
   readonly now: SimTime;
 }
 
-/** Builds the scene for a moment of the run. It shows three writes, or two if an election's timers and messages need room. */
+/** Builds the scene for a moment of the run. It shows up to three writes, or two if an election's timers and messages need room. */
 export function buildBasicsScene(
   { frame, records, commands, now }: SceneInput,
   showsElection: boolean,

@@ -6,8 +6,8 @@ import type { SceneInput } from './scene.ts';
 import { runToEndWithoutRule } from './without-rule.ts';
 
 /**
- * Returns the state that the Basics picture draws: the open run at the time shown or, where the lesson pauses to turn a rule off, the end
- * of the run without that rule.
+ * Returns the state that the Basics picture draws: the open run at the time shown or, when the lesson pauses to turn a rule off, the end of
+ * the run without that rule. Null until that state is ready.
  */
 export function useSceneInput(lesson: Lesson): SceneInput | null {
   const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);

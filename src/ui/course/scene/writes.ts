@@ -24,7 +24,7 @@ export interface WriteCopy {
 /** One of the client's writes, on its way from the client to the disks and back. */
 export interface WriteProgress extends KeyWrite {
   readonly at: SimTime;
-  /** Each store's copy of the write, in the order of the stores; null if the write has not reached that store. */
+  /** Each store's copy of the write, in the order of the stores; null if the write has not reached that store and is not committed yet. */
   readonly copies: readonly (WriteCopy | null)[];
   readonly isCommitted: boolean;
   /** The write's latency; null while the client still waits for the answer. */
@@ -35,7 +35,10 @@ function putsOf(commands: readonly ScenarioCommand[]) {
   return commands.flatMap((command) => (command.do === 'put' ? [command] : []));
 }
 
-/** Returns the progress of each write in the only Region's log. Entries are grouped by write, not by index, so a retried write appears once. */
+/**
+ * Returns the progress in the only Region's log of each `put` command up to `now`. Entries are grouped by write, not by index, so a retried
+ * write appears once.
+ */
 export function writeProgressAt(
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],

@@ -9,7 +9,7 @@ import type { DescribedAction } from './action.ts';
 
 /** A pause longer than this between two events of a sequence diagram is drawn as a wait column. */
 const WAIT_US = 20_000;
-/** Messages with the same label share a line if they are sent within this time. */
+/** Messages with the same label, and the same sender or receiver, may share a line if they are sent within this time. */
 const TOGETHER_US = 700;
 
 interface Timed {
@@ -31,7 +31,7 @@ export type FlowColumn = Timed &
     | { readonly is: 'step'; readonly lane: number | null; readonly words: string; readonly number: number }
     /** Messages that share a line: a single message, a broadcast, or the replies to a broadcast. */
     | { readonly is: 'arrows'; readonly words: string; readonly arrows: readonly LaneArrow[] }
-    /** A pause that ends at `at`. `lines` holds its duration, and the name of the timer that ends it. */
+    /** A pause that ends at `at`. `lines` holds its duration, and the name of the timer that ends it, if one does. */
     | { readonly is: 'wait'; readonly lines: readonly string[] }
   );
 

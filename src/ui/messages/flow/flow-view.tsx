@@ -95,7 +95,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
   );
 }
 
-/** A button over each column of arrows. Hovering shows the message's card, and a click seeks to the message's time. */
+/** A button over each column of arrows. Hovering shows the card of the column's first message, and a click seeks to the column's time. */
 function Arrows({ told, layout, edge }: { told: FlowDiagram; layout: FlowDiagramLayout; edge: number }) {
   const { controller } = usePage();
   const id = useId();

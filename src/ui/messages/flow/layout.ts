@@ -20,7 +20,7 @@ const TARGET_PX = 24;
 export interface FlowDiagramLayout extends Size {
   readonly drawing: LaneDiagramLayout;
   readonly placed: readonly PlacedColumn[];
-  /** Returns the clickable areas of a column of arrows: its label, which is large enough for a finger, and its line. */
+  /** Returns the clickable areas of a column of arrows: its label, at least `TARGET_PX` wide and high, and its line. */
   targetsOf(placed: PlacedColumn): { readonly label: Rect; readonly line: Rect };
   /** Returns the x coordinate that separates what has happened by `at` from what comes later. */
   edgeAt(at: SimTime): number;
@@ -37,7 +37,7 @@ const labelAt = (words: string, x: number, y: number): PlacedLabel => ({
 
 /**
  * Lays out a flow with its columns in order of time, but not to scale. Arrows are vertical and a broadcast is one line with several heads,
- * so nothing crosses.
+ * so no two arrows cross.
  */
 export function layoutFlow(
   told: FlowDiagram,
@@ -156,7 +156,7 @@ function barsOf(
       other.is === 'step'
         ? other.lane === lane
         : [lane - 1, lane].every((gap) => laneGapsCrossed(other).includes(gap));
-    // A bar's label goes in the first segment that is wide enough and that no arrow or step crosses.
+    // A bar's label goes in the first segment that is wide enough and that no arrow or step crosses, or else at the bar's start.
     const cuts = [
       x,
       ...later.filter((each) => each.x > x && each.x < end && crosses(each)).map((each) => each.x),

@@ -19,7 +19,10 @@ export interface PlacedColumn {
   readonly gap: number;
 }
 
-/** Places the columns from left to right, as far apart as `width` allows. The returned width is larger if the labels need more room. */
+/**
+ * Places the columns from left to right, as far apart as `width` and `AIR_PX` allow. The returned width is larger if the labels need more
+ * room.
+ */
 export function placeColumns(told: FlowDiagram, width: number): { placed: PlacedColumn[]; width: number } {
   for (let air = AIR_PX; ; air--) {
     const row = new Row(told, air);
@@ -85,7 +88,10 @@ class Row {
     }
   }
 
-  /** Returns the x at which a role's bar begins: at the step with the same time, if there is one. */
+  /**
+   * Returns the x at which a role's bar begins: at the step with the same time, if there is one, but not before the label of the lane's
+   * previous bar ends.
+   */
   private placeRole({ at, lane, words }: FlowColumn & { is: 'role' }): number {
     const step = this.placed.findLast(({ column }) => column.is === 'step' && column.at === at);
     const start = at < this.told.from ? LANE_NAMES_PX : (step?.x ?? this.x + 4);
@@ -96,8 +102,8 @@ class Row {
   }
 
   /**
-   * Picks the gap for an arrow's label: the one that the next arrows leave free for longest or, among equals, the one nearest to the
-   * receiver.
+   * Picks the gap for an arrow's label: the one that the next three columns of arrows leave free for longest or, among equals, the one
+   * nearest to the receiver.
    */
   private quietest(gaps: readonly number[], i: number, receiver: number): number {
     const next = this.told.columns

@@ -16,14 +16,14 @@ import type { DescribedAction } from './action.ts';
 
 const BUDGET_MS = 12;
 /**
- * When the sequence diagram itself asks the engine to run with and without a command (an experiment), the runs go this far beyond the time
- * shown.
+ * When the sequence diagram itself asks the engine to run with and without a command (an experiment), the runs go up to this far beyond the
+ * time shown.
  */
 const AHEAD_US = 400_000;
 
 /**
- * The state of the flow diagram. `none`: no action yet. `too-little`: the last action has no flow worth drawing. `isBehind`: a newer result
- * is being computed.
+ * The state of the flow diagram. `none`: no action with narrated steps. `too-little`: the last action has no flow worth drawing.
+ * `isBehind`: a newer result is being computed.
  */
 export type FlowState = { readonly isBehind: boolean } & (
   | { readonly is: 'none' | 'pending' | 'too-little' }
@@ -112,8 +112,8 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
 }
 
 /**
- * Returns the engine's newest answer to `question` for a run with these commands. Sends one query at a time, and repeats it while the
- * answer is `pending`.
+ * Returns the engine's newest answer for a run with these commands, and `isDue` while that is not yet the answer to `question`. Sends one
+ * query at a time, and repeats it while the answer is `pending`.
  */
 function useAnswer<T>(question: Question<T> | null, commands: UiState['commands']) {
   const { controller, crashed } = usePage();

@@ -40,7 +40,7 @@ import { time } from './time.ts';
 import { interactions } from './interactions.ts';
 import { transactions } from './transactions.ts';
 
-/** All English strings of the page, merged from one file for each area. The text of the engine's statements is separate. */
+/** The English strings of the page, merged from one file for each area. The engine's statements and the lazily loaded strings are separate. */
 export const en = {
   ...acting,
   ...board,

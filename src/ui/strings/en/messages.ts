@@ -74,8 +74,8 @@ const labels: Labels = {
 };
 
 /**
- * Labels for the subjects of messages: log entries, PD's commands, and the states of a span. A subject that is not listed keeps its own
- * name.
+ * Labels for the subjects of messages: log entries, PD's commands, and the states of a span. A subject that is not listed is labelled by a
+ * plain form of its own name.
  */
 const subjects: Labels = {
   txn: 'transaction',

@@ -86,7 +86,10 @@ export function layoutLaneConnectors(
   return { flights, overlaps: shaded };
 }
 
-/** Returns the point where an arrow meets a lane: the edge of the mark or bar that it concerns, on the side that faces the other lane. */
+/**
+ * Returns the point where an arrow meets a lane: the edge of the mark or bar there, on the side that faces the other lane, or else the
+ * middle of the lane.
+ */
 function anchorOf(
   { lanes, bars, marks, xOf }: LaneRowsLayout,
   lane: ProcessId,

@@ -9,7 +9,7 @@ export const LEAD_IN_PX = 64;
 const STEP_PX = 20;
 export const DOT_PX = 10;
 export const PADDING_PX = 7;
-/** A bar that has not ended extends this far past the violation. */
+/** A bar that has not ended extends this many pixels past the violation or the last step, whichever is further right. */
 export const OPEN_BAR_OVERHANG_PX = 16;
 export const FONT = { px: 12.5, weight: 600 };
 

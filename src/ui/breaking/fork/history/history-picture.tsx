@@ -8,7 +8,7 @@ import type { HistoryLayout } from './layout.ts';
 import { forkStrings } from '../describe-fork.ts';
 import type { LabelledRaceHistory } from './labels.ts';
 
-/** The minimum height of a lane, which lets the picture be measured before it is laid out. */
+/** The height of a lane in pixels until the picture has been measured and can be laid out. */
 const LANE_PX = 32;
 
 /**

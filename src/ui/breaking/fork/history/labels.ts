@@ -84,7 +84,7 @@ export interface LabelledRaceHistory {
   readonly saved: readonly LabelledMark[];
 }
 
-/** If the violation is reported this soon after the last card, that card is drawn as the violation. */
+/** If the violation is reported this soon after the last card, that card is drawn as the violation, unless it is the rule's step. */
 const AT_ONCE_US = 100_000;
 
 /** Returns the diagram of a race with all its labels in the page's language, ready for layout. */

@@ -2,7 +2,10 @@ import type { LabelledRaceHistory } from './labels.ts';
 
 const USUAL_ORDER = ['client', 'reader', 'pd', 'store', 'capture', 'etcd'];
 
-/** Orders a race diagram's lanes from clients to replication targets, unless another order makes the arrows and overlaps shorter. */
+/**
+ * Orders a race diagram's lanes from clients to replication targets, unless another order shortens the arrows and overlaps enough to
+ * outweigh the moves.
+ */
 export function orderedLanes({
   lanes,
   flights,

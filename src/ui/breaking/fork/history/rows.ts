@@ -35,7 +35,10 @@ export interface LaneRowsLayout {
   readonly saved: { readonly box: Rect; readonly marks: LaneRowsLayout['marks'] } | null;
 }
 
-/** Lays out the lanes, giving each as many rows as keep its labels apart. The lanes fill the height `room`, and exceed it if they must. */
+/**
+ * Lays out the lanes, giving each as many rows as keep its labels apart. The lanes grow, up to a limit, to fill the height `room`, and
+ * exceed it if they must.
+ */
 export function layoutLaneRows(told: LabelledRaceHistory, width: number, room: number): LaneRowsLayout {
   const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = layoutHorizontalExtents(told, width);
   const lanes = orderedLanes(told);

@@ -3,15 +3,15 @@ import { US_PER_S } from '../../../../model/time.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import type { LabelledRaceHistory } from './labels.ts';
 
-/** The scale of the logarithmic time axis. Gaps much shorter than this get about the same width. */
+/** The scale of the logarithmic time axis: a gap's weight grows about linearly below this length, and logarithmically above it. */
 const SHORT_US = 2_000;
 
 export type TimeToX = (at: SimTime, lane?: ProcessId) => number;
 
 /**
  * Returns the function from time to x. Each step has a column of the same width, so that both 50 ms and 3 s are visible. Inside a column,
- * the gaps between the ends of bars and arrows grow with the logarithm of their length. If several steps are at one time, each lane uses
- * the column of its own step.
+ * the gaps between the ends of bars and arrows grow with a mix of their length and its logarithm. If several steps are at one time, each
+ * lane uses the column of its own step.
  */
 export function columnTimeScale(
   { moments, end, bars, flights }: LabelledRaceHistory,
