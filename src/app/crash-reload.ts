@@ -35,7 +35,7 @@ export function savedRunRelease(): string | undefined {
   return readKept()?.release;
 }
 
-/** Returns the run that {@link reloadWithRun} saved, and deletes it from storage. Null if there is none. */
+/** Returns the run that {@link reloadWithRun} saved, and deletes it from storage. Null if there is none, or it cannot be read. */
 export async function takeSavedRun(): Promise<RunToOpen | null> {
   const kept = readKept();
   if (kept === null) return null;

@@ -28,7 +28,10 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
   if (link?.ok === true) store.setState({ crash: { ...crash, link: link.value } });
 }
 
-/** Recovers from a crash: starts a new worker and reopens the last screen and run, at the newest keyframe before the crash. */
+/**
+ * Recovers from a crash: starts a new worker and reopens the run at the newest keyframe before the crash. Reloads the page instead if a
+ * module could not be fetched or the worker does not start.
+ */
 export async function restartAfterCrash(
   engine: EngineClient,
   store: UiStore,

@@ -192,7 +192,10 @@ function keepsMoment({ tradeOff, lesson }: UiState): boolean {
   return tradeOff !== null || lesson?.isOpen === false;
 }
 
-/** True if the selection or the paused playhead has changed. While the run plays, the URL keeps the moment of the last click. */
+/**
+ * True if the selection has changed, the run has just paused, or the paused playhead has moved. While the run plays, the URL keeps the
+ * moment of the last click.
+ */
 function hasMoved(state: UiState, before: UiState): boolean {
   if (state.selection !== before.selection) return true;
   return !state.playing && (before.playing || state.shownAt !== before.shownAt);

@@ -149,7 +149,10 @@ function embedState(view: EmbedView): Partial<UiState> {
   return { embed: view, stageView: stageViewOf(view), ...stateWithToolOpen(toolOfView(view)) };
 }
 
-/** On a published site, redirects to the release that made the link. Resolves only if there is no redirect. */
+/**
+ * On a published site, redirects to the release that saved the run before a reload, or else to the one that made the link. Resolves only if
+ * there is no redirect.
+ */
 async function forward(): Promise<void> {
   // If the link decoder cannot be fetched, the error is reported later, when the link is opened.
   await site?.forward(savedRunRelease() ?? (await releaseNamedInLink(location.hash).catch(() => undefined)));

@@ -40,7 +40,10 @@ export class PublishedSite {
     return `${this.root}?${STAY}${location.hash}`;
   }
 
-  /** Redirects to the page of `release`, if the site has it. After a redirect the promise never resolves, so that nothing else starts. */
+  /**
+   * Redirects to the page of `release`, if that is another release, the site has it, and the URL does not ask to stay. After a redirect the
+   * promise never resolves, so that nothing else starts.
+   */
   async forward(release: string = RELEASE_NAME): Promise<void> {
     if (release === RELEASE_NAME || new URLSearchParams(location.search).has(STAY)) return;
     const { href, search, hash } = location;
@@ -50,7 +53,10 @@ export class PublishedSite {
     await new Promise(() => undefined);
   }
 
-  /** Returns the site's releases, newest first, or none when offline. The list is fetched each time, because a tab can outlive a deploy. */
+  /**
+   * Returns the site's releases, newest first, or none if the list cannot be read. The list is fetched each time, because a tab can outlive
+   * a deploy.
+   */
   private async releases(): Promise<readonly string[]> {
     try {
       const signal = AbortSignal.timeout(LIST_TIMEOUT_MS);

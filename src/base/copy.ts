@@ -1,6 +1,6 @@
 /**
- * Deep-copies a tree of state. Class instances, maps, sets and arrays are copied; plain objects are immutable, and are shared with all that
- * they hold. An object that is referenced twice is copied twice.
+ * Deep-copies a tree of state. Class instances, maps, sets and arrays are copied, but a map's keys and a set's members are shared. Plain
+ * objects are immutable, and are shared with all that they hold. An object that is referenced twice is copied twice.
  */
 export function deepCopyState<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;

@@ -382,7 +382,7 @@ export class GraphReader {
   }
 }
 
-/** An empty table of shared objects, for reading a record, which never references an object twice. */
+/** An empty table of shared objects, for reading a record, whose objects have no ids. */
 const NONE = new Map<number, object>();
 
 function create(proto: object | null): Fields {

@@ -18,7 +18,7 @@ export function appendedTo<T>(list: readonly T[], item: T): T[] {
   return list as T[];
 }
 
-/** A copy of the items `[start, end)`. */
+/** Returns a copy of the items `[start, end)`, or the shared `EMPTY` list if the range is empty. */
 export function sliceOrSharedEmpty<T>(list: readonly T[], start = 0, end = list.length): readonly T[] {
   if (start >= end) return EMPTY;
   return end - start === 1 ? [list[start] as T] : list.slice(start, end);

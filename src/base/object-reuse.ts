@@ -5,7 +5,7 @@ import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { ObjectShape } from './shapes.ts';
 
-/** The table of reused objects is reset once it has this many times as many entries as the last state used. */
+/** The table of reused objects is reset once it has more than this many times as many entries as the last state used. */
 const GONE_MAX = 1.5;
 
 /**
@@ -18,7 +18,7 @@ export class ObjectReuse {
   private state = 0;
   private count = 0;
 
-  /** Objects in `common` also belong to other states, and are never reused. */
+  /** Objects in `common` also belong to other states, and are never handed out to be overwritten. */
   constructor(private readonly common: { has(value: unknown): boolean }) {}
 
   /** Starts a new state, for which every object may be reused once more. */

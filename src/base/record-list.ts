@@ -18,7 +18,10 @@ export interface RecordRef {
   readonly kind: number;
 }
 
-/** Dropped items are removed from the front of the array in bulk, only once there are this many. */
+/**
+ * Dropped items are removed from the front of the array in bulk: once there are this many and they fill half of it, or once all items are
+ * dropped.
+ */
 const SHIFT_MIN = 64;
 
 /**

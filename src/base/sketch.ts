@@ -36,7 +36,7 @@ export class QuantileSketch {
     if (other.max > this.max) this.max = other.max;
   }
 
-  /** Returns the `percent`-th percentile, rounded to the middle of its bin; null while the sketch is empty. */
+  /** Returns the `percent`-th percentile, rounded to the middle of its bin but at most `max`; null while the sketch is empty. */
   quantile(percent: number): number | null {
     if (this.count === 0) return null;
     const rank = Math.max(1, Math.ceil((this.count * percent) / 100));

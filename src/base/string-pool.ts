@@ -57,7 +57,7 @@ interface StringLocation {
 }
 
 /**
- * Stores the many strings of a run compactly, each once even if several stores hold it:
+ * Stores the many strings of a run compactly. A string that several stores add while its page is open is stored once:
  *
  *     add ──▶ page  page  page  page ┊ packed: kept alive only by references to them
  *             ◀────── open ────────▶

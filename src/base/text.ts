@@ -13,7 +13,7 @@ function encodingOf([first, second]: Uint8Array): string {
   return 'utf-8';
 }
 
-/** Matches characters that control a terminal, change the text direction, or are illegal in XML. */
+/** Matches characters that control a terminal, change the text direction, or are illegal in XML. Newlines and tabs do not match. */
 const CONTROL = /(?![\n\t])[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
 
 /** Escapes the control characters of untrusted text as JSON does, so JSON keeps its meaning. Newlines and tabs stay. */

@@ -64,7 +64,7 @@ function bad(io: Io, line: string): number {
   return EXIT_BAD_INPUT;
 }
 
-/** Reports a bug in Raftide itself, with its stack trace and a link that reproduces it. */
+/** Reports a bug in Raftide itself, with its stack trace. If the first argument names a scenario, adds a link to its run. */
 async function bug(error: unknown, name: string, args: Args, io: Io): Promise<number> {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
   const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';

@@ -18,7 +18,7 @@ export type FlagsByName = Readonly<Record<string, Flag>>;
 export interface Args {
   readonly positional: readonly string[];
   has(flag: string): boolean;
-  /** Returns the flag's value; null if the flag was not given. */
+  /** Returns the flag's first value; null if the flag was not given or takes no value. */
   value(flag: string): string | null;
   all(flag: string): readonly string[];
 }

@@ -44,7 +44,7 @@ export const COMPARE_COMMAND: CliCommand = {
   run: compare,
 };
 
-/** The flags that a variant may have. It may not change the seed or the length, so that both variants see the same requests arrive. */
+/** The flags that a variant may have. `--seed` and `--until` are not among them, so that both variants see the same requests arrive. */
 const VARIANT_FLAGS: FlagsByName = {
   '--set': SCENARIO_FLAGS['--set'],
   '--off': SCENARIO_FLAGS['--off'],

@@ -4,12 +4,12 @@ import { escapeControlChars } from '../base/text.ts';
 export interface Io {
   /** Writes to standard output. Resolves when the text is written, or rejects with an {@link OutputError}. */
   out(text: string): Promise<void> | void;
-  /** True if the reader of standard output has closed the pipe, as `| head` does. Later output is discarded. */
+  /** True once a write to standard output has failed, as when `| head` has closed the pipe. Later output is discarded. */
   outIsClosed(): boolean;
   err(text: string): void;
   /** Overwrites the last line of the terminal. */
   redraw(line: string): void;
-  /** True if stderr is a terminal. Progress is then shown without `--progress`. */
+  /** True if stderr is a terminal. Most commands then show progress without `--progress`. */
   readonly errIsTerminal: boolean;
   /** Returns the text of a file, or a short reason why it cannot be read. */
   readFile(path: string, maxBytes: number): Promise<{ readonly text: string } | { readonly problem: string }>;
@@ -52,8 +52,8 @@ export interface RunningServer {
 }
 
 /**
- * Wraps `io` so that its output has no control characters: titles, names and values come from other people's links and files, and must not
- * control the terminal.
+ * Wraps `io` so that `out` and `err` escape control characters other than newlines and tabs: titles, names and values come from other
+ * people's links and files, and must not control the terminal.
  */
 export function sanitizedIo(io: Io): Io {
   return {

@@ -105,7 +105,7 @@ async function ask<T extends Task>(worker: Worker, task: T): Promise<TaskResult<
   return reply.answer as TaskResult<T>;
 }
 
-/** In a worker thread of {@link runTasks}, starts handling tasks and returns true. Returns false in any other thread. */
+/** In a worker thread that this module started, starts handling tasks and returns true. Returns false in any other thread. */
 export function serveTasksIfWorker(): boolean {
   if (isMainThread || workerData !== MARK) return false;
   const port = must(parentPort, 'the port of a worker thread');

@@ -45,7 +45,7 @@ export async function readLargeFiles(
  * checked first, because allocating a string that does not fit ends every thread.
  */
 function decodedSize(bytes: Uint8Array): number {
-  // UTF-16 input already has its decoded size. A UTF-8 byte order mark is skipped.
+  // UTF-16 input with a byte order mark is counted at its own size. A UTF-8 byte order mark is skipped.
   if ((bytes[0] ?? 0) >= 0xfe) return bytes.length;
   let characters = 0;
   let width = 1;

@@ -13,7 +13,7 @@ import type { Io } from './io.ts';
 import { wrapText } from './table.ts';
 
 const WIDTH = 100;
-/** How many stories a search lists when none matches all of its words. */
+/** The most stories that a search lists when none matches all of its words. */
 const NEAREST = 5;
 
 export const LIST_STORIES_COMMAND: CliCommand = {

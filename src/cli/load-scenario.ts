@@ -36,7 +36,7 @@ export const ONE_SCENARIO_USAGE = {
   words: [1, 1],
 } as const;
 
-/** Flags of every command that takes a scenario. */
+/** The flags that change a scenario, shared by most commands that take one. */
 export const SCENARIO_FLAGS = {
   '--timers': {
     value: 'NAME',
@@ -84,7 +84,10 @@ export interface LoadedScenario {
 }
 
 const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: UNKNOWN_LINK_ORIGIN };
-/** The flags that change what happens in a run. With any of them, the run is no longer compared with the fingerprints in its link. */
+/**
+ * Flags that change what happens in a run. With any of them, the run is no longer compared with the fingerprints in its link. `onTimers`
+ * does the same for `--timers`.
+ */
 const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 
 interface LoadOptions {

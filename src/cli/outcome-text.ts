@@ -28,7 +28,7 @@ export function exitCodeOfOutcomes(outcomes: readonly Outcome[], isStrict: boole
   return outcomes.some(fails) ? EXIT_FAILED : EXIT_OK;
 }
 
-/** Formats the end of the output of `run`: safety, service, delivery, and the result in one line. */
+/** Formats the end of the output of `run`: safety, service, reads, delivery, what is still waiting, and the result in one line. */
 export function outcomeText(outcome: Outcome): string {
   const { safety, delivery } = outcome;
   const held = safety.violated.length === 0 ? 'and held' : `${safety.violated.length} violated`;
@@ -116,7 +116,7 @@ function readsLines({ reads }: Outcome): string[] {
   return [counts, `no answer for up to ${formatRoundedMs(longestGap.lengthMs)}: ${list.join(', ')}`];
 }
 
-/** Describes reads that went unanswered, which the result line must mention whatever the result is. Null if there are none. */
+/** Describes reads that went unanswered, which the result line mentions unless a check was violated. Null if there are none. */
 function silenceOf({ reads }: Outcome): string | null {
   if (reads === undefined) return null;
   const { answered, longestGap: gap, openGaps } = reads;
@@ -140,8 +140,8 @@ function keysOf(gap: Gap): string {
 }
 
 /**
- * Describes the oldest outage that is still going on when the run ends. An outage younger than an election timeout does not change the
- * run's result.
+ * Describes the oldest outage that is still going on when the run ends. Null if there is none, or if the service has stalled, which the
+ * result reports itself. An outage younger than an election timeout does not change the run's result.
  */
 function outageOf({ service, atMs }: Outcome): string | null {
   const gap = service.gaps.find(({ untilMs }) => untilMs === null);
@@ -281,8 +281,8 @@ function namesOfKinds(some: readonly Delivery[]): string[] {
 }
 
 /**
- * Formats the verdict of `compare`: a line for what is better in b, then one for what is worse. If more writes failed in b, it is not
- * called better.
+ * Formats the verdict of `compare`: lines for what is better in b, then for what is worse. If more writes failed in b, the worse comes
+ * first and b is not called better.
  */
 export function comparisonVerdictText(
   effects: readonly Effect[],

@@ -41,7 +41,7 @@ export const wantsSchedulerJob = (args: Args): boolean =>
 /** A sharded sweep or hunt, with everything that a scheduler's job file needs. */
 interface Job {
   readonly command: ShardedWork['command'];
-  /** The job's name. It differs between jobs, so that their reports do not get mixed up. */
+  /** The job's name, from a hash of its arguments and its number of shards, so that the reports of different jobs do not get mixed up. */
   readonly name: string;
   /** The arguments of each shard, up to `--shard`. All are {@link PLAIN}. */
   readonly words: readonly string[];
@@ -113,8 +113,8 @@ export async function printSchedulerJob(work: ShardedWork, args: Args, io: Io): 
 }
 
 /**
- * Returns the arguments that name the scenario in a job. A story keeps its readable name and flags. Any other scenario is passed as a link,
- * so no file has to be copied.
+ * Returns the arguments that name the scenario in a job. A story keeps its readable name and flags if they are all {@link PLAIN} and hold
+ * no URI. Any other scenario is passed as a link, so no file has to be copied.
  */
 async function scenarioWords(
   scenario: ScenarioDoc,

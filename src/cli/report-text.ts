@@ -8,7 +8,7 @@ import { transactionsText } from './transactions-text.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
 import { timersText } from '../model/timers.ts';
 
-/** Formats a run's report as text, with the same values as `--json`. */
+/** Formats a run's report as text. `--json` prints the same report in full. */
 export function reportText(report: Report): string {
   const { workload, downstream, operations, traffic } = report;
   const speed =

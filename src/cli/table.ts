@@ -18,7 +18,10 @@ export function groupDigits(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ' ');
 }
 
-/** Wraps text at spaces so that no line is longer than `width`. Lines after the first are indented by `indent`. */
+/**
+ * Wraps text at spaces into lines of at most `width` characters; a longer word stays whole. Lines after the first are then indented by
+ * `indent`.
+ */
 export function wrapText(text: string, width: number, indent: number): string {
   const lines: string[] = [];
   let line = '';

@@ -23,7 +23,7 @@ export interface FuzzTask {
   readonly off: readonly RuleId[];
 }
 
-/** A task that runs the story of a protocol rule once, and stops early if one of the `wanted` checks is violated. */
+/** A task that runs the story of a protocol rule once, and stops soon after one of the `wanted` checks is violated. */
 export interface ExhibitTask {
   readonly kind: 'exhibit';
   readonly scenario: ScenarioDoc;

@@ -158,7 +158,10 @@ export interface CliResult {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** Runs a command line in a test, with a fake engine that only counts seconds unless `real` is set. Tasks for threads are really run. */
+/**
+ * Runs a command line in a test, with a fake engine that only counts seconds unless `real` is set. Tasks for threads are really run, except
+ * those of the Raft benchmarks.
+ */
 export async function cli(
   argv: readonly string[],
   options: {

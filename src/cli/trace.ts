@@ -52,7 +52,7 @@ export const TRACE_COMMAND: CliCommand = {
   run: traceCommand,
 };
 
-/** Prints the trace, one record a line. Nothing is printed but the trace, so that other programs can read it. */
+/** Prints the trace in the format of `--format`. Nothing else goes to standard output, so that other programs can read it. */
 async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const format = args.value('--format') ?? 'text';
   if (!FORMATS.includes(format))

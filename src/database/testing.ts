@@ -1,6 +1,6 @@
 import type { QueryResult, SqliteMirror } from './mirror.ts';
 
-/** Returns each table by name: its column names, then its rows in key order. Tests only. */
+/** Returns each table of the schema `bank` by name: its column names, then its first `ROWS_MAX` rows in key order. Tests only. */
 export function readAllTables(mirror: SqliteMirror): Record<string, QueryResult['rows']> {
   const ask = (text: string): QueryResult => {
     const answer = mirror.query(text);

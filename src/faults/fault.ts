@@ -31,7 +31,7 @@ export interface FaultKind {
   check(given: FaultParams): Result<FaultParams, RefusalStatement>;
   /** Returns the message that describes the fault, as a message id with arguments. The parameters must have been checked. */
   says(params: FaultParams): FaultStatement;
-  /** Returns the effects that hold while the fault lasts. Asserts that the parameters have been checked. */
+  /** Returns the effects that hold while the fault lasts. The parameters must have been checked. */
   effects(params: FaultParams, world: FaultWorld): readonly Effect[];
 }
 

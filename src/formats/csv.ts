@@ -2,8 +2,8 @@ import type { RowChange } from './row-change.ts';
 import { formatRealTso } from '../model/wire-time.ts';
 
 /**
- * Formats a row change as CSV: `I`, `U` or `D`, table, schema, commit ts, then the columns (docs.pingcap.com: Replicate Data to Storage
- * Services, CSV).
+ * Formats a row change as CSV: `I`, `U` or `D`, table, schema, the commit ts if `withTs`, then the columns (docs.pingcap.com: Replicate
+ * Data to Storage Services, CSV).
  */
 export function csvLine({ type, schema, table, commitTs, data }: RowChange, withTs: boolean): string {
   const cells = [

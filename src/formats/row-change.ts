@@ -51,7 +51,10 @@ const FIRST_VERSION = 1 as Ts;
 /** The primary key column. It is the row's handle, so it is stored in the record's key and not in its value. */
 const HANDLE: ColumnInfo = { name: 'id', type: 'int', key: true };
 
-/** Attaches to a row the definition that its table had just before the commit. Returns null for a late row whose table was gone by then. */
+/**
+ * Attaches to a row the definition that its table had at `ts`, by default just before the commit. Returns null for a late row whose table
+ * was gone by then.
+ */
 export function withTableDefinition<Row extends KeyValueChange>(
   row: Row,
   catalogue: Catalogue,
@@ -64,7 +67,10 @@ export function withTableDefinition<Row extends KeyValueChange>(
   return jobThatEndedTable(catalogue, id) === undefined ? row : null;
 }
 
-/** Decodes a key-value change into a row change. Returns null if it is not a table's row. */
+/**
+ * Decodes a key-value change into a row change. Returns null if it is not a table's row, has no table definition attached, or has no
+ * encoded row as its new or old value.
+ */
 export function rowChangeOf({ key, value, oldValue = null, ts, table }: KeyValueChange): RowChange | null {
   const handle = parseRecordKey(key)?.handle;
   if (table === undefined || handle === undefined) return null;

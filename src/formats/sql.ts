@@ -65,7 +65,7 @@ function divided(change: RowChange, apart: boolean): readonly RowChange[] {
   ];
 }
 
-/** Returns one row change as a single statement that is safe to execute twice. */
+/** Returns one row change as a single statement that can be executed again right away without harm: an insert becomes REPLACE. */
 export function idempotentStatement(row: RowChange): string {
   return single(row, false).text;
 }

@@ -23,8 +23,8 @@ export function invalidFaultError(scenario: ScenarioDoc): string | null {
 }
 
 /**
- * Returns the texts of the commands that the user added to a library story's own script. If one of these is refused, the input was bad,
- * whereas a story's own command may be refused under another seed.
+ * Returns the texts of a scenario's commands, without those in the script of the library story with the same id. If one of them is refused,
+ * the input was bad, whereas a story's own command may be refused under another seed.
  */
 export function userCommandTexts(scenario: ScenarioDoc): ReadonlySet<string> {
   const story = libraryDoc(scenario.id);

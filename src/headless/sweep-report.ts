@@ -19,7 +19,10 @@ export interface Shard {
 
 export const ALL_SEEDS_SHARD: Shard = { index: 0, of: 1 };
 
-/** The seeds, options and scenario that a sweep report covers. Reports can be merged only if they differ in nothing but their seeds. */
+/**
+ * The seeds, options and scenario that a sweep report covers. Reports can be merged only if they differ in nothing but their first seed,
+ * their shard's index and how far they came.
+ */
 export interface SweepCoverage extends SeedRange {
   readonly shard: Shard;
   /** True if no seed of the range belongs to the shard. */

@@ -216,7 +216,7 @@ export async function layouts(
 
 /**
  * Returns the scenario with production timeouts and intervals or with the stories' fast ones, and the times of its script scaled tenfold to
- * match.
+ * match. A scenario that has these timers already, or an imported cluster, is returned unchanged.
  */
 export function withTimers(scenario: Scenario, timers: TimersName): Result<ScenarioDoc> {
   const name = readArgument('timers', shape.timersNameSchema, timers);

@@ -25,7 +25,7 @@ interface Wait {
  * only while the run plays or the script waits, so the video does not depend on the machine's speed.
  */
 export class FrameByFrameRecorder implements Clock {
-  /** While true, a playing run adds no frames to the video. */
+  /** While true, a playing run adds no frames to the video; only `wait` does. */
   isStandingBy = false;
   private frames = 0;
   private equalFrames = 0;

@@ -73,7 +73,7 @@ export class Controls {
 
   /**
    * Opens the Messages tool, by the button beside the narration if there is one. Returns the labels of the arrows in its message flow
-   * diagram, or null if no such diagram is shown.
+   * diagram, or null if it shows the space-time diagram instead.
    */
   async openFlow(): Promise<string[] | null> {
     const offer = this.page.locator('[data-flow-offer]');
@@ -107,7 +107,7 @@ export class Controls {
 
   /**
    * Presses a button of a lesson's Your turn. Waits until the run plays, which shows that the page has handled the press, and then pauses
-   * it.
+   * it. After "Start again" it only waits for the lesson to come to rest.
    */
   async pressSwitch(step: string, button: Locator): Promise<void> {
     const startsAgain = (await button.getAttribute('data-lesson-again')) !== null;
@@ -253,7 +253,10 @@ export class Controls {
     await this.pointer.type(`${text} `);
   }
 
-  /** Performs `gesture`, and waits until the run has a new command or the page shows why not. Returns the command's time in seconds. */
+  /**
+   * Performs `gesture`, and returns the time in seconds of the command that it adds to the run. Throws if the page shows a toast instead,
+   * or does not answer in time.
+   */
   async command(step: string, gesture: () => Promise<void>): Promise<number> {
     const before = (await this.raftide.commands()).map((command) => JSON.stringify(command));
     const told = await this.page

@@ -382,7 +382,7 @@ export class Demo {
     throw new DemoError(`waitForSentence ${quoted(words)}: ${why}; the page says "${sentence}"`);
   }
 
-  /** Waits without changing the page, for a span of real time, or of video time while recording. */
+  /** Waits without changing the page, for a span of real time, or of video time while recording. The span is scaled by `pace`. */
   async hold(span: string): Promise<void> {
     await this.presenter.clock.wait((parseMicroseconds('hold', span) / 1_000) * this.manner.pace);
   }

@@ -18,7 +18,10 @@ export interface DemoOptions extends Appearance, LaunchOptions {
   readonly at?: string;
   /** Scales the duration of pointer movements and of all pauses for the audience; 0 removes them. Default: 1. */
   readonly pace?: number;
-  /** The longest that one step may wait: in real time, or in the video's time while one is recorded. Default: `'2m'`. */
+  /**
+   * The longest that one step may wait, `playTo` and `hold` excepted. While a video is recorded, playing the run counts in the video's
+   * time, and other waits in real time. Default: `'2m'`.
+   */
   readonly timeout?: string;
   /**
    * With `false`, the run stays paused after each action instead of playing to its outcome, unless the action says `wait: true`. Default:

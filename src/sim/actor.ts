@@ -65,7 +65,7 @@ export interface Actor {
 /** An actor's only interface to the world. Valid only during the call it was passed to. */
 export interface Context {
   readonly self: ProcessId;
-  /** This process's monotonic clock, µs since the run began; drifts, never steps. */
+  /** This process's monotonic clock, in µs since the run began. Clock faults do not affect it. */
   monotonicUs(): number;
   /** This process's wall clock, whole ms; may be skewed and may step. */
   wallMs(): number;

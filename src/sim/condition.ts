@@ -24,7 +24,7 @@ const HEALTHY: LinkCondition = { cut: false, addUs: 0, lossPpm: 0 };
  */
 export class FaultConditions {
   private faults: readonly ActiveFault[] = [];
-  /** Incremented whenever the set of faults changes, so that callers can cache what they derive from it. */
+  /** Incremented by every `begin` and `heal`. */
   version = 0;
 
   get active(): readonly ActiveFault[] {

@@ -11,7 +11,10 @@ const EXPONENTIAL = [
   3753, 4852,
 ];
 
-/** Returns an exponentially distributed integer with the given `mean`, in any unit. Always takes exactly one random draw. */
+/**
+ * Returns an integer that is about exponentially distributed with the given `mean`, in any unit: one of 64 quantiles. Always takes exactly
+ * one random draw.
+ */
 export function exponential(rng: Rng, mean: number): number {
   const quantile = EXPONENTIAL[rng.next() >>> 26] as number;
   return Math.floor((quantile * mean) / 1000);

@@ -49,7 +49,7 @@ export interface LocalQueueItem {
   readonly to: ProcessId;
   readonly incarnation: number;
   readonly timer: Timer | null;
-  /** The name of the work queue (lane) that has finished, or the peer's id if the event concerns a connection. */
+  /** The name of the work queue (lane) that has finished, or the peer's id if the event concerns a connection; otherwise ''. */
   readonly name: string;
   readonly epoch: number;
 }

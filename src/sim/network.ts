@@ -75,8 +75,8 @@ export function baseLatencyUs(
   to: Process,
 ): number {
   const own = zoneLatencies?.get(from.zone)?.get(to.zone);
-  // A broker or database is listed in a zone but is outside the cluster, so its latency is at least `crossClusterUs`, however near the
-  // zones are.
+  // Between clusters the latency is at least `crossClusterUs`, however near the zones are, unless a client sends. A broker or database is
+  // listed in a zone, but is outside the cluster.
   if (from.cluster !== to.cluster && from.kind !== 'client') return Math.max(net.crossClusterUs, own ?? 0);
   return from.zone === to.zone ? net.intraAzUs : (own ?? net.crossAzUs);
 }

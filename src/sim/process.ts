@@ -28,7 +28,7 @@ export class Mailbox {
   private queue: readonly MailboxEntry[] = EMPTY;
   private head = 0;
   private aside: MailboxEntry[] = [];
-  /** True while the first entry is in service, with its completion in the world's queue. */
+  /** True while the first entry is in service. Its completion is in the world's queue, or held by a pause or a stall. */
   busy = false;
   /** How many of the waiting entries share the current entry's fsync, or the extra delay that a fault has added to it. */
   batched = 0;

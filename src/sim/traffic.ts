@@ -28,7 +28,7 @@ export class Traffic {
     this.kinds.set(kind, (this.kinds.get(kind) ?? 0) + bytes);
   }
 
-  /** Returns the totals for each pair of zones, in order of first use. */
+  /** Returns the totals for each pair of zones, grouped by the sending zone. Groups and their pairs are in order of first use. */
   byLink(): LinkTotals[] {
     const all: LinkTotals[] = [];
     for (const row of this.links.values()) for (const link of row.values()) all.push(link);

@@ -30,7 +30,7 @@ export class EngineCrash extends Error {
 export interface EngineClient extends EngineCalls {
   /** Starts a new worker and reloads the scenario with its latest commands, at time 0. */
   restart(): Promise<Result<LoadReply>>;
-  /** Ends the worker; every call from then on fails. */
+  /** Ends the worker. Until `restart`, every call fails, except that `document` still returns the loaded scenario. */
   close(): void;
   /** The worker's state: `busy` while a call is under way, and `failed` after a crash or `close`. */
   readonly status: 'idle' | 'busy' | 'failed';
@@ -49,8 +49,9 @@ export interface ClientOptions {
 }
 
 /**
- * Creates the page's client for the engine's worker. A call to a failed worker does not hang: it returns a failed `Result` if it has one,
- * and otherwise rejects with {@link EngineCrash}. The client keeps the scenario, so that a link can still be made.
+ * Creates the page's client for the engine's worker. A call to a failed worker does not hang: `load`, `act`, `rewrite` and `exportTrace`
+ * return a failed `Result`, and the others reject with {@link EngineCrash}. `document` still returns the loaded scenario, so that a link
+ * can be made.
  */
 export function createEngineClient(options: ClientOptions): EngineClient {
   return new Client(options);

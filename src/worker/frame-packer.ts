@@ -34,7 +34,7 @@ export class FramePacker {
     };
   }
 
-  /** Returns the timeline's marks to send, or null if they are the same as last time. */
+  /** Returns the timeline's marks to send, or null if they are the same list as last time. */
   marks(marks: readonly TimeAxisMark[]): readonly TimeAxisMark[] | null {
     if (marks === this.marksBefore) return null;
     this.marksBefore = marks;
@@ -101,7 +101,7 @@ function placesOf<R>(
     let place = index;
     const former = before[index];
     if (former === undefined || keyOf(former) !== key) {
-      // Rows were added or removed before this one, so look up its former index by key.
+      // Another row was at this index before, or none, so look up the row's former index by key.
       places ??= new Map(before.map((other, at) => [keyOf(other), at]));
       place = places.get(key) ?? -1;
     }

@@ -401,7 +401,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 }
 
-/** Strips what a sink wrote from a trace record. The log never shows it, and a file of megabytes would be copied on every request. */
+/**
+ * Strips what a sink wrote from a trace record, except for the cells of a queue's rows if `keepsCells`. The log never shows it, and a file
+ * of megabytes would be copied on every request.
+ */
 function withoutBytes(record: TraceRecord, keepsCells: boolean): TraceRecord {
   const { event } = record;
   if (event.kind === 'queue.appended' && keepsCells) {

@@ -81,7 +81,7 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    * at `at` or the run has ended; otherwise continue with `advance`.
    */
   seek(at: SimTime, budgetMs: number): Promise<AdvanceReply<F, M>>;
-  /** Steps exactly one queue item, one message delivery, or one raft tick. */
+  /** Advances by one queue item, or up to and including the next message delivery or Raft tick, within a limit of items. */
   step(what: 'event' | 'message' | 'tick'): Promise<AdvanceReply<F, M>>;
   /**
    * Runs until `condition` becomes true (`met` names the event), or to `until` or the end of the run. Returns early after about `budgetMs`
@@ -95,8 +95,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    */
   act(action: Action, click?: UserActionOptions): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /**
-   * Replaces the run's commands, and keeps what was computed before the first difference. A cursor past that difference moves back to just
-   * before it. Fails if a command is outside the run.
+   * Replaces the run's commands, and keeps what was computed before the change first takes effect. A cursor past the first difference moves
+   * back to just before it. Fails if a command is outside the run, or there are too many.
    */
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /** Changes the run's title and captions. If a caption now waits for a new kind of event, the run starts again from time 0. */
@@ -110,7 +110,10 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    * start ts.
    */
   transactions(now: SimTime, followed: string | null): Promise<readonly TxnTimeline[]>;
-  /** Returns the lines of the page's log: all of them or, if `isFolded`, the notable ones with repeats merged. */
+  /**
+   * Returns the latest lines of the page's log that match `filter`: of all events or, if `isFolded`, of the notable ones with repeats
+   * merged.
+   */
   log(filter: TraceFilter, isFolded: boolean): Promise<LogWindow>;
   /** Returns the charts' time series between two moments, in at most `points` buckets. */
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
@@ -121,8 +124,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /** Returns the writes and checkpoints between two moments, with metrics that count from `shownFrom`. */
   journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<JournalWindow>;
   /**
-   * Returns the Raft messages whose flight ended after `after`. A large run gives a sample, which has all messages of the Region
-   * `favourite`.
+   * Returns the recent Raft messages whose flight ended after `after`. A large run gives a sample: each Region's share is limited, and the
+   * total is too, except for the Region `favourite`.
    */
   delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]>;
   /**
@@ -199,8 +202,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /** Returns the transactions that a simulated SQL database has committed after `since`; null if it does not exist at the cursor. */
   committed(process: ProcessId, since: SqlHistoryPosition): Promise<SqlHistory | null>;
   /**
-   * Returns what a disaster would cost at each moment of the run, played without the scenario's own disaster. Null if the run was changed
-   * meanwhile.
+   * Returns what a disaster would cost at moments of the run, played without the scenario's own disaster. Null if that run cannot be
+   * built, or the run was changed meanwhile.
    */
   prospects(): Promise<readonly DisasterForecast[] | null>;
   /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
@@ -232,7 +235,7 @@ export interface AdvanceReply<F = Frame, M = readonly TimeAxisMark[]> {
   readonly newest: SimTime;
   /** Moment of the newest keyframe at or before the cursor. */
   readonly keyframeAt: SimTime;
-  /** The timeline's marks so far: commands, faults, violations and captions. */
+  /** The timeline's marks so far, such as commands, faults, violations, outages and captions. */
   readonly marks: M;
   /** The action that the newest caption suggests; '' if there is none. */
   readonly tryNext: string;

@@ -47,7 +47,10 @@ export class SpareEnginePool {
     return this.resting.pop() ?? this.start();
   }
 
-  /** Returns an engine to the pool. A busy worker is terminated instead, since its call may take minutes. */
+  /**
+   * Returns an engine to the pool. Its worker is terminated instead if it has failed, if the pool is full, or if it is busy, since its call
+   * may take minutes.
+   */
   private takeBack(engine: EngineClient): void {
     if (engine.status !== 'idle' || this.resting.length === RESTING_MAX) return engine.close();
     engine.unload().catch(() => engine.close());

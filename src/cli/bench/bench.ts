@@ -42,7 +42,10 @@ const BENCHES: Readonly<Record<string, Measure>> = {
   writes: (runs, io, parts) => scenarioBench('writes', writesBenchScenario(), runs, io, parts),
   raft: raftBench,
 };
-/** The name of the calibration loop, which is always measured. Naming it runs only that loop. */
+/**
+ * The name of the calibration loop, which is measured along with every benchmark except `STUDIES` and the hunt. Naming it runs only that
+ * loop.
+ */
 const CALIBRATION = 'calibration';
 /** The name of the benchmark of seeking back in time. It takes minutes, so it runs only when named. */
 const SEEK = 'seek';

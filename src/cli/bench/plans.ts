@@ -41,8 +41,8 @@ export interface PlanAccuracy {
   readonly leastS: number;
   readonly tookS: number;
   /**
-   * The bytes sent between zones while the change was simulated, as a share of the plan's upper bound. Null if the plan gives no such
-   * bound.
+   * The bytes sent between zones while the change was simulated, as a share of the plan's upper bound plus `OWN_WRITES_MIB`. Null if the
+   * plan gives no such bound.
    */
   readonly ofMostTraffic: number | null;
   /**
@@ -99,8 +99,8 @@ export function measurePlanAccuracy(regions: number, seed: number, isUneven = fa
 }
 
 /**
- * Counts the Regions that have half of their voters or more in this zone, as their leaders see it. A joint membership change counts as
- * finished.
+ * Counts the Regions of at least three voters that have half of them or more in this zone, as their leaders see it. A joint membership
+ * change counts as finished.
  */
 function crowdedIn({ regions, peers, stores }: Frame, zone: string): number {
   const inZone = new Set(stores.filter((store) => store.az === zone).map(({ id }) => id));

@@ -67,7 +67,7 @@ export function benchRaft(row: string, runs: number, now: () => number): BenchFi
   );
 }
 
-/** The warm-up ends when two runs in a row differ by less than this share, which shows that the JIT compiler is done. */
+/** The warm-up ends early when two runs in a row differ by at most this share, a sign that the JIT compiler is done. */
 const STEADY = 0.03;
 const WARM_UP_MAX = 10;
 

@@ -26,7 +26,7 @@ const THREE_ZONES = [
   { id: 'az-3', name: 'AZ 3' },
 ];
 
-/** The first 30 s of the default story, which include a leader transfer, a split and a crash. */
+/** The first 30 s of the story `first-light`, which include a leader transfer, a split and a crash. */
 export function firstLightBenchScenario(): ScenarioDoc {
   return { ...must(libraryDoc('first-light'), 'first-light'), untilUs: 30 * US_PER_S };
 }
@@ -123,7 +123,7 @@ export function evenSplitKeys(n: number): string[] {
   return keys;
 }
 
-/** A scenario of `count` tables that are replicated to MySQL, with one client thread per five tables and a schema change each second. */
+/** A scenario of `count` tables that are replicated to MySQL, with one client thread per five tables. A table is truncated at 3, 4 and 5 s. */
 export function tablesBenchScenario(count: number): ScenarioDoc {
   const scenario = must(libraryDoc('ddl-every-kind'), 'story');
   const tables = Array.from({ length: count }, (_, i) => ({ name: `t${i}` }));

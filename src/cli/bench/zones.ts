@@ -88,7 +88,10 @@ function writes(
   );
 }
 
-/** Advances to `untilUs`, and returns for how long from now some leader of these Regions served a peer itself because its zone was unknown. */
+/**
+ * Advances to `untilUs`, and returns the time from now to the last sample in which a leader of these Regions served a peer itself because
+ * the peer's zone was unknown.
+ */
 function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: number): number {
   const from = engine.at;
   let blind = 0;
