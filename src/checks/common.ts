@@ -49,7 +49,7 @@ import { watermarkOrder } from './capture/watermark-order.ts';
 import { writeAvailability } from './timestamps/write-availability.ts';
 import { RECOVERY_CHECKS } from './recovery-demanded.ts';
 
-/** The checks that every run has. Each tests one guarantee, in one file. */
+/** The checks that every run has, unless it selects its own. Each tests one guarantee. */
 export const COMMON_CHECKS: readonly CheckSpec[] = [
   electionSafety,
   logMatching,

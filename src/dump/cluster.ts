@@ -95,7 +95,10 @@ export function importCluster(pasted: readonly ParsedText[], chosenLabel: string
     kinds: new Set(all((each) => each.kinds)),
     /** The time of the newest store heartbeat or log line in the pasted texts, which the analysis treats as "now". */
     nowMs: maxBy(times, (ms) => ms ?? 0) ?? null,
-    /** The newest time of any kind in the texts: a lower bound on the current time, even if no text says when it was taken. */
+    /**
+     * The newest time among heartbeats, log lines, changefeeds and safe points: a lower bound on the current time, even if no text says
+     * when it was taken.
+     */
     latestMs: maxBy([...times, ...stamps], (ms) => ms ?? 0) ?? null,
     stores: new Map(stores.map((store) => [store.id, store])),
     /** Every report of every store, also the older ones: two reports of a store give a rate. */
@@ -107,7 +110,7 @@ export function importCluster(pasted: readonly ParsedText[], chosenLabel: string
     /** True if the stores come from a topology file and the Regions are made up. */
     isInvented,
     assumed: all((each) => each.assumed),
-    /** The stores that can hold voters. */
+    /** The TiKV stores: all stores except tombstones and TiFlash. */
     tikv,
     /** The TiKV stores by zone name. The key '' holds the stores without the zone label. */
     zones,
@@ -215,7 +218,10 @@ function holesIn(regions: readonly Region[]): Region[] {
 
 export { isTiflash };
 
-/** True if a store no longer responds. PD calls a store Offline whether it runs or not, and lists no tombstones unless asked. */
+/**
+ * True if a store no longer responds, or is missing from a complete list of stores. PD calls a store Offline whether it runs or not, and
+ * lists no tombstones unless asked.
+ */
 export function isStoreDead(id: number, imported: ImportedCluster): boolean {
   const store = imported.stores.get(id);
   if (store === undefined) return imported.whole.has('store');

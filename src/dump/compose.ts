@@ -85,7 +85,10 @@ export function pdCtlRegionOutput({ regions }: Pick<ClusterSketch, 'regions'>, c
   return pdCtlOutput(command, { count: list.length, regions: list });
 }
 
-/** Returns a random cluster of nine stores in three zones, with skewed leaders and load. One Region in fifty has two voters in one zone. */
+/**
+ * Returns a random cluster of nine stores in three zones, with skewed leaders and load. About one Region in fifty has two voters in one
+ * zone.
+ */
 export function randomClusterSketch(count: number, seed: number): ClusterSketch {
   const rng = Rng.fromSeed(seed);
   const skewed = (): number => Math.min(rng.below(3), rng.below(4));

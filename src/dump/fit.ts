@@ -72,8 +72,8 @@ export function tiflashRule(count: number): PlacementRule {
 }
 
 /**
- * Returns a function that fits a Region to its placement rules. The fit is null if the rules are unknown, or the labels of a store that
- * they refer to. Regions with the same placement share one result.
+ * Returns a function that fits a Region to its placement rules. The fit is null if the rules are unknown, if they need the labels of a
+ * store that was not pasted, or if the Region has more than `REPLICAS_MAX` replicas. Regions with the same placement share one result.
  */
 export function placementRuleFitter(
   imported: ImportedCluster,

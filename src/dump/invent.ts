@@ -13,8 +13,8 @@ const REGIONS_A_STORE = 10;
 const REGIONS_MIN = 60;
 
 /**
- * Makes up Regions for stores that do not exist yet. Each Region goes on the emptiest stores that the rules allow, as PD places them in the
- * long run.
+ * Makes up Regions for stores that do not exist yet; none if the rules let no store lead some Region. Each Region goes on about the
+ * emptiest stores that the rules allow, as PD places them in the long run.
  */
 export function inventedRegions(readings: readonly ParsedText[], stores: readonly Store[]): Region[] {
   const version = readings.findLast((each) => each.version !== '')?.version ?? '';

@@ -40,7 +40,7 @@ export interface TableKey {
   readonly table: number;
   /** The part of a TiDB key after the table id, in hexadecimal: `_r` and a row, or `_i` and an index. */
   readonly rest: string;
-  /** The row id; null unless the key has an integer row id of a safe size. */
+  /** The row id; null unless the key has an integer row id from 0 to below 2^52. */
   readonly row: number | null;
 }
 

@@ -115,7 +115,10 @@ export function storeLimitsOf(
   );
 }
 
-/** Returns the settings of DR Auto-Sync; null in the default replication mode, in which a majority of voters is enough. */
+/**
+ * Returns the settings of DR Auto-Sync. Null if no replication mode was pasted, and in the default mode, in which a majority of voters is
+ * enough.
+ */
 export function replicationModeOf(readings: readonly ParsedText[]): DrAutoSync | null {
   const mode = new Map(readings.flatMap(({ placement }) => [...placement.mode]));
   if (mode.get('mode') !== 'dr-auto-sync') return null;

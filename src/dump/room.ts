@@ -19,8 +19,8 @@ export function diskOfStore(id: number, imported: ImportedCluster): Disk | null 
 }
 
 /**
- * True if PD considers a store low on space. This goes by the free share of the disk and not by the score: on a small disk, even an empty
- * store has a huge score (pd: pkg/core/store.go, IsLowSpace).
+ * True if PD considers a store low on space; never for an unknown disk, or a store with few replicas and over 8 GiB free. This goes by the
+ * free share of the disk and not by the score: on a small disk, even an empty store has a huge score (pd: pkg/core/store.go, IsLowSpace).
  */
 export function isLowOnSpace(disk: Disk | null, replicas: number, settings: ImportedSettings): boolean {
   if (disk === null || (replicas < settings.fewReplicas && disk.availableMib > ENOUGH_MIB)) return false;

@@ -43,7 +43,10 @@ function daysTo(year: number, month: number): number {
 
 const MOMENT = /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:\.(\d+))? ?(?:Z|([+-])(\d\d):?(\d\d))/;
 
-/** Parses a time in RFC 3339 or in the format of log lines. Null without a time zone, since the hour is then unknown. */
+/**
+ * Parses a time in RFC 3339 or in the format of log lines. Null if the time is not plausible, or has no time zone, since the hour is then
+ * unknown.
+ */
 export function parseTimeMs(text: string): number | null {
   const found = MOMENT.exec(text);
   if (found === null) return null;

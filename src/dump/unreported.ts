@@ -26,7 +26,7 @@ export function lacksManyLeaders({ tikv, regions, whole }: Listed): boolean {
   return sum(regions, ({ leader }) => Number(leader === 0)) > Math.max(1, MISSING_SHARE * regions.length);
 }
 
-/** True if all stores are known to be Up, so that no outage explains a missing leader. */
+/** True if all TiKV stores are known to be Up, so that no outage explains a missing leader. */
 export function isEveryStoreUp({ tikv, whole }: Listed): boolean {
   return whole.has('store') && tikv.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
 }

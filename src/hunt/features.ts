@@ -13,7 +13,7 @@ const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
     cluster.changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
 };
 
-/** True if the scenario has the feature that at least one of these safety rules needs, or if no rules are given. */
+/** True if at least one of these safety rules needs no feature, or one that the scenario has. Also true if no rules are given. */
 export function canRulesApplyToScenario(rules: readonly RuleSpec[], scenario: ScenarioDoc): boolean {
   return rules.length === 0 || rules.some(({ needs }) => needs === undefined || HAS[needs](scenario));
 }

@@ -11,7 +11,7 @@ import type { FuturesAtMoment, FailingRun, AlternativeFutureResults, LaterComman
 
 export const FUTURES_PER_MOMENT = 12;
 const MOMENTS = 12;
-/** Alternative continuations of a failing run branch off around at most this many of its commands, the last ones. */
+/** Alternative continuations of a failing run branch off around at most this many of the times at which it has commands, the last ones. */
 const COMMANDS_MAX = 5;
 const RESOLUTION_US = 10 * US_PER_MS;
 
@@ -48,8 +48,9 @@ export function expectsRecovery({ commands }: ScenarioDoc): boolean {
 }
 
 /**
- * Returns the commands that an alternative continuation from `at` never drops. Without `expectRecovery`, no continuation could fail.
- * Without the healing of the faults begun by then, or the rest of a recovery that is under way, every one would.
+ * Returns the commands that an alternative continuation from `at` never drops; none if the scenario has no `expectRecovery`. Without that
+ * command, no continuation could hang. Without the healing of the faults begun by then, or the rest of a recovery that is under way, every
+ * one would.
  */
 function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
   if (!expectsRecovery(scenario)) return [];

@@ -19,13 +19,16 @@ export interface HuntJob {
   readonly branch?: TrialBranchPoint | undefined;
   /** The rare code branches (coverage points) that few trials have reached, at which the fault injector should strike. */
   readonly rare?: readonly CoveragePointId[];
-  /** Makes the fault injector hold its active faults for `us` longer, once it has issued `percent` of its commands. */
+  /** Makes the injected faults last longer: the run is replayed with the commands after the first `percent` postponed by `us`. */
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
-  /** The ids of the checks that judge the run; all checks if absent. */
+  /** The ids of the checks that judge the run, besides those of `expectRecovery`. If absent, all checks that apply to the scenario judge it. */
   readonly checks?: readonly string[] | undefined;
   /** If true, only those checks judge the run whose violation a client, or the reader of a target, can see. */
   readonly harmOnly?: boolean | undefined;
-  /** If true, the run does not stop at a failure but goes on to its end, and its result lists the user-visible violations in `noticed`. */
+  /**
+   * If true, the scenario is only run to its end, past any violation and without a control run, and the result lists the user-visible
+   * violations in `noticed`.
+   */
   readonly toEnd?: boolean;
   /** The safety rules with which a failing run is repeated as a control; null for no control run. */
   readonly control: RuleSet | null;
@@ -59,7 +62,10 @@ export function commandKindOf(command: ScenarioCommand): string {
 }
 
 export interface TrialResult {
-  /** A scenario that replays the run without the fault injector. After a failure it has no further command, and ends 2 s later. */
+  /**
+   * A scenario that replays the run without the fault injector. After a failure it has no further command, and ends about 2 s later at the
+   * latest.
+   */
   readonly scenario: ScenarioDoc;
   readonly finding: RunFailure | null;
   /** How the control run, with the safety rules switched back on, failed; null if it was clean, or was not run. */

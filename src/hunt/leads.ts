@@ -16,7 +16,7 @@ import { must } from '../base/assert.ts';
 interface Lead {
   readonly scenario: ScenarioDoc;
   readonly reached: CoverageHit;
-  /** The number of trials that have reached the coverage point, plus those that were branched from it. */
+  /** The number of trials that were kept for reaching the coverage point, plus those that were branched from it. */
   readonly uses: number;
 }
 
@@ -33,8 +33,8 @@ const WEIGHT_MAX = 10_000;
 const RARE_ONE_IN = 16;
 
 /**
- * Keeps for each coverage point the newest trial that reached it. The fewer trials reached a point, the more often new trials branch from
- * there.
+ * Keeps for each coverage point the newest trial that reached it before `expectRecovery` and did not fail. The fewer trials reached a
+ * point, the more often new trials branch from there.
  */
 export class CoverageGuidedCorpus {
   private readonly byMark = new Map<CoveragePointId, Lead>();

@@ -102,7 +102,7 @@ export class Shrinker {
     return tries >= TRIES_MAX || events >= (tries < TRIES_MIN ? 3 : 1) * EVENTS_MAX;
   }
 
-  /** Adopts the first candidate that still fails, and returns its index; −1 if none does. */
+  /** Adopts the first candidate that still fails, and returns its index; −1 if none does before the shrinking budget is spent. */
   private *first(candidates: readonly Candidate[]): Steps<number> {
     // Skip invalid candidates. One part of a scenario may need another, as a changefeed needs the workload that it waits for, and a read
     // client the bank workload.

@@ -148,7 +148,7 @@ function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
 
 /**
  * Returns the example scenario that is known to fail without the one safety rule that a hunt switches off, and that {@link trialSourcesFor}
- * leaves out; null if there is none.
+ * leaves out. Null if there is none, if several rules are off, or if the hunt is given a scenario.
  */
 export function storyExcludedFromHunt({
   off,

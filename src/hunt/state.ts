@@ -5,7 +5,7 @@ import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { RunFailure } from './job.ts';
 import type { HuntCoverage } from './coverage.ts';
 
-/** The parameters of a hunt. Its result depends on nothing else. */
+/** The parameters of a hunt. Unless the hunt is stopped early, its result depends on nothing else. */
 export interface HuntPlan {
   /** The scenario to hunt in. If null, the hunt uses random scenarios, and stories of the library about the rules in `off`. */
   readonly scenario: ScenarioDoc | null;
@@ -13,7 +13,7 @@ export interface HuntPlan {
   readonly off: readonly string[];
   readonly goal: RunCondition;
   readonly seed: number;
-  /** The hunt's budget in simulated events: no trial begins once the earlier trials have handled this many. */
+  /** The hunt's budget in simulated events: the search for a failure ends once its trials have handled this many. */
   readonly budget: number;
   /** The number of the first trial. */
   readonly from: number;
@@ -131,7 +131,7 @@ export interface HuntState {
   readonly next: number;
   readonly tried: HuntCoverage;
   readonly find: FailingTrial | null;
-  /** For each check, the first failure whose control run failed too: a known flaw of the real system, or a bug of Raftide. */
+  /** For each check, the first failure other than a hang whose control run failed too: a known flaw of the real system, or a bug of Raftide. */
   readonly unrelated: readonly FailingTrial[];
   /** The smallest failing run so far. It is set as soon as `find` is. */
   readonly shrunk: ShrunkRun | null;

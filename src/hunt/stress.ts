@@ -30,7 +30,8 @@ const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([g
 
 /**
  * Returns the scenario with one or two kinds of limit scaled down to a trial's size, or with longer timeouts, which would otherwise hide a
- * hang. With the defaults, a trial is too short and too small to fill a quota, keep a worker busy or see garbage collected.
+ * hang; unchanged if the result is invalid. With the defaults, a trial is too short and too small to fill a quota, keep a worker busy or
+ * see garbage collected.
  */
 export function withStressedSettings(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const config = { ...scenario.config } as Groups<unknown>;

@@ -25,7 +25,10 @@ import { canRulesApplyToScenario } from './features.ts';
 import type { RandomScenarioOutline } from './draw/plots.ts';
 import { pick } from './chance.ts';
 
-/** The longest that an example scenario runs in a trial. Some allow two minutes, but have shown everything after a few seconds. */
+/**
+ * The length to which an example scenario is cut before its script is varied or faults are added. Some allow two minutes, but have shown
+ * everything after a few seconds.
+ */
 const STORY_MAX_US = 20 * US_PER_S;
 const SEEDS = 1_000_000;
 const REDRAWS_MAX = 100;
@@ -87,8 +90,8 @@ export class TrialPlanner {
 
   next(trial: number): PlannedTrial {
     if (isUnchangedTrial(this.plan, trial)) return this.unchanged();
-    // The first round uses only example scenarios on the disabled rule's topic: they are small and often suffice, and a failure in one is
-    // easier to read.
+    // The first round only varies the scripts of example scenarios, if the hunt has any: they are small and often suffice, and a failure in
+    // one is easier to read.
     const isOfStories =
       trial - this.plan.from < TRIALS_PER_ROUND && this.accounts.some(({ base }) => base.use === 'script');
     const account = this.accounts
@@ -185,7 +188,10 @@ export class TrialPlanner {
     return turn === 0 ? shortened(scenario) : varyScenarioRandomly(shortened(scenario), others, rng);
   }
 
-  /** Draws a random scenario, and draws again from the next outline as long as the scenario lacks the feature that the disabled rules need. */
+  /**
+   * Draws a random scenario. While it lacks the feature that the disabled rules need, draws again from the next outline, at most
+   * `REDRAWS_MAX` times.
+   */
   private drawn(plots: readonly RandomScenarioOutline[], turn: number, rng: Rng): ScenarioDoc {
     // The first outline of a random scenario depends on the seed, since a short hunt does not use all outlines equally often.
     const first = this.plan.seed + this.plan.from + turn;
@@ -197,8 +203,8 @@ export class TrialPlanner {
   }
 
   /**
-   * Returns a story of the library with its own disabled rules switched back on, and with the settings that the plan's rules need in order
-   * to matter.
+   * Returns a trial's scenario with its own disabled rules switched back on, and, if they can be set, with the settings that the plan's
+   * rules need in order to matter.
    */
   private prepared(story: ScenarioDoc): ScenarioDoc {
     const scenario = { ...story, rules: { ...story.rules, off: [] } };

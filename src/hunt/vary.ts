@@ -16,7 +16,7 @@ const CHANGES_MAX = 3;
 const STARTED_US = 600 * US_PER_MS;
 /** The choices for how long a run continues after its only incident. */
 const AFTERMATHS_US = [2 * US_PER_S, 6 * US_PER_S];
-/** A light load has at most this many threads, with at least this think time. */
+/** In a trial with one incident, each workload kept from the story has at most this many threads, with at least this think time. */
 const LIGHT = { threads: 2, thinkUs: 150 * US_PER_MS };
 
 /**
@@ -35,8 +35,8 @@ export function varyScenarioRandomly(
 }
 
 /**
- * Returns the scenario's cluster under load, with one random incident in place of its commands. Liveness checks need this: they are silent
- * while several things are wrong, and the fault injector heals too soon for them.
+ * Returns the scenario's cluster under load, with one random incident in place of its commands; the scenario unchanged if that is invalid.
+ * Liveness checks need this: they are silent while several things are wrong, and the fault injector heals too soon for them.
  */
 export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = drawIncident(scenario, rng);
@@ -90,7 +90,10 @@ function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
   return validate(changed) === null ? changed : otherwise;
 }
 
-/** Draws a time shortly before or after one of the scenario's commands, since that is where a scenario is most sensitive. */
+/**
+ * Draws a time shortly before or after one of the scenario's commands, since that is where a scenario is most sensitive. Without commands,
+ * draws a time in the first half of the run.
+ */
 function moment({ commands, untilUs }: ScenarioDoc, rng: Rng): SimTime {
   if (commands.length === 0) return rng.between(Math.min(STARTED_US, untilUs >> 1), untilUs >> 1);
   return pick(commands, rng).at + (rng.chance(1, 2) ? randomDurationUs(rng) : -randomDurationUs(rng));
@@ -111,7 +114,10 @@ function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand
   return commands.filter((_, i) => unit.includes(i));
 }
 
-/** Adds commands to a script so that the first comes at `at`, and gives their faults ids that the script does not use. */
+/**
+ * Adds commands to a script so that the first comes at `at`, with a suffix that sets their fault ids apart from the script's. Drops
+ * commands that would come after the run's end.
+ */
 function inserted(scenario: ScenarioDoc, commands: readonly ScenarioCommand[], at: SimTime): ScenarioDoc {
   const by = Math.max(0, at) - (commands[0]?.at ?? 0);
   const moved = commands.map((each) =>

@@ -47,7 +47,10 @@ export class ChangefeedScopes {
   source: ClusterName = 'upstream';
   /** A counter that is incremented whenever a changefeed's key range or start ts changes. */
   version = 0;
-  /** True if a changefeed was removed or has skipped changes: what it had copied stays downstream, and is no longer kept up to date. */
+  /**
+   * True if a changefeed has ended, left the downstream cluster or had its checkpoint overwritten, so that stale rows may remain
+   * downstream. A switchover resets the flag.
+   */
   leftovers = false;
 
   get(changefeed: ChangefeedId): ChangefeedScope | null {
@@ -67,7 +70,10 @@ export class ChangefeedScopes {
     return [...this.scopes];
   }
 
-  /** Updates the changefeeds' key ranges and start ts from an event. Returns true if the event shows a changefeed for the first time. */
+  /**
+   * Updates the changefeeds' key ranges and start ts from an event. Returns true if the event is the first checkpoint or subscription of a
+   * changefeed that is tracked from now on.
+   */
   observe(event: TraceEvent): boolean {
     if (event.kind === 'changefeed.writes-to') this.onSink(event);
     if ('changefeed' in event && this.elsewhere.has(event.changefeed)) {
@@ -92,7 +98,7 @@ export class ChangefeedScopes {
     return event.kind === 'cdc.subscribed' && this.onSubscribed(event);
   }
 
-  /** Returns true if this subscription is the first event that shows its changefeed. */
+  /** Returns true if the changefeed is tracked from this subscription on, and was not before. */
   private onSubscribed(event: EventOf<'cdc.subscribed'>): boolean {
     if (this.removed.has(event.changefeed)) return false;
     // Ignore subscriptions of tools and of the DDL job table. An undo, for example, reads the downstream cluster and need not replicate

@@ -115,7 +115,7 @@ export class ForfeitedGuarantees {
   /** The command that made a disk acknowledge writes falsely, once a crash has lost those writes. Every guarantee assumes honest disks. */
   private forgetful: CausingCommand | null = null;
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
-  /** Changefeeds that were removed or pointed at another target, with the target that they had. */
+  /** Changefeeds that were removed, have finished or were pointed at another target, with the target that they had. */
   private former: readonly Writer[] = [];
   private failed: readonly StoreId[] = [];
   /**

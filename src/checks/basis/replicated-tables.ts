@@ -77,8 +77,8 @@ export class ReplicatedTables {
   }
 
   /**
-   * True if the changefeed must replicate the change of a row that was committed at `ts`. Null for a raw key, and in a document without
-   * tables.
+   * True if the changefeed must replicate the change of a row that was committed at `ts`. Null for a raw key or an unknown changefeed, and
+   * in a document without tables.
    */
   row(changefeed: ChangefeedId, key: string, ts: number): boolean | null {
     const scope = this.scopes.get(changefeed);
@@ -127,7 +127,10 @@ export class ReplicatedTables {
     return periods.findLast(takesIn)?.fromTs ?? 0;
   }
 
-  /** True if the filter of `changefeed` excludes this row. With null, true if the filters of all changefeeds to the downstream cluster do. */
+  /**
+   * True if the filter of `changefeed` excludes this row. With null, true if there are changefeeds to the downstream cluster and all their
+   * filters exclude the row.
+   */
   leaveOut(changefeed: ChangefeedId | null, key: string, ts: number): boolean {
     const id = this.scopes.size === 0 ? 0 : tableOfKey(key);
     if (id === 0) return false;
@@ -156,7 +159,7 @@ export class ReplicatedTables {
     return this.scopes.get(changefeed)?.filters.some((filter) => filter !== undefined) === true;
   }
 
-  /** Whether the filters of two changefeeds share none of the tables that have existed so far. */
+  /** True if at least one of two changefeeds has had a filter, and they now share none of the tables that have existed so far. */
   areApart(a: ChangefeedId, b: ChangefeedId): boolean {
     const { initial, jobs } = this.upstream.catalogue;
     const tables = [...initial, ...jobs.flatMap(({ after }) => after ?? [])];

@@ -61,13 +61,16 @@ export class SharedCheckState {
   readonly choices: ForfeitedGuarantees;
   readonly lost: LostWrites;
   readonly owed: ReplicatedTables;
-  /** True if the run has tables and a downstream cluster, so that the two clusters may be compared as of a past timestamp. */
+  /**
+   * True if a changefeed has syncpoints or a redo log, or the run writes rows and has a downstream cluster, so that a target may be
+   * compared with upstream as of a past timestamp.
+   */
   readonly hasPoints: boolean;
   /** The greatest staleness of any read client in the scenario; null if there are no read clients. */
   stalenessUs: number | null = null;
-  /** How long a deadlock between transactions may last. */
+  /** How long a deadlock between transactions may last. Infinity if the lock wait is no longer than two of the longest round trips. */
   deadlockUs = 2 * TXN.lockWaitUs.real;
-  /** True if the stores' timestamp caches are at least as large as in the built-in example scenarios. */
+  /** True if the stores' timestamp batches are at least as large as the `watchable` defaults, and the stores use a cache or an HLC. */
   hasUsualCache = true;
 
   constructor(

@@ -119,7 +119,10 @@ class CheckpointSoundness extends CheckBase {
     if (event.ts > this.scanned.get(key)) this.scanned.set(key, event.ts);
   }
 
-  /** Starts tracking a changefeed. One that starts late must also replicate the newest earlier version of each key. */
+  /**
+   * Starts tracking a changefeed. The newest existing version of each key becomes due too, since the changefeed's start ts may be before
+   * it.
+   */
   private begin(changefeed: ChangefeedId): void {
     const due: Due = new BTree<number, readonly number[]>();
     for (let key = 0; key < this.keys.size; key++) {

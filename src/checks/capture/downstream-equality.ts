@@ -148,7 +148,10 @@ export class DownstreamEquality extends CheckBase {
   /** The keys that differ between the clusters because an operator made a changefeed skip changes. */
   private readonly leftBehind: KeyStatusTally<true>;
   private readonly lacks = new Map<ChangefeedId, KeyStatusTally<Lack>>();
-  /** The keys that differ between the clusters, ordered by the second in which one of their values expires. */
+  /**
+   * The keys that differed between the clusters while they had a value with a time to live, ordered by the second in which that value
+   * expires.
+   */
   private expiring = new TimedHeap<number>(0);
   private checkpoints = new Map<ChangefeedId, Ts>();
   /** The value of `changes` when `compareAtRest` last compared the clusters, so that it does not repeat a comparison. */
@@ -207,7 +210,10 @@ export class DownstreamEquality extends CheckBase {
     });
   }
 
-  /** Compares what readers of the two clusters get, skipped keys included. Null while there is no changefeed to compare for. */
+  /**
+   * Compares what readers of the two clusters get, skipped keys included. Null while there is no changefeed, unless the downstream cluster
+   * was written and no changefeed has left stale rows there.
+   */
   comparison(now = 0): KeyComparison | null {
     if (!this.hasSomethingToCompare()) return null;
     if (this.carriesEverything() && !this.hasExpiries) return this.counts.comparison();
@@ -373,7 +379,10 @@ export class DownstreamEquality extends CheckBase {
     if (cause !== null && ts > (this.backup?.ts ?? 0)) this.backup = { ts, cause };
   }
 
-  /** Checks that a restore has every key that has not changed since the backup ts, because no changefeed that starts there will copy it. */
+  /**
+   * Checks that a restore has every key of its range that has not changed since the backup ts, because no changefeed that starts there will
+   * copy it. Keys with a time to live are not checked.
+   */
   private onRestored(event: EventOf<'backup.restored'>, record: TraceRecord, report: ReportViolation): void {
     this.restored = true;
     for (let key = 0; key < this.keys.size; key++) {
@@ -420,7 +429,7 @@ export class DownstreamEquality extends CheckBase {
     report(cause === undefined ? violation : { ...violation, cause });
   }
 
-  /** Describes the first key, in key order, that differs between the clusters. */
+  /** Describes the first key, in key order, that must be replicated and differs between the clusters. */
   private example(): KeyDifference {
     let found = -1;
     for (let key = 0; key < this.keys.size; key++) {
@@ -474,8 +483,8 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /**
-   * True if some changefeed must replicate the key. A key whose last change is older than the changefeed counts only if it is downstream
-   * anyway and no other changefeed can have left it there.
+   * True if some changefeed must replicate the key, or if there is no changefeed. A key whose last change is older than the changefeed
+   * counts only if it is downstream anyway and no other changefeed can have left it there.
    */
   private inScope(key: number, scopes = this.scopes.all()): boolean {
     if (scopes.length === 0) return true;

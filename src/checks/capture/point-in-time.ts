@@ -89,8 +89,8 @@ class PointInTime extends CheckBase {
   private executed: readonly string[] = [];
   private recovering: ChangefeedId = '';
   /**
-   * The point in time that the last recovery claims to have restored. Null again when the next recovery begins or the application switches
-   * over.
+   * The point in time that the last recovery claims to have restored. Null again when the next recovery begins, a changefeed enters any
+   * state but `stopped`, or the application switches over.
    */
   private recovered: Claim | null = null;
   /**
@@ -211,7 +211,10 @@ class PointInTime extends CheckBase {
     }
   }
 
-  /** Records rows committed to a SQL database. Such a target has no timestamps of its own: each row replaces the one before. */
+  /**
+   * Records the rows that a changefeed with a redo log commits to a SQL database. Such a target has no timestamps of its own: each row
+   * replaces the one before.
+   */
   private onStatements(
     { changefeed, keys, tss }: EventOf<'sql.committed'>,
     record: TraceRecord,

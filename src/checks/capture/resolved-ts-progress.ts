@@ -55,7 +55,10 @@ const INFO = {
  * take time.
  */
 const BOUND_US = 4_500_000;
-/** A stalled resolved ts is not reported if a write on its store, a lock in its Region, or silence from PD has lasted longer than this. */
+/**
+ * A write on a store, a lock in a Region, or silence from PD explains a stalled resolved ts once it has lasted longer than this. Such a
+ * lock is judged separately.
+ */
 const RECENT_US = US_PER_S;
 
 interface Subscription {
@@ -86,7 +89,7 @@ class ResolvedTsProgress extends CheckBase {
   /** When the upstream PD last granted a timestamp to anybody. `pdBackAt` is when it last did so after a silence. */
   private anyGrantedAt: SimTime = 0;
   private pdBackAt: SimTime = 0;
-  /** When each write was proposed that its store has not applied yet: by store, then by log entry, oldest first. */
+  /** When each upstream RawKV write was proposed that its store has not applied yet: by store, then by log entry, oldest first. */
   private inFlight = new Map<StoreId, InFlightMap<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
   private orphans = new Map<string, SimTime>();
@@ -359,7 +362,10 @@ class ResolvedTsProgress extends CheckBase {
     if (this.leaders.get(region)?.store === store) this.leaders.delete(region);
   }
 
-  /** Since when the Region of a key has had its leader; Infinity without one. */
+  /**
+   * Since when the Region of a key has had its leader and has not been updated. Infinity if it has no leader, or the leader's store is down
+   * or paused.
+   */
   private ledSince(key: string): SimTime {
     const encoded = encodeRawKey(key);
     let [holder, version] = [0, -1];

@@ -44,7 +44,7 @@ class ResolvedTsQuorum extends CheckBase {
   private beliefs = new Map<RegionId, ReadonlyMap<StoreId, Belief>>();
   /** By Region, then store: the last time at which a majority regarded that store as leader. */
   private agreed = new Map<RegionId, ReadonlyMap<StoreId, SimTime>>();
-  /** The timestamp grants of the upstream PD, in ascending order. */
+  /** The recent timestamp grants of the upstream PD, in ascending order. */
   private grants: readonly Grant[] = [];
 
   constructor() {
@@ -126,7 +126,7 @@ class ResolvedTsQuorum extends CheckBase {
     }
   }
 
-  /** When PD granted `ts`; null when it did not come from PD. */
+  /** Returns the time of the first remembered grant of the upstream PD that reaches `ts`; null if `ts` is beyond all grants. */
   private grantedAt(ts: Ts): SimTime | null {
     let low = 0;
     let high = this.grants.length;
@@ -140,7 +140,7 @@ class ResolvedTsQuorum extends CheckBase {
 }
 
 /**
- * True if enough members regard `store` as leader, in its term and epoch. Learners count as members here, so half of an even number is
+ * True if `store` is a leader, and at least half of the Region's voters regard it as one, in its term and epoch. Half of an even number is
  * enough: the check requires less than the store must.
  */
 function hasMajority(beliefs: ReadonlyMap<StoreId, Belief>, store: StoreId): boolean {
@@ -155,7 +155,7 @@ function hasMajority(beliefs: ReadonlyMap<StoreId, Belief>, store: StoreId): boo
   return agreeing * 2 >= own.stores.length && agreeing > 0;
 }
 
-/** Appends a grant without mutating the list, which clones of the check share. Drops old grants that can no longer become a resolved ts. */
+/** Appends a grant without mutating the list, which clones of the check share. Drops the older half once the list has 4,096 grants. */
 function append(grants: readonly Grant[], grant: Grant): readonly Grant[] {
   return grants.length < 4_096 ? [...grants, grant] : [...grants.slice(2_048), grant];
 }

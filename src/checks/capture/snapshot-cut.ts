@@ -30,7 +30,10 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** How many recent writes are kept per Region, for a subscription whose snapshot is older than what other stores have applied. */
+/**
+ * How many recent writes are kept per Region at least, for a subscription whose snapshot is older than what other stores have applied. The
+ * list is cut back to this length when it is twice as long.
+ */
 const KEPT_MAX = 128;
 
 interface Write {

@@ -62,9 +62,9 @@ interface Skipped {
 class Debt {
   /** By key, the timestamp of the version that a reader of the target finds: the newest, or in a database the one that was written last. */
   shown = new CopyOnWriteNumbers();
-  /** The upstream changes that the checkpoint has not passed yet, in the order of their commit ts, as they took effect. */
+  /** The upstream changes that the checkpoint has not passed yet, in the order in which they took effect. */
   owed: { readonly key: string; readonly ts: Ts }[] = [];
-  /** By key, the timestamps of the changes that have reached the target. */
+  /** By key, the timestamps of the changes that have reached the target. Those that the checkpoint has passed are dropped. */
   there = new Map<string, readonly Ts[]>();
   /** By key, the newest version that an incremental scan sent. Older versions no longer have to be delivered. */
   scanned = new Map<string, Ts>();
@@ -279,7 +279,10 @@ class TargetCompleteness extends CheckBase {
     this.debts.delete(changefeed);
   }
 
-  /** Widens the changefeed's range to cover a subscription, and lowers its start ts to the smallest checkpoint subscribed from. */
+  /**
+   * Widens the changefeed's range to cover a subscription. Lowers its start ts to the smallest checkpoint subscribed from, unless an
+   * operator has set the start ts.
+   */
   private onSubscribed({
     changefeed,
     requestId,

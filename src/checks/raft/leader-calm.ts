@@ -29,8 +29,8 @@ const INFO = {
 /** The most elections in a row, each in a newer term, that a peer may start without any other peer voting. */
 const LONELY_MAX = 3;
 /**
- * An old leader may overlap a new one for this many times as long as it took to elect the new one. CheckQuorum ends the overlap within an
- * election timeout or two.
+ * An old leader may overlap a new one for this many times as long as it took to elect the new one, or this many election timeouts if that
+ * is longer. CheckQuorum ends the overlap within an election timeout or two.
  */
 const OVERLAP_FACTOR = 8;
 
@@ -43,7 +43,7 @@ interface Lonely {
 interface Leader {
   readonly store: StoreId;
   readonly term: number;
-  /** The last time at which a follower confirmed this leader's term or the leader committed an entry. */
+  /** The last time at which the leader committed an entry, or else the time of its election. */
   heardAt: SimTime;
 }
 

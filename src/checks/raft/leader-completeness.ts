@@ -172,7 +172,10 @@ class LeaderCompleteness extends CheckBase {
     }
   }
 
-  /** The first entry in `[from, to]` of `log` that is not the committed one. */
+  /**
+   * Returns an index in `[from, to]` at which `log` lacks the committed entry, with that entry's term; null if there is none. The newest
+   * run of committed entries is searched first.
+   */
   private firstDifference(
     region: RegionState,
     log: TermRuns,

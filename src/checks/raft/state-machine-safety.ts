@@ -20,7 +20,7 @@ const INFO = {
 class StateMachineSafety extends CheckBase {
   /** For each log index: the applied entry's term and digest, and the store that applied it first. */
   private readonly entries: RegionColumn<CopyOnWriteTriples>;
-  /** The index at which the Region's first peers began. */
+  /** The first log index that any peer of the Region applied. */
   private readonly first: RegionColumn<number>;
   /** Last applied index of each peer. */
   private readonly applied: PeerColumn<number>;

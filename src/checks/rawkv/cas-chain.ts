@@ -23,7 +23,7 @@ interface Swap {
   readonly value: string | null;
 }
 
-/** The newest compare-and-swap of a key that took effect. */
+/** The newest write that took effect on a key, since the key's first compare-and-swap began. */
 interface Link {
   readonly ts: number;
   readonly value: string | null;
@@ -74,7 +74,7 @@ class CasChain extends CheckBase {
     const link = this.links.get(key);
     const swap = this.begun.get(write.request);
     if (swap === undefined) {
-      // A plain write matters only if the key was swapped before. A key that is first swapped later starts from the value that it has then.
+      // A plain write matters only once a swap of the key has begun. The value that a key's first swap expects is not checked.
       if (link !== undefined) this.links.set(key, { ts: write.ts, value: write.value, mixed: true });
       return;
     }

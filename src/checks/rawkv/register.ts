@@ -88,7 +88,10 @@ export function addLostAttempt(register: RegisterState, attempt: RegisterOperati
   return { ...register, open: register.open.with(at, { ...attempt, repeats: true }) };
 }
 
-/** Returns the register after an operation was answered with `outcome`. If it has no states left, no linearization explains the answer. */
+/**
+ * Returns the register after an operation was answered with `outcome`. If it has no states left and is not given up, no linearization
+ * explains the answer.
+ */
 export function completeOperation(
   register: RegisterState,
   operation: RegisterOperation,
@@ -146,7 +149,10 @@ export function cancelOperation(register: RegisterState, id: number): RegisterSt
   };
 }
 
-/** Resets the register after a violation, as if the answer had been right. No history is left to judge the other open operations by. */
+/**
+ * Resets the register after a violation, as if the answer had been right. Open puts stay open. The other open operations are dropped, since
+ * no history is left to judge them by.
+ */
 export function resetToAnswer(
   register: RegisterState,
   operation: RegisterOperation,
@@ -172,7 +178,10 @@ function afterRead(state: Possible, operation: RegisterOperation, { seen }: Regi
   return forget(state, operation.id);
 }
 
-/** Returns the state after an open write takes effect. Null if the write already has, or is a compare-and-swap that fails in this state. */
+/**
+ * Returns the state after an open write takes effect. Null if the write already has and may not repeat, or is a compare-and-swap that fails
+ * in this state.
+ */
 function takeEffect(state: Possible, operation: RegisterOperation): Possible | null {
   const { id, op, value } = operation;
   const again = state.done.includes(id);

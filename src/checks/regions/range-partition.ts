@@ -228,8 +228,8 @@ class RangePartition extends CheckBase {
   }
 
   /**
-   * True if the changed Regions are all on one store, and no Regions there overlap. A fast path for a starting store, which traces all its
-   * Regions at once: in key order, only neighbours need comparing.
+   * True if the changed Regions are all on one store, none of them is merging, and no Regions there overlap. A fast path for a starting
+   * store, which traces all its Regions at once: in key order, only neighbours need comparing.
    */
   private areApart(touched: RangePartition['touched']): boolean {
     const store = touched[0]?.store ?? 0;

@@ -56,8 +56,8 @@ export function tableLeftChangefeedCaveats(
 }
 
 /**
- * Returns a warning for each RENAME that the target ignored. A target keeps a table that left the filter, so a later RENAME to that name
- * fails with “table exists”, which a sink treats as success.
+ * Returns a warning for each RENAME that the target ignored because an earlier RENAME had moved a table out of the filter under the same
+ * name. A target keeps such a table, so the later RENAME fails with “table exists”, which a sink treats as success.
  */
 export function nameConflictCaveats(
   changefeed: WatchedChangefeed,

@@ -35,7 +35,7 @@ class Table {
   /** The collection time of each checkpoint that is not committed yet. */
   readonly uncommitted: number[] = [];
 
-  /** `idleSince` is when the table's last barrier was collected or committed. */
+  /** `idleSince` is when the table's last barrier was collected or committed, or else when the table began to run. */
   constructor(public idleSince: number) {}
 }
 
@@ -62,7 +62,10 @@ class Cluster {
     if (event.kind === 'stream.restarting') this.judgeRestart(event, demand);
   }
 
-  /** Checks that the meta node keeps injecting and committing barriers for running tables while other views restart. */
+  /**
+   * With isolation on, checks that the meta node keeps injecting and committing barriers for running tables while other views restart.
+   * Nothing is checked during a commit or while a view is merging.
+   */
   judgeProgress(demand: CheckAssertion, at: number): void {
     const { stream, intervalUs, isolation } = this.params;
     const [other] = this.restarting;

@@ -14,7 +14,10 @@ export interface RowWrite {
 const STATEMENT = /^(INSERT|REPLACE|UPDATE|DELETE) (?:INTO |FROM )?`(\w+)`\.`(\w+)` (.*)$/;
 const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', n: '\n', r: '\r', Z: '\u001a' };
 
-/** Parses an SQL statement into the row writes that a database would make. Throws on any SQL that a sink does not generate. */
+/**
+ * Parses an SQL statement of a sink into the row writes that a database would make. Throws unless it is an INSERT or REPLACE, or an UPDATE
+ * or DELETE with a WHERE clause.
+ */
 export function readStatement(text: string, named = lookUpAccountsTable): readonly RowWrite[] {
   // Replace string literals by `$0`, `$1`, …, so that nothing in them is parsed as SQL.
   const strings: string[] = [];

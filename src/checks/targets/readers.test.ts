@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { decodeSinkFile, decodeQueueMessage } from './read-changes.ts';
 import { readStatement } from './read-sql.ts';
 
-/** No workload deletes rows or writes unusual notes, so simulated runs do not reach the cases tested here. */
+/** These tests cover cases that simulated runs seldom or never reach, such as unusual notes. */
 
 test('reads deletes, nulls and quotes from CSV', () => {
   const body = '"D","accounts","bank",3,-7,"a ""b"", c"\r\n"U","accounts","bank",4,0,\\N\r\n';

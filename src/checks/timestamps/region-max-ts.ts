@@ -25,7 +25,7 @@ const INFO = {
 class RegionMaxTs extends CheckBase {
   private readonly keys: KeyIdTable;
   private readonly writes: AppliedWriteTracker;
-  /** By key: the largest timestamp of a write that took effect. */
+  /** By key: the largest timestamp of an upstream RawKV write that took effect. */
   private newest = new CopyOnWriteNumbers();
   private known = 0;
   /** By Region and store: the Region's key range as that store knows it. */

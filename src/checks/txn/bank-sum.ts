@@ -48,7 +48,7 @@ class BankSum extends CheckBase {
 
   private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: ReportViolation): void {
     if ((parseRecordKey(event.keys[0] ?? '')?.table ?? ACCOUNTS_TABLE.id) !== ACCOUNTS_TABLE.id) return;
-    // Only a read of all accounts shows the total; a transfer reads just two.
+    // Only a read of all accounts shows the total; a transfer reads just two. The largest read so far is taken to be one of all accounts.
     if (event.keys.length < this.most) return;
     this.most = event.keys.length;
     const balances = event.values.map(balanceOf);

@@ -115,7 +115,7 @@ class SnapshotIsolation extends CheckBase {
     for (const other of known.versions) {
       if (other.startTs === startTs) continue;
       this.evaluations++;
-      // It is a lost update if both transactions wrote the key and each began before the other had committed.
+      // It is a lost update if both transactions wrote the key, and each read it at a timestamp before the other's commit.
       if (other.ts <= seenTs || ts <= other.seenTs) continue;
       const both = [startTs, ts, other.startTs, other.ts] as const;
       const says = ['snapshot-isolation.lost-update', key, ...both] as const;

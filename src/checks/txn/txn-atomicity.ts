@@ -35,7 +35,10 @@ const INFO = {
 interface Txn {
   readonly cluster: ClusterName;
   readonly startTs: Ts;
-  /** The keys that the transaction has prewritten at any time. `primary` is the primary key of those locks. */
+  /**
+   * The keys that the transaction has prewritten at any time, except those locked only to guard a read. `primary` is the primary key of
+   * those locks.
+   */
   readonly keys: readonly string[];
   readonly primary: string;
   readonly committed: readonly string[];

@@ -42,12 +42,15 @@ export type ImportedScenarioResult =
 const PD_MEMBERS_MAX = 5;
 const UNTIL_US = 30 * US_PER_S;
 const REHEARSAL_THREADS = 8;
-/** The sum of the weights of the workload's key ranges. */
+/** The approximate sum of the weights of the workload's key ranges, if the texts report any traffic. */
 const WEIGHTS = 100_000;
 /** The highest `region_weight` of a store that a scenario accepts. */
 const WEIGHT_MAX = 1_000_000;
 
-/** Converts an imported cluster to a scenario, with replicas and leaders on the same stores as in reality. */
+/**
+ * Converts an imported cluster to a scenario, with replicas and leaders on the same stores as in reality. If there are too many Regions,
+ * adjacent ones are grouped and take the placement of one member.
+ */
 export function scenarioOfImportedCluster(
   pasted: ImportedCluster,
   { keepNames = false, outage, plan, words = english }: SimulationOptions = {},
@@ -65,7 +68,8 @@ export function scenarioOfImportedCluster(
   const splitKeys = spelled ?? anonymizedKeys(starts);
   const zones = zonesOf(imported, keepNames);
   const { idOf, nameOf } = zones;
-  // Clients and PD's first member are placed outside the failing zone, so that they can observe the outage.
+  // Clients are placed outside the failing zone, so that they can observe the outage. So is PD's first member, unless the real zones of
+  // PD's members are used.
   const homes = zones.names
     .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
     .map(idOf);
@@ -210,7 +214,10 @@ function renamedZones({ names, nameOf }: Zones, keepNames: boolean): Sentence | 
   return renamed.length > 0 && ['run.renamed', renamed.map((zone) => `${zone} → ${nameOf(zone)}`).join(', ')];
 }
 
-/** Places PD's members in their real zones if all of those are known. Otherwise an odd number of members is spread over `homes`. */
+/**
+ * Places PD's members in their real zones if all of those are known and a scenario can have that many members. Otherwise an odd number of
+ * members is spread over `homes`.
+ */
 function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly string[]) {
   const real = imported.members.map((member) => zoneOfPdMember(member, imported));
   const isKnown =

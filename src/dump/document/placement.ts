@@ -14,14 +14,17 @@ const COMMON_LABELS = ['region', 'dc', 'rack', 'host', 'disk', 'engine', 'exclus
 interface Placement {
   /** The scenario's placement rules; absent if PD's default rule, with isolation by zone, describes the placement fully. */
   readonly placement?: PlacementSpec;
-  /** Returns the labels of a store that the rules refer to, plus `specialUse` if the store is reserved. */
+  /**
+   * Returns a store's labels that the rules refer to or that make the store exclusive, except its zone. Adds `specialUse` if the store is
+   * reserved.
+   */
   labelsOf(store: number): Labels;
 }
 
 /**
  * Converts the placement rules in force to rules over the scenario's boundaries. A rule is written once for each run of consecutive Regions
- * that it applies to, so rule groups and overrides are resolved. Label names and values are replaced by numbers. `zoneOf` is null if the
- * scenario's zones are not those of the zone label.
+ * that it applies to, so rule groups and overrides are resolved. Label names and values that could reveal the cluster's owner are replaced
+ * by numbers. `zoneOf` is null if the scenario's zones are not those of the zone label.
  */
 export function scenarioPlacementRules(
   imported: ImportedCluster,

@@ -14,7 +14,10 @@ import type { RegionGroup } from './reduce.ts';
 import { scaledStoreLimits } from './store-limits.ts';
 import type { RunStoreLimits } from './store-limits.ts';
 
-/** The simulation of a planned change is sped up until it takes about this many seconds. */
+/**
+ * The simulation of replica moves is sped up only so far that their predicted minimum time still takes this many seconds, or more if
+ * balancing needs many rounds.
+ */
 const AIM_S = 12;
 /**
  * The interval of PD's scheduling rounds when a planned change is simulated. Balancing starts one move per round, and two rounds are

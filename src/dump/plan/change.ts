@@ -25,7 +25,7 @@ export interface NewStore {
   readonly capacityMib: number | null;
 }
 
-/** How long each store is assumed to be down in a rolling restart: no pasted text says how long TiKV takes to start. */
+/** How long each store is down in a rolling restart if the change gives no duration: no pasted text says how long TiKV takes to start. */
 export const ASSUMED_RESTART_MS = 30_000;
 const NEW_STORES_MAX = 1_000;
 const NO_CHANGE: ClusterChange = { remove: [], add: [], replicas: null, limit: null, restartMs: null };

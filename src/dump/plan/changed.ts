@@ -10,7 +10,7 @@ import type { ClusterChange, NewStore } from './change.ts';
 
 /**
  * Returns the cluster as PD would report it right after the operator's commands, before PD has moved anything. Stores that are only
- * Disconnected have come back, lagging replicas have caught up, and every Region has a size.
+ * Disconnected have come back unless they are removed, lagging replicas have caught up, and every Region has a size.
  */
 export function clusterAfterCommands(imported: ImportedCluster, change: ClusterChange): ImportedCluster {
   const lastId = maxBy([...imported.stores.keys()], Number) ?? 0;

@@ -50,7 +50,7 @@ export interface StoreContents {
   readonly used: number | null;
 }
 
-/** How many Regions the loss of a zone would stop: before the change, at any of its steps, and after it. */
+/** How many of the Regions that have a majority today the loss of a zone would stop: before the change, at any of its steps, and after it. */
 export interface ZoneLossFigures {
   readonly zone: string;
   readonly before: number;

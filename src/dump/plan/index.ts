@@ -36,7 +36,7 @@ export interface ClusterChangePlan extends PlanFigures, PlanInputs {
   readonly leastIfLarge: MinDuration;
 }
 
-/** Balancing is repeated with other seeds until all tries together cover this many Regions. */
+/** Balancing is repeated with as many seeds as keep all tries together within this many Regions: at least one, and at most `TRIES_MAX`. */
 const TRIED_REGIONS = 20_000;
 const TRIES_MAX = 41;
 

@@ -18,7 +18,7 @@ export interface MoveTotals {
 export class PlannedStore implements Labelled {
   readonly labels: Labels;
   readonly zone: string;
-  /** True if PD empties the store, because it is Offline or Down. */
+  /** True if PD empties the store, because it is not Up: it is Offline, Down or already removed. */
   readonly isLost: boolean;
   readonly isDead: boolean;
   readonly isDown: boolean;
@@ -40,7 +40,10 @@ export class PlannedStore implements Labelled {
   private readonly settings: ImportedSettings;
   private scored: ScoredStore;
 
-  /** `scoresDisks` is true if the disks of all stores are known. A score that includes a disk cannot be compared with one that does not. */
+  /**
+   * `scoresDisks` is true if the disks of all stores that are Up are known. A score that includes a disk cannot be compared with one that
+   * does not.
+   */
   constructor(
     readonly id: number,
     readonly first: StoreUsage,

@@ -9,7 +9,10 @@ import type { PlannedStore } from './planned-store.ts';
 /** The most repair steps for one Region. No Region needs this many; the cap stops rules that undo each other's work. */
 const STEPS_MAX = 40;
 
-/** Repairs each Region as PD's rule checker would, until no step is left (pd: pkg/schedule/checker/rule_checker.go). */
+/**
+ * Repairs each Region that has a leader as PD's rule checker would, until no step is left (pd: pkg/schedule/checker/rule_checker.go). Does
+ * nothing if scheduling is halted or `replica-schedule-limit` is 0.
+ */
 export function repairRegionPlacement(layout: ReplicaLayout, settings: ImportedSettings): void {
   if (settings.isHalted || settings.replicaLimit === 0) return;
   const isolated = new Map<PlacementRule, Set<string>>();
@@ -52,9 +55,9 @@ function step(
 }
 
 /**
- * Returns the replicas on stores that are being emptied, in the order in which PD tries them. The rule checker tries only the first, and
- * sorts replicas that respond first (pd: pkg/schedule/placement/fit.go). The replica checker begins with replicas that are down, and moves
- * on if it finds no target.
+ * Returns the replicas on stores that are being emptied that PD tries to replace, in its order. The rule checker tries only one, and
+ * prefers a replica that responds (pd: pkg/schedule/placement/fit.go). The replica checker begins with replicas that are down, and moves on
+ * if it finds no target.
  */
 export function replicasToReplace(
   { replicas }: RuleFit<PlannedReplica>,

@@ -3,7 +3,10 @@ import type { ClusterFact } from './fact.ts';
 
 const NAMED_MAX = 3;
 
-/** Adds the addresses of the stores that a finding names if their ids were made up, since such an id means nothing to the user. */
+/**
+ * Adds to some kinds of finding the addresses of stores whose ids were made up, since such an id means nothing to the user. Adds none if
+ * the finding names more than `NAMED_MAX` such stores.
+ */
 export function addStoreAddressesToFact(about: ClusterFact, imported: ImportedCluster): ClusterFact {
   const numbered = about.stores
     .flatMap((id) => imported.stores.get(id) ?? [])

@@ -11,7 +11,7 @@ import type { ClusterFact, ListWithFalse } from './fact.ts';
 
 /** TiDB's own entry among the safe points of services. */
 export const TIDB_GC_SERVICE = 'gc_worker';
-/** Two GC rounds at the default tidb_gc_run_interval. */
+/** Two GC rounds at the default tidb_gc_run_interval, plus a minute. */
 const ROUNDS_MS = 21 * MINUTE;
 /** A safe point older than this is unusual: the default GC life time and interval put it 20 minutes back. */
 export const OLD_SAFE_POINT_MS = 60 * MINUTE;

@@ -86,7 +86,10 @@ export interface ClusterFindings {
   readonly sections: readonly FindingsSection[];
 }
 
-/** Returns all facts that follow from the texts without a simulation. Topics in which something is broken come first. */
+/**
+ * Returns the findings that follow from the texts without a simulation; beyond `FACTS_MAX` in a topic, the rest are only counted. Topics in
+ * which something is broken come first.
+ */
 export function diagnoseCluster(
   imported: ImportedCluster,
   usdPerGb = USD_PER_GB,

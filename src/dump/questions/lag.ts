@@ -188,8 +188,8 @@ function gap(line: LogLine): ClusterFact | false {
 }
 
 /**
- * True if a changefeed's checkpoint has passed the time of its error. TiCDC keeps reporting the error for a while after a retry has
- * succeeded.
+ * True if a changefeed is in the state `normal` or `warning`, and its checkpoint has passed the time of its error. TiCDC keeps reporting
+ * the error for a while after a retry has succeeded.
  */
 export const hasChangefeedRecovered = ({ state, checkpointMs, errorMs }: Changefeed): boolean =>
   (state === 'warning' || state === 'normal') && checkpointMs > (errorMs ?? Infinity);

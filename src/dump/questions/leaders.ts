@@ -55,7 +55,7 @@ function orders(imported: ImportedCluster): ListWithFalse<ClusterFact> {
 
 /**
  * Checks the balance of leaders within each group of stores that the placement rules allow to lead the same ranges. Other stores cannot be
- * compared.
+ * compared. If the rules are not known, all TiKV stores form one group.
  */
 function byRules(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   if (!imported.hasRules || missingRulesWarning(imported) !== false)
@@ -149,7 +149,10 @@ function toleranceOf(
   return (tolerantSizeRatio || Math.max(1, mostReplicas * SIZE_TOLERANCE)) * meanMib;
 }
 
-/** Warns if one store leads nearly all data, in Regions above the split size. The counts of leaders may be even all the same. */
+/**
+ * Warns if one store leads over 80% of the data, in Regions that are on average above the split size. The counts of leaders may be even all
+ * the same.
+ */
 function largeRegions({ tikv, whole, settings }: ImportedCluster): ClusterFact | false {
   const sized = withKnownFields(tikv, 'leaders', 'leaderMib');
   const store = maxBy(sized, ({ leaderMib }) => leaderMib);

@@ -4,8 +4,8 @@ import { MINUTE, tsoPhysicalMs } from '../time.ts';
 import type { ClusterFact } from './fact.ts';
 
 /**
- * A log line older than this no longer describes the present. A lasting problem is logged at least every five minutes, and two repeats may
- * be missing.
+ * A log line older than this no longer describes the present. A lasting problem is logged at least every five minutes, so by then two
+ * repeats are missing.
  */
 const REPEAT_MS = 11 * MINUTE;
 

@@ -16,7 +16,7 @@ const addressesOf = (servers: readonly Server[]): string => servers.map(({ addre
 const survives = (all: readonly Server[], dying: readonly Server[]): boolean =>
   2 * all.filter((member) => isLiving(member) && !dying.includes(member)).length > all.length;
 
-/** Returns a PD member's zone, from its own label or from a store on its machine; '' if neither gives one. */
+/** Returns a PD member's zone, from its own label or from the stores on its machine; '' if neither gives one, or if those stores disagree. */
 export function zoneOfPdMember(member: Server, imported: ImportedCluster): string {
   const own = member.labels.get(imported.zoneLabel ?? '');
   if (own !== undefined) return imported.zoneNames.get(own.toLowerCase()) ?? own;

@@ -12,7 +12,7 @@ import type { ImportedSettings } from '../settings.ts';
 import { unresponsiveStoresOf } from '../voting.ts';
 
 /**
- * Why PD does not merge a Region. The simulated PD uses the same names, except the last three, since it always knows the neighbours and the
+ * Why PD does not merge a Region. The simulated PD has similar reasons, except the last three, since it always knows the neighbours and the
  * rules.
  */
 type Reason =

@@ -42,7 +42,10 @@ export function pdOperatorFacts(imported: ImportedCluster): ListWithFalse<Cluste
   ];
 }
 
-/** Returns the newest line of each operator, since a log reports an operator when it begins and again when it ends. */
+/**
+ * Returns the newest line of each operator, since a log reports an operator when it begins and again when it ends. If the operator's last
+ * ended attempt timed out, that line is kept too.
+ */
 function lastAttempts(lines: readonly PdOperator[]): PdOperator[] {
   const newest = (some: readonly PdOperator[]) =>
     maxByPerKey(some, ({ region, steps }) => `${region} ${steps.join()}`, timeOf);

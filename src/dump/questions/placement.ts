@@ -71,7 +71,7 @@ function unmet(imported: ImportedCluster): ClusterFact[] {
   });
 }
 
-/** Returns facts on Regions that do not fit their placement rules. Missing voters are reported with the health facts. */
+/** Returns facts on Regions that do not fit their placement rules. The health facts report missing voters even if no rules were pasted. */
 function misfits(imported: ImportedCluster): ListWithFalse<ClusterFact> {
   const fitOf = placementRuleFitter(imported);
   const fits = imported.regions.flatMap((region) => {

@@ -5,8 +5,8 @@ import { makeFact } from './fact.ts';
 import type { ClusterFact } from './fact.ts';
 
 /**
- * Returns facts on the logs' other warnings and errors: errors first, then the most frequent. These are counts, and no verdict on the
- * cluster.
+ * Returns facts on the logs' other warnings (as notes) and errors (as risks), the most frequent first. These are counts, and no verdict on
+ * the cluster.
  */
 export function logWarningFacts({ readings }: ImportedCluster): ClusterFact[] {
   // The same log may have been pasted twice.

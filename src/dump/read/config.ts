@@ -2,7 +2,7 @@ import { readCells } from './cells.ts';
 import type { JsonFields } from './json.ts';
 import type { CellFormat, ParsedText } from './reading.ts';
 
-/** The PD settings that the analysis of an imported cluster uses, by the format of their values. */
+/** The PD settings whose values are validated when they are read, by the format of those values. */
 const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [
   ['count', /^max-(?:replicas|merge-region-\w+|snapshot-count|pending-peer-count)$|-schedule-limit$/],
   ['number', /^(?:low-space|high-space|tolerant-size)-ratio$/],

@@ -40,7 +40,10 @@ class Brackets {
   }
 }
 
-/** Parses grep's output from `at` into records, and returns where it ends. Null if the text is instead JSON whose beginning is missing. */
+/**
+ * Parses grep's output from `at` into records, and returns where it ends. Null if the text could also be JSON whose beginning is missing,
+ * unless `isSaid` declares it to be grep's output.
+ */
 export function parseGrepOutput(
   text: string,
   at: number,

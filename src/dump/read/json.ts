@@ -102,7 +102,7 @@ export class JsonReader {
     return list;
   }
 
-  /** Advances to the next member or element. Returns false at the end of the object or list. */
+  /** Advances to the next member or element. Returns false at the end of the object or list, or once parsing has stopped. */
   private goesOn(closing: string): boolean {
     while (!this.broken) {
       this.skip();

@@ -126,7 +126,10 @@ function readReplication(config: Json | undefined, into: ParsedText): void {
   }
 }
 
-/** Returns the zones over which a group's pods are spread; empty if Kubernetes may put them anywhere. */
+/**
+ * Returns the zones over which a group's pods are spread, with assumed names if the spec gives none. Empty if nothing confines the pods to
+ * one zone or spreads them over several.
+ */
 function zonesOf(spec: JsonFields): readonly string[] {
   const named: string[] = [];
   let isSpread = false;

@@ -5,7 +5,7 @@ const BETWEEN_STEPS =
 
 /**
  * Reads an operator as PD prints it in `operator show` and in its log (pd: pkg/schedule/operator/operator.go). Returns false if the text is
- * truncated before the operator's current step.
+ * no operator, or is truncated before the operator's current step.
  */
 export function readOperator(text: string, into: ParsedText, logged: Partial<PdOperator> = {}): boolean {
   const name = /^"?([\w-]+)/.exec(text)?.[1];

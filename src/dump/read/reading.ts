@@ -26,7 +26,7 @@ export interface Store {
   readonly available: number;
   /** `used_size`: the bytes of the store's own files. Null if the text does not have it. */
   readonly used: number | null;
-  /** The number of Regions that the store leads. This and the following metrics are null if the text does not have them. */
+  /** The number of Regions that the store leads. Like the other nullable metrics, it is null if the text does not have it. */
   readonly leaders: number | null;
   readonly leaderWeight: number;
   readonly leaderScore: number | null;
@@ -76,7 +76,7 @@ export interface ServerList {
 /** A real Region, as read from a pasted text. Its replicas are given as store ids. */
 export interface Region {
   readonly id: number;
-  /** The Region's start key; null if PD omits or hides keys. */
+  /** The Region's start key; null if the text omits or hides keys. */
   readonly start: string | null;
   readonly end: string | null;
   readonly version: number;
@@ -123,7 +123,7 @@ export interface ServiceSafePoint {
   /** The safe point's timestamp as text, with all its digits. */
   readonly tso: string;
   readonly atMs: number;
-  /** When the safe point expires; null if it never does. */
+  /** When the safe point expires; null if it never does, or the text gives no plausible time. */
   readonly expiresMs: number | null;
 }
 

@@ -90,7 +90,10 @@ const storesIn = (row: JsonFields): number[] =>
     ({ length }) => length > 0,
   ) ?? [];
 
-/** Adds table rows or flat JSON records of one kind to the parse result. Returns false if they contain nothing usable. */
+/**
+ * Adds table rows or flat JSON records of one kind to the parse result. Returns false only for rows of settings that include none of PD's
+ * schedule or replication settings.
+ */
 export function readRecords(
   kind: RecordKind,
   rows: readonly JsonFields[],
@@ -131,8 +134,8 @@ export function readRecords(
 }
 
 /**
- * True if a list of stores looks complete. Each Region has a leader, so no store can have many more replicas than all stores together have
- * leaders.
+ * True if a list of stores looks complete: it has at least three, one of them Up, and their counts agree. Each Region has a leader, so no
+ * store can have many more replicas than all stores together have leaders.
  */
 function looksWhole(stores: readonly Store[]): boolean {
   const counted = withKnownFields(stores, 'leaders', 'replicas');

@@ -69,7 +69,7 @@ function stateOf({ state_name: name, state }: JsonFields): Store['state'] | unde
   return STORE_STATES.find((each) => each.toLowerCase() === named.toLowerCase());
 }
 
-/** Reads a store's disk. The capacity is dropped if the free space is missing, or the store would look full. */
+/** Reads a store's disk. The capacity is dropped if the free space is missing, since the store would otherwise look full. */
 function diskOf(status: JsonFields): Pick<Store, 'capacity' | 'available' | 'used'> {
   const available = asNonNegativeNumber(status['available']);
   return {

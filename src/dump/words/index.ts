@@ -10,7 +10,7 @@ import { importSentences } from './texts.ts';
 
 /**
  * All English sentences about imported clusters, by id. Commands and settings are in backquotes. A sentence named `all.…` is about all
- * Regions, and requires the complete list.
+ * Regions, and, except for `all.halted`, requires the complete list.
  */
 export const english = {
   ...importSentences,

@@ -7,8 +7,8 @@ import type { StoryTopicId } from '../../scenario/library/catalogue.ts';
 export interface RandomScenarioOutline {
   readonly name: string;
   /**
-   * The kinds of data that are written. `raw`: keys of RawKV. `bank`: transactions on accounts. `tables`: also other tables, and schema
-   * changes.
+   * The kinds of data that are written. `raw`: keys of RawKV. `bank`: transactions on accounts. `lists`: transactions that append to lists.
+   * `tables`: also other tables, and schema changes.
    */
   readonly data: readonly ('raw' | 'bank' | 'lists' | 'tables')[];
   readonly target:
@@ -26,7 +26,7 @@ export interface RandomScenarioOutline {
   readonly topics: readonly StoryTopicId[];
 }
 
-/** All outlines of random scenarios. Trials use them in turn, so that even a short hunt covers them all. */
+/** All outlines of random scenarios. Trials use them in turn, so that a hunt covers them in few trials. */
 export const RANDOM_SCENARIO_OUTLINES: readonly [RandomScenarioOutline, ...RandomScenarioOutline[]] = [
   { name: 'raw-to-cluster', data: ['raw'], target: 'cluster', topics: ['timestamps', 'capture', 'zones'] },
   { name: 'bank-to-cluster', data: ['bank'], target: 'cluster', topics: ['txn', 'capture', 'zones'] },

@@ -121,8 +121,8 @@ function drawConfig(rng: Rng): SystemConfig {
 const ATTEMPTS_MAX = 20;
 
 /**
- * Returns the scenario with random settings. Some independently drawn settings conflict, so the draw is repeated until the scenario is
- * valid.
+ * Returns the scenario with random settings. Some independently drawn settings conflict, so an invalid draw is repeated, at most
+ * `ATTEMPTS_MAX` times.
  */
 export function withRandomConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   for (let attempt = 0; ; attempt++) {

@@ -12,7 +12,7 @@ import { drawIncidentSite, type IncidentSite } from './site.ts';
 /** Draws the commands of an incident (an operation, a fault, or both), with times relative to the first command. */
 type Incident = (place: IncidentSite) => readonly ScenarioCommand[];
 
-/** The longest that a randomly drawn fault lasts. A liveness check reports only after several timeouts. */
+/** The duration of a long fault that is drawn without an operation. A liveness check reports only after several timeouts. */
 const LONGEST_US = 20 * US_PER_S;
 
 /** Turns actions into commands: the first at `from`, and the others `gapUs` apart. */
@@ -50,7 +50,10 @@ export function drawIncident(scenario: ScenarioDoc, rng: Rng): readonly Scenario
 /** The most attempts to draw a fault that affects a given process. */
 const DRAWS_MAX = 30;
 
-/** Draws a replacement for a script's operation on a Region, or for a fault and its end. Empty for any other command. */
+/**
+ * Draws a replacement for a script's operation on a Region, or for a fault and its end. Empty for any other command, and if no drawn fault
+ * affects the same process.
+ */
 export function drawReplacementCommands(
   unit: readonly ScenarioCommand[],
   scenario: ScenarioDoc,

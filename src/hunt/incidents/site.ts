@@ -7,9 +7,9 @@ import { pick } from '../chance.ts';
 export interface IncidentSite {
   readonly scenario: ScenarioDoc;
   readonly region: RegionId;
-  /** The store that is likely to lead the Region. A wrong guess only makes a command impossible. */
+  /** The store that is likely to lead the Region. A wrong guess may make a command impossible, which does no harm. */
   readonly leader: StoreId;
-  /** The store that faults are injected into: the leader, or another store. */
+  /** The store that is chosen when a fault affects one store: the leader, or another store. */
   readonly victim: StoreId;
   readonly stores: readonly StoreId[];
   readonly rng: Rng;
@@ -23,7 +23,7 @@ export function drawIncidentSite(
   preferred: readonly string[] = [],
 ): IncidentSite {
   const stores = scenario.cluster.stores.map((_, i) => i + 1);
-  // Regions are numbered from 1, and their initial leaders are assigned to the stores round-robin.
+  // Regions are numbered from 1. Assume that their initial leaders were assigned to the stores round-robin.
   const leader = 1 + ((region - 1) % stores.length);
   const named = stores.filter((store) => preferred.includes(`store-${store}`));
   const victim = pick(named.length > 0 ? named : [leader, pick(stores, rng)], rng);
