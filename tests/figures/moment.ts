@@ -12,7 +12,7 @@ import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { rewindTargetOf } from '../../src/ui/base/playable.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { clientVerb } from '../../src/ui/narration/client-verb.ts';
-import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
+import { verbButtonsForDesign } from '../../src/ui/narration/design-verbs/table.ts';
 import { actionTargetRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
@@ -139,9 +139,13 @@ export function verbClicks(engine: EngineCore): Action[][] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = actionTargetRegion(frame, null, null);
   const usual = defaultVerbs(frame, region, null, undefined);
-  return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual }).flatMap((verb) =>
-    verb.action === null ? [] : [[verb.action, ...(verb.also ?? [])]],
-  );
+  return verbButtonsForDesign(designOf(scenario), {
+    scenario,
+    frame,
+    selection: null,
+    region,
+    usual,
+  }).flatMap((verb) => (verb.action === null ? [] : [[verb.action, ...(verb.also ?? [])]]));
 }
 
 function likelyClicks(engine: EngineCore): Action[][] {

@@ -12,7 +12,7 @@ import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
 import { describeDesignResult } from '../../src/ui/narration/design-result.ts';
 import { designColumns, designTableRows } from '../../src/ui/narration/design-table.ts';
-import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
+import { verbButtonsForDesign } from '../../src/ui/narration/design-verbs/table.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { actionTargetRegion, nameOfVerb, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
@@ -124,7 +124,7 @@ function verbsAt(engine: Engine): readonly Verb[] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = actionTargetRegion(frame, null, null);
   const usual = defaultVerbs(frame, region, null, undefined);
-  return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual });
+  return verbButtonsForDesign(designOf(scenario), { scenario, frame, selection: null, region, usual });
 }
 
 /** False if the verb is not possible now. */

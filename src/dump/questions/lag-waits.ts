@@ -11,7 +11,7 @@ import type { ClusterFact, ListWithFalse } from './fact.ts';
 /** The lag from which TiCDC considers a table slow. */
 export const SLOW_TABLE_MS = 30 * SECOND;
 
-export const sentenceNamingChangefeed = ({ fields: { changefeed } }: LogLine): Sentence | false =>
+export const changefeedClauseOfLine = ({ fields: { changefeed } }: LogLine): Sentence | false =>
   changefeed !== undefined && ['lag.of', changefeed];
 
 /**
@@ -37,7 +37,7 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFa
   const named = new Set(logLinesOf('unresolved', imported).map(({ fields }) => fields['subid']));
   const held = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
     const ms = tsoAgeMs(line.fields['checkpointts'], line.atMs);
-    return makeFact('risk', says(line), [ms !== null && ['wait.behind', ms], sentenceNamingChangefeed(line)]);
+    return makeFact('risk', says(line), [ms !== null && ['wait.behind', ms], changefeedClauseOfLine(line)]);
   };
   const memory = logLinesOf('memory', imported).at(-1);
   return [
@@ -54,7 +54,7 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFa
     }),
     ...each('ddl-wait', ['changefeed'], (line) => {
       const ms = tsoAgeMs(line.fields['resolvedts'], line.atMs);
-      const more: ListWithFalse<Sentence> = [['wait.ddl-why'], sentenceNamingChangefeed(line)];
+      const more: ListWithFalse<Sentence> = [['wait.ddl-why'], changefeedClauseOfLine(line)];
       return (
         ms !== null &&
         makeFact(ms > SLOW_TABLE_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
@@ -65,7 +65,7 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFa
       makeFact(
         'risk',
         ['wait.holes', tableOf(line) ?? ''],
-        [['wait.holes-why'], sentenceNamingChangefeed(line)],
+        [['wait.holes-why'], changefeedClauseOfLine(line)],
         {
           symptom: 'scans',
         },
@@ -115,7 +115,7 @@ function dispatcher(line: LogLine): ClusterFact | false {
   return makeFact(
     'broken',
     ['lag.stage', fields['tableid'] ?? '?', ms, stage, adds[stage]],
-    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], sentenceNamingChangefeed(line)],
+    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedClauseOfLine(line)],
     { symptom: stage === 'puller' ? 'unresolved' : 'sink' },
   );
 }
@@ -129,7 +129,7 @@ function barrier(line: LogLine): ClusterFact | false {
   return makeFact(
     ms > SLOW_TABLE_MS ? 'broken' : 'note',
     ['wait.barrier', fields['issyncpoint'] === 'true', ms],
-    [step !== null && [`wait.${step}`], sentenceNamingChangefeed(line)],
+    [step !== null && [`wait.${step}`], changefeedClauseOfLine(line)],
     { symptom: 'ddl' },
   );
 }

@@ -9,7 +9,7 @@ import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact, ListWithFalse } from './fact.ts';
 import { describeResolvedTsLocks } from './lag-locks.ts';
-import { sentenceNamingChangefeed, SLOW_TABLE_MS, logLineTableFinder, cdcWaitFacts } from './lag-waits.ts';
+import { changefeedClauseOfLine, SLOW_TABLE_MS, logLineTableFinder, cdcWaitFacts } from './lag-waits.ts';
 
 /** `mDDLJob` in hexadecimal: the prefix of the DDL job keys, which every changefeed follows. */
 const DDL_JOBS = '6d44444c4a6f62';
@@ -55,7 +55,7 @@ function slowTable(line: LogLine): ClusterFact | false {
   const resolved = tsoAgeMs(fields['resolvedts'], atMs);
   if (ms === null || resolved === null) return false;
   const table = fields['tableid'] ?? '?';
-  const changefeed = sentenceNamingChangefeed(line);
+  const changefeed = changefeedClauseOfLine(line);
   const stages = [
     ...(fields['tablestatus'] ?? '').matchAll(/key:\\?"([\w-]+)\\?" value:<[^>]*?resolved_ts:(\d+)/g),
   ];
@@ -103,7 +103,7 @@ function stuckRegions(imported: ImportedCluster): ListWithFalse<ClusterFact> {
     return makeFact(
       ms === null || ms > SLOW_TABLE_MS ? 'broken' : 'risk',
       old || ['lag.named', region],
-      [holds, foundNone ? ['lag.no-lock'] : why, sentenceNamingChangefeed(line)],
+      [holds, foundNone ? ['lag.no-lock'] : why, changefeedClauseOfLine(line)],
       about,
     );
   };
@@ -155,7 +155,7 @@ function scans(imported: ImportedCluster): ListWithFalse<ClusterFact> {
           ms > 0 && ['lag.subscribed', ms],
           table > 0 && ['lag.table', table],
           ['lag.scan-queue'],
-          sentenceNamingChangefeed(line),
+          changefeedClauseOfLine(line),
         ],
         { regions: [region], symptom: 'scans' },
       );

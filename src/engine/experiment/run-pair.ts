@@ -1,4 +1,4 @@
-import type { ExperimentFigures, RunPairComparison, PairedWrite } from '../../model/experiment.ts';
+import type { ExperimentFigures, RunPairComparison, WriteLatencyInBothRuns } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
@@ -96,7 +96,10 @@ export class WithAndWithoutRuns {
  * Subtracts from the mean latencies the delays of the probe writes that are sent along with a command. Under a light load, one delayed
  * probe would suggest that all writes were slower.
  */
-function withoutDelays(figures: ExperimentFigures, testWrites: readonly PairedWrite[]): ExperimentFigures {
+function withoutDelays(
+  figures: ExperimentFigures,
+  testWrites: readonly WriteLatencyInBothRuns[],
+): ExperimentFigures {
   const { writes, waitedWrites, meanWriteMs, quickWriteMs } = figures;
   const delayMs = testWrites.reduce((sum, { withUs, withoutUs }) => sum + withUs - withoutUs, 0) / US_PER_MS;
   const lowered = (meanMs: number | null, count: number) =>

@@ -1,4 +1,4 @@
-import type { RunPairComparison, SlowedTestWrite, PairedWrite } from '../../model/experiment.ts';
+import type { RunPairComparison, SlowedTestWrite, WriteLatencyInBothRuns } from '../../model/experiment.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -32,8 +32,8 @@ export function matchWritesAcrossRuns(
   const isNamed = ({ key }: WriteRow) =>
     testKeys.includes(key) || ranges.some((range) => rangeContains(range, encodeRawKey(key)));
   const byName = new Map(others.filter(isNamed).map((write) => [nameOf(write), write]));
-  const retries: PairedWrite[] = [];
-  const twins: PairedWrite[] = [];
+  const retries: WriteLatencyInBothRuns[] = [];
+  const twins: WriteLatencyInBothRuns[] = [];
   const testWrites: SlowedTestWrite[] = [];
   for (const write of writes) {
     const twin = byName.get(nameOf(write));

@@ -32,7 +32,7 @@ import { clients } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
-import { transactionsRow } from '../servers/transactions.ts';
+import { transactionsForFrame } from '../servers/transactions.ts';
 import { tsLagUs } from '../run/monitors.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
@@ -96,7 +96,7 @@ export function frameOf(run: Run): Frame {
         : markLateViews(streamRows(scenario, world), outcome.delivery),
     workloads: clients(world).flatMap((client) => client.status()),
     reads: hasReadWorkloads(scenario) ? readsRow(run, present) : null,
-    transactions: hasTransactions(scenario) ? transactionsRow(world) : null,
+    transactions: hasTransactions(scenario) ? transactionsForFrame(world) : null,
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
     checks: standing.checks,

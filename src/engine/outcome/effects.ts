@@ -1,4 +1,4 @@
-import type { ExperimentFigures, PairedWrite } from '../../model/experiment.ts';
+import type { ExperimentFigures, WriteLatencyInBothRuns } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { TRAFFIC_CHANGE_MIN } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -141,7 +141,7 @@ export function repeatedEffects(differences: readonly Effect[], others: readonly
  * Detects a shift in the latency of one Region, which is too small to show in the mean of all writes. `twins` are the matched writes of all
  * pairs of runs.
  */
-export function latencyShiftOf(subject: string, twins: readonly PairedWrite[]): Effect[] {
+export function latencyShiftOf(subject: string, twins: readonly WriteLatencyInBothRuns[]): Effect[] {
   const [a, b] = meansOf(twins);
   const agrees = (without: number, withIt: number) => Math.sign(withIt - without) === Math.sign(b - a);
   const agreeing = twins.filter(({ withUs, withoutUs }) => agrees(withoutUs, withUs)).length;
@@ -150,7 +150,7 @@ export function latencyShiftOf(subject: string, twins: readonly PairedWrite[]): 
   return [{ figure: 'latency', subject, a: a / US_PER_MS, b: b / US_PER_MS }];
 }
 
-function meansOf(twins: readonly PairedWrite[]): [without: number, withIt: number] {
+function meansOf(twins: readonly WriteLatencyInBothRuns[]): [without: number, withIt: number] {
   const mean = (side: 'withUs' | 'withoutUs') =>
     twins.reduce((sum, twin) => sum + twin[side], 0) / twins.length;
   return [mean('withoutUs'), mean('withUs')];

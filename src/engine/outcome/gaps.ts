@@ -7,7 +7,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
 /** A period in which some keys had no service: a {@link Gap} with encoded keys and times in microseconds. */
-export interface ServiceGapInterval extends ServiceGapKeys {
+export interface ServiceGapInterval extends UnservedKeyRange {
   readonly zone: ZoneId | null;
   readonly from: SimTime;
   readonly until: SimTime | null;
@@ -15,11 +15,11 @@ export interface ServiceGapInterval extends ServiceGapKeys {
   readonly lockedKey?: string;
 }
 
-export interface ServiceGapKeys extends KeyRange {
+export interface UnservedKeyRange extends KeyRange {
   readonly regions: readonly RegionId[];
 }
 
-export const ALL_KEYS: ServiceGapKeys = { startKey: '', endKey: '', regions: [] };
+export const ALL_KEYS: UnservedKeyRange = { startKey: '', endKey: '', regions: [] };
 
 /** The most ended gaps in service that are listed. Older gaps are dropped, but their time still counts. */
 const CLOSED_MAX = 200;

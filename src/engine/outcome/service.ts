@@ -15,7 +15,7 @@ import { updateReadClientDowntimes } from '../reads/stops.ts';
 import type { ReadClientDowntime } from '../reads/stops.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { pdRegionOfKey } from '../servers/pd.ts';
-import type { ServiceGapInterval, ServiceGapKeys } from './gaps.ts';
+import type { ServiceGapInterval, UnservedKeyRange } from './gaps.ts';
 import { ALL_KEYS, gapCauseOf, ServiceGapLog } from './gaps.ts';
 import type { TimeThresholds } from './thresholds.ts';
 import { RegionOutageTracker } from './outages.ts';
@@ -36,7 +36,7 @@ interface OpenWrite {
   readonly at: SimTime;
   readonly key: string;
   /** The keys and zone that the write was waiting for at the last sample; null until it is slow. */
-  readonly awaited: (ServiceGapKeys & { readonly zone: ZoneId }) | null;
+  readonly awaited: (UnservedKeyRange & { readonly zone: ZoneId }) | null;
   /** When another write to the awaited keys was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
   /** The write's age when it last made progress; 0 except for the statements of named transactions. */
@@ -455,7 +455,7 @@ function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world
  * Returns the range of an encoded key's Region; all keys if PD knows no such Region, or if `key` is null, as for a write that waits for a
  * timestamp.
  */
-function keysAt(key: string | null, { cluster }: Process, world: World): ServiceGapKeys {
+function keysAt(key: string | null, { cluster }: Process, world: World): UnservedKeyRange {
   const region = key === null ? null : pdRegionOfKey(key, cluster, world);
   return region === null
     ? ALL_KEYS

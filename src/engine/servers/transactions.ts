@@ -11,7 +11,7 @@ import { isStore, storeActor } from './stores.ts';
 const LISTED_MAX = 64;
 
 /** The upstream transactions, their locks on every replica, and who waits for whom. */
-export function transactionsRow(world: World): TransactionsRow {
+export function transactionsForFrame(world: World): TransactionsRow {
   const isUpstream = ({ cluster }: Process) => cluster === 'upstream';
   const clients = clientProcesses(world)
     .filter((each) => isUpstream(each) && isRunning(each))

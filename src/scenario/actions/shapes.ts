@@ -17,7 +17,7 @@ import {
   sqlName,
   text,
   time,
-  typedKeySchema,
+  consoleKeySchema,
   integerSchema,
   withFilterRuleCheck,
 } from '../document/schema-parts.ts';
@@ -106,7 +106,7 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   filter: () => withFilterRuleCheck(text(), splitRules),
   key: () => key,
   boundary: () => keyBoundarySchema,
-  typedKey: () => typedKeySchema,
+  typedKey: () => consoleKeySchema,
   text: () => text(),
   pairs: () => pairList,
   keys: () => keyList,

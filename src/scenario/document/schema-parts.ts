@@ -132,7 +132,7 @@ export const key = patternSchema(
 );
 
 /** The schema of a key typed at the console. It also accepts keys that the store will refuse, so that the refusal can be seen. */
-export const typedKeySchema = patternSchema(
+export const consoleKeySchema = patternSchema(
   `a key of at most ${LIMITS.typedKeyChars} printable ASCII characters`,
   /^[\x20-\x7e]*$/,
   LIMITS.typedKeyChars,

@@ -23,7 +23,7 @@ type Commands = readonly ScenarioCommand[];
 type Put = Extract<ScenarioCommand, { do: 'put' }>;
 type Operation = Extract<ScenarioCommand, { do: 'splitRegion' | 'mergeRegion' | 'transferLeader' }>;
 
-export function takesTestWrite(command: ScenarioCommand | undefined): command is Operation {
+export function isSplitMergeOrTransfer(command: ScenarioCommand | undefined): command is Operation {
   return command?.do === 'splitRegion' || command?.do === 'mergeRegion' || command?.do === 'transferLeader';
 }
 
@@ -57,7 +57,7 @@ export function unusedTestKey(
 }
 
 export function testWriteOf(operation: ScenarioCommand | undefined, commands: Commands): Put | undefined {
-  if (!takesTestWrite(operation)) return undefined;
+  if (!isSplitMergeOrTransfer(operation)) return undefined;
   // After a failed merge, a matching write may belong to a second attempt.
   return commands.find(
     (each): each is Put =>
@@ -71,7 +71,7 @@ export function operationOfTestWrite(
   commands: Commands,
 ): Operation | undefined {
   if (write?.do !== 'put' || !write.value.startsWith(VALUE_PREFIX)) return undefined;
-  return commands.filter(takesTestWrite).findLast((each) => isSentInto(each, write));
+  return commands.filter(isSplitMergeOrTransfer).findLast((each) => isSentInto(each, write));
 }
 
 export function isTestWrite(command: ScenarioCommand | undefined, commands: Commands): boolean {

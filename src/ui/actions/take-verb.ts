@@ -2,7 +2,7 @@ import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import { refTo } from '../base/refs.ts';
 import { clientVerb } from '../narration/client-verb.ts';
-import { verbsFor } from '../narration/design-verbs/table.ts';
+import { verbButtonsForDesign } from '../narration/design-verbs/table.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { ActionHighlights } from '../narration/highlights.ts';
 import { narrate } from '../narration/narrate.ts';
@@ -41,7 +41,14 @@ export function buttonAndMenuVerbs(
   if (scenario === null || frame === null) return { shown: [], more: [] };
   const region = actionTargetRegion(frame, selection, lastRegion);
   const usual = defaultVerbs(frame, region, selection, transfer, willWait);
-  const shown = verbsFor(shownDesign(state), { scenario, frame, selection, changefeed, region, usual });
+  const shown = verbButtonsForDesign(shownDesign(state), {
+    scenario,
+    frame,
+    selection,
+    changefeed,
+    region,
+    usual,
+  });
   const moved = usual.filter((verb) => shown.every(({ id }) => id !== verb.id));
   return {
     shown,

@@ -1,4 +1,4 @@
-import type { PairedWrite } from '../../model/experiment.ts';
+import type { WriteLatencyInBothRuns } from '../../model/experiment.ts';
 import { hasWriteFailed, latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { Outcome } from '../../model/outcome.ts';
@@ -28,7 +28,10 @@ export interface LatencyPlotInput {
   /** If true, writes that are still waiting or whose outcome is unknown are highlighted as well as failed ones. */
   readonly showsOutcomes?: boolean;
   /** The journal of the run to compare with, and the writes that were made in both runs; null if there is no comparison. */
-  readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly PairedWrite[] } | null;
+  readonly twin: {
+    readonly journal: JournalWindow;
+    readonly pairs: readonly WriteLatencyInBothRuns[];
+  } | null;
 }
 
 /** Returns the line style of a comparison run. The line is wide, so that it stays visible under an identical line. */
@@ -91,10 +94,10 @@ function dotLayers(
 /** Draws the comparison run: its slowest writes as a dashed line, and its write of each pair as a hollow dot. */
 function twinLayers(
   { slowest }: JournalWindow,
-  pairs: readonly PairedWrite[],
+  pairs: readonly WriteLatencyInBothRuns[],
   colours: Palette,
 ): PlotLayer[] {
-  const pairLayers = ({ at, withUs, withoutUs }: PairedWrite): PlotLayer[] => {
+  const pairLayers = ({ at, withUs, withoutUs }: WriteLatencyInBothRuns): PlotLayer[] => {
     const own = { at, value: withUs };
     const other = { at, value: withoutUs };
     return [

@@ -2,7 +2,7 @@ import type { Point } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from './chart.ts';
 import { lineSegmentsOf } from './samples.ts';
-import { horizontalLineShape, panel, text, verticalLineShape } from './shapes.ts';
+import { horizontalLineShape, roundedPanelShape, text, verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
 import { xOfTime } from './time-scale.ts';
 
@@ -16,7 +16,7 @@ export function plotShapes(plot: Plot, axis: TimeAxis, colours: Palette): Shape[
   const { box, hasPanel = false, notes = [] } = plot;
   const { labels, lines } = gridOf(plot, colours);
   const drawn = [...lines, ...plot.layers.flatMap((layer) => layerShapes(layer, plot, axis))];
-  return [...labels, ...(hasPanel ? [panel(box, 8, colours.panel, drawn)] : drawn), ...notes];
+  return [...labels, ...(hasPanel ? [roundedPanelShape(box, 8, colours.panel, drawn)] : drawn), ...notes];
 }
 
 function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[] } {

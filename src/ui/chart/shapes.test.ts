@@ -5,7 +5,7 @@ import { layOutChart } from './layout.ts';
 import { paintShapes } from './paint.ts';
 import { plotShapes, yOfValue } from './plot.ts';
 import { linearScale } from './scales.ts';
-import { panel, text } from './shapes.ts';
+import { roundedPanelShape, text } from './shapes.ts';
 import type { Shape } from './shapes.ts';
 import {
   AXIS,
@@ -112,14 +112,18 @@ test('the cursor runs from the top of the first plot to the bottom of the last',
 
 test('a panel’s corners are at most half as large as its shorter side', () => {
   const boxes = [rect(0, 0, 40, 40), rect(0, 0, 6, 40), rect(0, 0, 40, 4)];
-  expect(boxes.map((box) => panel(box, 8, ''))).toMatchObject([{ radius: 8 }, { radius: 3 }, { radius: 2 }]);
+  expect(boxes.map((box) => roundedPanelShape(box, 8, ''))).toMatchObject([
+    { radius: 8 },
+    { radius: 3 },
+    { radius: 2 },
+  ]);
 });
 
 test('on a canvas, a panel clips its shapes, and an opacity holds only for its own shape', () => {
   const { ctx, calls } = recordingCanvas();
   const word = text('a', 0, 0, { colour: '' });
   paintShapes({ ctx, colours: COLOURS, unit: 1 }, [
-    panel(UPPER_PLOT_BOX, 8, '', [{ ...word, opacity: 0.5 }]),
+    roundedPanelShape(UPPER_PLOT_BOX, 8, '', [{ ...word, opacity: 0.5 }]),
     word,
   ]);
   const steps = calls.filter(({ name }) => ['clip', 'fillText', 'restore'].includes(name));

@@ -55,6 +55,11 @@ export function verticalLineShape(x: number, from: number, to: number, style: Sh
   return { ...style, is: 'polyline', points: [from, to].map((y) => ({ x, y })) };
 }
 
-export function panel(box: Rect, radius: number, colour: string, shapes: readonly Shape[] = []): Shape {
+export function roundedPanelShape(
+  box: Rect,
+  radius: number,
+  colour: string,
+  shapes: readonly Shape[] = [],
+): Shape {
   return { is: 'panel', box, radius: Math.min(radius, box.w / 2, box.h / 2), colour, shapes };
 }

@@ -4,7 +4,7 @@ import { textWidth } from '../base/text-width.ts';
 import type { Palette } from '../theme/palette.ts';
 import { formatLongDuration } from '../strings/format.ts';
 import type { TimeAxis } from './chart.ts';
-import { panel, text, verticalLineShape } from './shapes.ts';
+import { roundedPanelShape, text, verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
 import { timeTicks } from './ticks.ts';
 import { xOfTime } from './time-scale.ts';
@@ -49,10 +49,14 @@ export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
 export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, colours: Palette): Shape[] {
   const { box, coveredPx = 0 } = axis;
   const track = { ...box, y: box.y + box.h * 0.16, h: box.h * 0.68 };
-  const filled = panel({ ...track, w: Math.max(0, xOfTime(axis, filledTo) - box.x) }, 0, colours.line);
+  const filled = roundedPanelShape(
+    { ...track, w: Math.max(0, xOfTime(axis, filledTo) - box.x) },
+    0,
+    colours.line,
+  );
   const lettering = { colour: colours.ink2, size: 11.5, mono: true, align: 'center' } as const;
   return [
-    panel(track, track.h, colours.shade, [filled]),
+    roundedPanelShape(track, track.h, colours.shade, [filled]),
     ...ticksOn(axis)
       .filter(
         ({ x }) =>

@@ -7,7 +7,7 @@ import { ChartSvg } from '../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { linearScale } from '../chart/scales.ts';
 import { ChartScrubber } from '../chart/seeker.tsx';
-import { panel } from '../chart/shapes.ts';
+import { roundedPanelShape } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { roundUpToNiceNumber } from '../chart/ticks.ts';
 import { xOfTime } from '../chart/time-scale.ts';
@@ -99,5 +99,5 @@ function gripAt(x: number, colours: Palette): Shape[] {
     ];
     return { is: 'polygon', points, colour: colours.panel };
   });
-  return [panel(rect(x - 13, 0, 26, 14), 7, colours.bad), ...arrows];
+  return [roundedPanelShape(rect(x - 13, 0, 26, 14), 7, colours.bad), ...arrows];
 }

@@ -3,7 +3,7 @@ import { isContinueRun } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import {
   isTestWrite,
-  takesTestWrite,
+  isSplitMergeOrTransfer,
   testWriteOf,
   unusedTestKey,
 } from '../../scenario/document/test-write.ts';
@@ -71,7 +71,7 @@ export function splitScriptAndDemoActions(run: RunWithClicks): {
 function verbOf(command: ScenarioCommand, run: RunWithClicks): VerbCall | null {
   if (command.do === 'kill' && command.process.startsWith('capture-'))
     return { method: 'killCapture', target: { capture: command.process } };
-  if (!takesTestWrite(command) || !hasButtonsTestWrite(command, run)) return null;
+  if (!isSplitMergeOrTransfer(command) || !hasButtonsTestWrite(command, run)) return null;
   const { region } = command;
   if (command.do === 'splitRegion')
     return command.key === undefined ? { method: 'split', target: { region } } : null;

@@ -6,7 +6,7 @@ import type { Rect } from '../base/geometry.ts';
 import { truncateToWidth, penTextWidth } from '../base/pen.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { yOfValue } from '../chart/plot.ts';
-import { panel, text } from '../chart/shapes.ts';
+import { roundedPanelShape, text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/scene.ts';
@@ -77,7 +77,7 @@ export function placeDisruptionLabels(
   }
   // Put a solid panel behind each label: a halo would let the commands' lines show between the words.
   const shapes = placed.flatMap(({ words, box }) => [
-    panel(box, 4, colours.panel),
+    roundedPanelShape(box, 4, colours.panel),
     text(words, box.x + PADDING_PX, box.y + box.h / 2, lettering),
   ]);
   const links = placed.flatMap(({ cost: { id, peak }, box }) =>

@@ -45,7 +45,7 @@ function segment(is: Kind, from: SimTime | null, to: SimTime | null): TxnSegment
  * Returns the steps of a transaction that the application waits for: those finished, the current one, and the prewrite if it is still to
  * come.
  */
-export function segmentsUntilReply(life: TxnTimeline, open: OpenTxn | undefined): TxnSegment[] {
+export function txnStepsClientWaitsFor(life: TxnTimeline, open: OpenTxn | undefined): TxnSegment[] {
   const { steps, end, waits } = life;
   const done = steps.map((step) => ofStep(step, life));
   const extra = done.length - STEPS_MAX;

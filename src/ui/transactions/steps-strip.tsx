@@ -6,7 +6,7 @@ import { usePage } from '../state/context.ts';
 import { sqlTargetsShownForTxn } from '../state/txn-strip.ts';
 import { briefDuration, shortTs } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
-import { segmentsAfterCommit, segmentsUntilReply } from './segments.ts';
+import { segmentsAfterCommit, txnStepsClientWaitsFor } from './segments.ts';
 import type { TxnSegment } from './segments.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 
@@ -40,7 +40,7 @@ export function StepsStrip({
 }: Pick<StageRowProps, 'frame' | 'state'> & { life: TxnTimeline }) {
   const words = say.txn.strip;
   const { end } = life;
-  const before = segmentsUntilReply(
+  const before = txnStepsClientWaitsFor(
     life,
     frame.transactions?.open.find(({ startTs }) => startTs === life.startTs),
   );

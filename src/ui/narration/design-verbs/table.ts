@@ -17,7 +17,7 @@ const VERBS_OF: Readonly<Record<DesignId, (context: VerbContext) => readonly Ver
 };
 
 /** Returns the four action buttons (verbs) of a design, or the default ones if there is no design. */
-export function verbsFor(design: DesignId | null, context: VerbContext): readonly Verb[] {
+export function verbButtonsForDesign(design: DesignId | null, context: VerbContext): readonly Verb[] {
   if (design === null) return context.usual;
   const verbs = VERBS_OF[design](context);
   const wayBack = rewindTargetOf(context.frame);
