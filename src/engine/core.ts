@@ -280,7 +280,7 @@ export class EngineCore implements Omit<
       const { handled } = this.run.world;
       if (!this.run.step()) break;
       if (what === 'event') break;
-      // Items for processes that are down are dropped silently; only a handled item counts.
+      // A command or a sample that is due at the same time may come first, and is no message or tick.
       const isIt =
         what === 'message' ? next?.type === 'deliver' : next?.type === 'timer' && next.timer?.kind === 'tick';
       if (isIt && this.run.world.handled > handled) break;

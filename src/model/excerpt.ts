@@ -10,7 +10,7 @@ export function textsDiffer(a: string, b: string): boolean {
 }
 
 /**
- * Returns at most `max` characters of a text, with `…` added at each cut: its beginning, or, if one of `others` begins the same, the part
+ * Returns at most `max` characters, plus ellipses of a text, with `…` added at each cut: its beginning, or, if one of `others` begins the same, the part
  * where they differ.
  */
 export function excerpt(text: string, max: number, others: readonly (string | null)[] = []): string {
