@@ -96,8 +96,8 @@ function middleOf(from: SimTime, to: SimTime): SimTime | null {
 }
 
 /**
- * Reruns a failing run with other random draws from several times on, and reports the results as they arrive: first without the later
- * commands, then with them.
+ * Branches off a failing run at several times, each time with new random draws, and reports the results as they arrive. The branches run
+ * first without the commands that follow the branch point, and then with them.
  */
 export async function exploreFutures(
   run: FailingRun,

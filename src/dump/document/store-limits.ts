@@ -16,7 +16,7 @@ export interface RunStoreLimits {
 
 const LIMIT_MAX = LIMITS.storeLimit.max;
 const STEPS = 1 / LIMITS.storeLimit.min;
-/** A store uses the run's default store limit, which is a whole number, if its own limit is higher by at most this factor. */
+/** A store whose own limit exceeds the run's default store limit by at most this factor uses the default. */
 const CLOSE = 1.02;
 
 /**

@@ -40,7 +40,7 @@ export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
   'massive Regions': ['海量 Region'],
   scalability: ['大规模集群', '扩展性'],
 
-  // Keywords about timestamps.
+  // Search terms for stories about timestamps.
   TSO: ['授时'],
   'clock skew': ['时钟偏移', '时钟不同步'],
   'clock drift': ['时钟漂移'],
