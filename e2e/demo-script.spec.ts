@@ -95,7 +95,10 @@ for (const [name, run] of Object.entries(RUNS))
       const rng = Rng.fromSeed(seed).fork(name);
       const demo = await demoOn(page, run, { wait: false });
       let atMs = 1_500;
-      for (let moves = 0; moves < MOVES; moves++) {
+      const commands = async () => JSON.stringify(await demo.raftide.commands());
+      const scripted = await commands();
+      // The moves may undo each other, and a script without a click would prove little.
+      for (let moves = 0; moves < MOVES || (await commands()) === scripted; moves++) {
         await demo.seek(`${atMs}ms`);
         await move(demo, rng);
         atMs += rng.below(4) === 0 ? 0 : 20 + rng.below(500);
