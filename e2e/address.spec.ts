@@ -57,8 +57,11 @@ test('a reload keeps every click, the moment and the open tool', async ({ page }
   await reload(page);
   expect(await commandsOf(page)).toEqual(['kill', 'restart', 'splitRegion']);
   await expect(
-    page.getByRole('list', { name: 'Commands' }).getByRole('listitem').filter({ hasText: 'yours' }),
-  ).toHaveText([/Split/, /test-of-region-4/]);
+    page
+      .getByRole('list', { name: 'Commands' })
+      .getByRole('listitem')
+      .filter({ hasText: /yours|test write/ }),
+  ).toHaveText([/Split.*yours/, /test-of-region-4.*test write/]);
   await expect(page.locator('.story-time')).toContainText('9.500 s');
 });
 
