@@ -196,9 +196,8 @@ freshTest('a comparison leads with the time without service @full', async ({ pag
     { timeout: 60_000 },
   );
   await expect(tool.locator('[data-result]')).toHaveText([/^OK/, 'Degraded']);
-  await expect(tool.locator('[title="outcome.service.stalled"] td')).toHaveText(['no', 'yes']);
-  await expect(tool.locator('[title="outcome.service.offered"]')).toBeVisible();
-  await expect(tool.locator('[title="outcome.service.latency.count"]')).toHaveCount(0);
+  const waiting = tool.getByRole('row', { name: /^Failed · still waiting/ });
+  await expect(waiting.getByRole('cell')).toHaveText(['0 · 0', /^0 · [1-9]/]);
   const painted = await watchPaintedWords(page);
   await seek(page, '4s');
   await expect.poll(painted).toContain('dashed: the variant');
