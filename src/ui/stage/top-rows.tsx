@@ -151,7 +151,9 @@ function Head({ head, layout, axis, previewed, txns, hidden }: StageRowProps & {
           <span className="stage-over-threads">{label()}</span>
         )}
       </StageButton>
-      {!hidden.has('cluster') && <Boundary before={axis.columns[index - 1]} head={head} layout={layout} />}
+      {!hidden.has('cluster') && (
+        <Boundary before={axis.columns[index - 1]} head={head} layout={layout} hasTxns={txns !== undefined} />
+      )}
     </>
   );
 }
@@ -164,7 +166,9 @@ function Boundary({
   before,
   head,
   layout,
+  hasTxns,
 }: {
+  hasTxns: boolean;
   before: KeyAxisColumn | undefined;
   head: RegionHead;
   layout: StageLayout;
@@ -176,7 +180,8 @@ function Boundary({
   const start = decodeRawKey(after.startKey);
   if (typedKey === undefined && (isCompact || columnW <= 48 || start.length > 2)) return null;
   const key = typedKey === undefined ? start : fitTextToWidth(typedKey, keyFont(unit), columnW - head.w);
-  if (key === '') return null;
+  // A shortened key fills the space between two Region numbers, which a transaction's lines and the numbers' backgrounds would cover.
+  if (key === '' || (hasTxns && key !== (typedKey ?? start))) return null;
   const w = Math.max(20, textWidth(key, keyFont(unit)));
   return (
     <span

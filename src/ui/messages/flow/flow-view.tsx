@@ -61,9 +61,9 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
       data-view="flow"
       aria-busy={isBehind}
     >
-      <header className="tool-head flow-head">
+      <header className="tool-head flow-head @container">
         {children}
-        <span className="min-w-0 flex-1 truncate text-xs text-ink-2 max-sm:invisible">
+        <span className="min-w-0 flex-1 truncate text-xs text-ink-2 @max-[640px]:invisible">
           {messageStrings().flow.count(drawn, formatCount(flow.sent))}
         </span>
         <Exports told={told} figure={figure} />
