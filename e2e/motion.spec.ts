@@ -21,7 +21,7 @@ declare global {
 /** Runs in the page, before its scripts. */
 function count(): void {
   const counts = { paints: 0, renders: 0, unanswered: 0, frames: 0, loadedAt: 0, prepared: 0 };
-  const { requestAnimationFrame: request, cancelAnimationFrame: cancel } = window;
+  const { requestAnimationFrame: request, cancelAnimationFrame: cancel, setTimeout: later } = window;
   const clear = Reflect.get(CanvasRenderingContext2D.prototype, 'clearRect');
   const post = Reflect.get(Worker.prototype, 'postMessage');
   Object.assign(window, {
@@ -37,6 +37,12 @@ function count(): void {
       return window.heldFrames?.set(id, callback) ? id : request(callback);
     },
     cancelAnimationFrame: (id: number) => (id < 0 ? window.heldFrames?.delete(id) : cancel(id)),
+    // Long timers, such as the pause between two announcements to a screen reader, count real time. The machine's speed would decide
+    // in which frame they render, so they do not fire while the test holds the frames.
+    setTimeout: (callback: () => void, ms = 0) =>
+      later(() => {
+        if (ms < 400 || window.heldFrames === null) callback();
+      }, ms),
   });
   CanvasRenderingContext2D.prototype.clearRect = function (...box) {
     if (this.canvas.matches('.stage-canvas')) counts.paints++;
