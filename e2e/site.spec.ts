@@ -17,7 +17,7 @@ import { act, copiedBy, copyLink, expect, freshTest, momentOf, open, seek } from
 const NEXT = '99.0.0';
 
 const NEXT_CHANGES: Readonly<Record<string, readonly [RegExp, string]>> = {
-  'model/release.ts': [/const RELEASE = .*/, `const RELEASE = '${NEXT}';`],
+  'model/release.ts': [/const RELEASE_NAME = .*/, `const RELEASE_NAME = '${NEXT}';`],
   'model/settings/net.ts': [/crossAzUs: time\(\d+/, 'crossAzUs: time(900'],
   'strings/en/story.ts': [/`killed \$/, '`shot down $'],
   'recorded/three-zones.txn.json': [/"writeMs":[\d.]+/g, '"writeMs":77'],
@@ -28,7 +28,10 @@ const nextRelease = (): Plugin => ({
   enforce: 'pre',
   transform(code, id) {
     const [, change] = Object.entries(NEXT_CHANGES).find(([file]) => id.endsWith(file)) ?? [];
-    return change === undefined ? null : code.replace(...change);
+    if (change === undefined) return null;
+    const changed = code.replace(...change);
+    if (changed === code) throw new Error(`${id} has nothing that matches ${change[0]}.`);
+    return changed;
   },
   transformIndexHtml: {
     order: 'post',
