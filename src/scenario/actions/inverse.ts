@@ -6,7 +6,8 @@ export function inverseAction(action: Action): Action | null {
   if (action.do === 'kill') return { do: 'restart', process: action.process };
   if (action.do === 'pause') return { do: 'resume', process: action.process };
   if (action.do === 'killAz') return { do: 'restartAz', az: action.az };
-  if (action.do === 'evictLeader') return { do: 'evictLeader', store: action.store, state: 'off' };
+  if (action.do === 'evictLeader' && action.state !== 'off')
+    return { do: 'evictLeader', store: action.store, state: 'off' };
   if (action.do === 'pauseChangefeed') return { do: 'resumeChangefeed', changefeed: action.changefeed };
   return null;
 }
@@ -21,6 +22,7 @@ const ONE_OFF = ['loseDisk', 'removeFailedStores', 'disaster', 'recover', 'rolli
 export function isFaultOrRepair(action: Action): boolean {
   return (
     inverseAction(action) !== null ||
+    action.do === 'evictLeader' ||
     'message' in action ||
     [...REPAIR_ACTIONS, ...ONE_OFF].includes(action.do)
   );
