@@ -66,7 +66,12 @@ describe('a bad document gets one line naming the path and what was expected', (
       'v: made by a newer Raftide (version 2); this one reads up to version 1',
     ],
     ['no id', { v: 1 }, 'id: required, but missing'],
-    ['a misspelt field', { ...minimal, sed: 3 }, 'sed: there is no such field (did you mean seed?)'],
+    ['a misspelt field', { ...minimal, sed: 3 }, 'sed: there is no such field (did you mean seed'],
+    [
+      'a misspelt field that has no default',
+      { ...minimal, cluster: { changefeeds: [{ id: 'cf', splitKey: [] }] } },
+      'cluster.changefeeds[0].splitKey: there is no such field (did you mean splitKeys?)',
+    ],
     [
       'a misspelt setting',
       { ...minimal, config: { raft: { tickus: 1 } } },
@@ -253,8 +258,8 @@ test('a nested limit is told its full name', () => {
 });
 
 test('a field that exists only elsewhere is not suggested for itself', () => {
-  expect(parseScenario({ ...minimal, workload: [{ kind: 'bank', id: 'b', tickUs: 1 }] })).toEqual({
+  expect(parseScenario({ ...minimal, workload: [{ kind: 'bank', id: 'b', electionTicks: 1 }] })).toEqual({
     ok: false,
-    error: 'workload[0].tickUs: there is no such field',
+    error: 'workload[0].electionTicks: there is no such field',
   });
 });

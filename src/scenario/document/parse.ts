@@ -3,7 +3,6 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { formatArgument } from '../../model/arguments.ts';
 import { SECRET_REFUSED } from '../../model/secrets.ts';
-import { LIMIT_IDS } from '../../model/server-limits.ts';
 import { parseJson } from './json.ts';
 import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
@@ -30,7 +29,11 @@ export function parseScenario(json: unknown): ParsedScenario {
   const upgraded = upgrade(value);
   if (!upgraded.ok) return upgraded;
   const parsed = v.safeParse(SCENARIO_SCHEMA, upgraded.value, { abortEarly: true });
-  if (!parsed.success) return fail(formatIssue(parsed.issues[0], 'scenario', fieldNames()));
+  if (!parsed.success) {
+    const [issue] = parsed.issues;
+    const parent = (issue.path ?? []).slice(0, -1).map(({ key }) => String(key));
+    return fail(formatIssue(issue, 'scenario', fieldNamesAt(SCENARIO_SCHEMA, parent)));
+  }
   const { $schema: _, ...fields } = parsed.output;
   const cluster = placeDefaultsInZones(parsed.output.cluster, upgraded.value['cluster']);
   const config = withDependentDefaults(parsed.output.config, upgraded.value['config']);
@@ -63,39 +66,21 @@ export function parseScenarioText(source: string, json: string): ParsedScenario 
   return parsed.ok ? parsed : fail(`${source}: ${parsed.error}`);
 }
 
-/** Returns field names for "did you mean": the server limits, and the fields of a sample document with its defaults filled in. */
-function fieldNames(): string[] {
-  const names = new Set<string>(['limits', ...LIMIT_IDS]);
-  const visit = (value: unknown) => {
-    if (Array.isArray(value)) value.forEach(visit);
-    else if (typeof value === 'object' && value !== null) {
-      for (const [name, inner] of Object.entries(value)) {
-        names.add(name);
-        visit(inner);
-      }
-    }
-  };
-  visit(
-    v.parse(SCENARIO_SCHEMA, {
-      v: 1,
-      id: 'names',
-      cluster: { recovery: { az: 'az-1' }, changefeeds: [{ id: 'cf', after: 'workload' }] },
-      workload: [
-        { kind: 'counter', id: 'a' },
-        { kind: 'mixed', id: 'b' },
-      ],
-      churn: [{ do: 'split' }],
-      beats: [
-        {
-          id: 'a',
-          caption: '',
-          on: { kind: 'run.drained', region: 1, process: 'p' },
-          points: 'store:1',
-          button: '',
-          tryNext: '',
-        },
-      ],
-    }),
-  );
-  return [...names];
+/** Returns the names of the fields that `schema` allows in the object at `path`, for "did you mean". */
+function fieldNamesAt(schema: v.GenericSchema & NestedSchemas, path: readonly string[]): string[] {
+  const { entries = {}, options, wrapped, item } = schema;
+  if (wrapped !== undefined) return fieldNamesAt(wrapped, path);
+  if (options !== undefined) return [...new Set(options.flatMap((option) => fieldNamesAt(option, path)))];
+  const [key, ...rest] = path;
+  if (key === undefined) return Object.keys(entries);
+  const inner = item ?? entries[key];
+  return inner === undefined ? [] : fieldNamesAt(inner, rest);
+}
+
+/** The fields in which valibot's objects, unions, optionals and arrays hold other schemas. */
+interface NestedSchemas {
+  readonly entries?: v.ObjectEntries;
+  readonly options?: readonly v.GenericSchema[];
+  readonly wrapped?: v.GenericSchema;
+  readonly item?: v.GenericSchema;
 }
