@@ -72,3 +72,13 @@ test('the palette gives the reason of the engine', async ({ page }) => {
   await expect(option).toContainText(TOO_FEW);
   await page.keyboard.press('Escape');
 });
+
+test('the palette lists an action of the selected store once', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '2s', 'log');
+  await page.evaluate(() => window.raftide.select('store:1'));
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.locator('[cmdk-input]').fill('Take store 1 out of service');
+  await expect(page.getByRole('option', { name: TAKE_OUT }).first()).toBeVisible();
+  expect(await page.getByRole('option', { name: TAKE_OUT }).count()).toBe(1);
+  await page.keyboard.press('Escape');
+});

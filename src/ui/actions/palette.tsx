@@ -73,8 +73,9 @@ function makeEntries(page: Page, close: () => void): readonly PaletteChoice[] {
     },
   });
   const matters = (offer: Offer) => frame !== null && !isRedundantAction(offer, frame);
-  const own = frame === null || selection === null ? [] : offersFor(frame, selection);
-  const others = frame === null ? [] : allOffers(frame).filter((offer) => !own.includes(offer));
+  const all = frame === null ? [] : allOffers(frame);
+  const own = frame === null || selection === null ? [] : offersFor(frame, selection, all);
+  const others = all.filter((offer) => !own.includes(offer));
   return [
     ...own
       .filter(matters)

@@ -31,7 +31,7 @@ export function allOffers(frame: Frame): readonly Offer[] {
 }
 
 /** Returns the menu actions for one entity. A peer has the actions of its Region, then those of its store's process. */
-export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
+export function offersFor(frame: Frame, ref: EntityRef, all = allOffers(frame)): readonly Offer[] {
   // There are too many messages for `allOffers`, so a message's menu actions are built on request.
   if (messageOfRef(ref) !== null) return messageOffers(frame, ref);
   const wanted = new Set<EntityRef>([ref]);
@@ -41,7 +41,7 @@ export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
   const process =
     store !== null ? frame.stores.find((row) => row.id === store)?.process : processOfRef(ref, frame);
   if (process !== undefined && process !== null) wanted.add(refTo.process(process));
-  return allOffers(frame).filter((offer) => offer.about.some((about) => wanted.has(about)));
+  return all.filter((offer) => offer.about.some((about) => wanted.has(about)));
 }
 
 /** Returns the one-click menu actions of the given kind for the entity `ref`. */
