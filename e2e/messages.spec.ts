@@ -81,3 +81,12 @@ test('what has arrived stays in the inspector with the reason why nothing can be
   await expect(drop).toHaveAttribute('aria-disabled', 'true');
   await expect(drop).toContainText('is not in flight');
 });
+
+test('a long touch on a message selects it and opens its menu, as a right click does', async ({ page }) => {
+  await openAt(page, 'two-feeds', '3s', 'log');
+  const arrow = page.locator('.stage-arrow[data-ref]').first();
+  await arrow.dispatchEvent('pointerdown', { pointerType: 'touch' });
+  await expect(page.getByRole('menuitem', { name: 'Drop this message' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(inspector(page)).toContainText(/^Message/);
+});

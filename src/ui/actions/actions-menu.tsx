@@ -49,8 +49,7 @@ export function ActionsMenu({
       forget();
       const target = event.pointerType === 'mouse' ? null : targetAt(event);
       if (target === null) return;
-      const at = { x: event.clientX, y: event.clientY };
-      touch.current = window.setTimeout(() => setOpened({ target, at, byKeyboard: false }), LONG_TOUCH_MS);
+      touch.current = window.setTimeout(() => open(target, event), LONG_TOUCH_MS);
     },
     pointermove: forget,
     pointerup: forget,
