@@ -24,8 +24,6 @@ const HEALTHY: LinkCondition = { cut: false, addUs: 0, lossPpm: 0 };
  */
 export class FaultConditions {
   private faults: readonly ActiveFault[] = [];
-  /** Incremented by every `begin` and `heal`. */
-  version = 0;
 
   get active(): readonly ActiveFault[] {
     return this.faults;
@@ -33,14 +31,12 @@ export class FaultConditions {
 
   begin(id: string, effects: readonly Effect[], now: SimTime): void {
     this.faults = [...this.faults.filter((fault) => fault.id !== id), { id, since: now, effects }];
-    this.version++;
   }
 
   heal(id: string): boolean {
     const rest = this.faults.filter((fault) => fault.id !== id);
     const found = rest.length !== this.faults.length;
     this.faults = rest;
-    this.version++;
     return found;
   }
 
@@ -129,7 +125,6 @@ export class FaultConditions {
   clone(): FaultConditions {
     const copy = new FaultConditions();
     copy.faults = this.faults;
-    copy.version = this.version;
     return copy;
   }
 }

@@ -17,10 +17,7 @@ import { RegionStateTable } from './region-state-table.ts';
 import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
 import { TXN } from '../../model/settings/txn.ts';
 
-/**
- * The default time that a capture may take to resolve an expired lock: a lock-resolution lag of 20 s, an interval of 10 s and a tick of 2
- * s, plus 1 s for the messages.
- */
+/** How long a capture may take to resolve an expired lock, for checks that are created without a run's settings, as in their tests. */
 const WATCHDOG_US = 33 * US_PER_S;
 
 /** A changefeed as the scenario document defines it. Its keys are user keys, not encoded keys. */

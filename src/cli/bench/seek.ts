@@ -1,7 +1,5 @@
 import { memoryUsage } from 'node:process';
 import { setImmediate } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
@@ -12,6 +10,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { largeBenchScenario } from './scenarios.ts';
 import type { BenchFigure } from '../dependencies.ts';
+import { collectGarbage } from '../memory.ts';
 
 const SEEKS = 1_000;
 const PORTION_US = 10 * US_PER_S;
@@ -107,10 +106,4 @@ function usedBytes(): number {
   collectGarbage();
   const { heapUsed, arrayBuffers } = memoryUsage();
   return heapUsed + arrayBuffers;
-}
-
-/** Forces a garbage collection. Node exposes `gc` only once the flag is set. */
-function collectGarbage(): void {
-  setFlagsFromString('--expose-gc');
-  runInNewContext('gc()');
 }
