@@ -17,8 +17,8 @@ export class Column {
   private itemsOfAll: Column | null = null;
 
   /**
-   * `all` lists a state's columns in order of creation. If it is null, this column has no child columns and stores the contents of
-   * containers itself.
+   * `all` collects every column of one serialised state, in order of creation; the new column adds itself. If `all` is null, the column
+   * stores the contents of containers itself, without child columns.
    */
   constructor(private readonly all: Column[] | null) {
     all?.push(this);

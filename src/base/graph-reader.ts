@@ -44,7 +44,7 @@ import type { ObjectShape } from './shapes.ts';
 import type { RngStreamTable } from './stream-table.ts';
 import type { InternTables } from './intern-tables.ts';
 
-/** The id of an object that is referenced only once, and so needs none. */
+/** The placeholder id of an object that is referenced only once, and so needs no real id. */
 const ALONE = -1;
 
 /**
@@ -52,7 +52,10 @@ const ALONE = -1;
  * position: a class instance is overwritten in place, and an array or plain object is kept if its contents are unchanged.
  */
 export class GraphReader {
-  /** False if a listener function could not be restored. The object that held it must then be copied to get a new one. */
+  /**
+   * False if a listener function could not be restored while deserialising. The object that held it must then be copied to get a new
+   * listener.
+   */
   isWhole = true;
   private isPlain = false;
   /** The id of the previous record in the current array. Record ids are stored as differences from it. */
@@ -174,7 +177,7 @@ export class GraphReader {
     return value;
   }
 
-  /** Reads a class instance or a plain object, or the record itself when called from `record`. */
+  /** Deserialises a class instance or a plain object. The method `record` also uses it to read a record. */
   object(was: unknown): object {
     const shape = this.vocabulary.shapes.get(this.from.varint());
     const { column } = this;
@@ -373,7 +376,7 @@ export class GraphReader {
     return list;
   }
 
-  /** Starts the next object. Returns its id if it is referenced more than once, possibly by its own contents, and otherwise `ALONE`. */
+  /** Begins reading the next object. Returns its id if it is referenced more than once, even from its own contents; otherwise `ALONE`. */
   private begin(): number {
     if (this.ordinal++ !== this.nextPlace) return ALONE;
     const id = this.ids[this.next++] as number;
@@ -382,7 +385,7 @@ export class GraphReader {
   }
 }
 
-/** An empty table of shared objects, for reading a record, whose objects have no ids. */
+/** An empty table of multiply referenced objects. It is used when reading a record, since the objects inside a record have no ids. */
 const NONE = new Map<number, object>();
 
 function create(proto: object | null): Fields {

@@ -23,7 +23,10 @@ export const FUNCTION = 18;
 export const RECORD_LIST = 19;
 /** Tag of an empty array. It has its own tag because a state has thousands. */
 export const EMPTY_ARRAY = 20;
-/** Tag of a random stream, stored as its index in the `RngStreamTable` and the number of draws since that entry. */
+/**
+ * The serialisation tag of a random number stream, which is stored as its index in the `RngStreamTable` and the number of draws since it
+ * was saved there.
+ */
 export const RNG_STREAM = 21;
 /** Tag of a string that is padded with dots, stored as the text before the dots, their count, and the text after them. */
 export const PADDED_STRING = 22;

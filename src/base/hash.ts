@@ -35,7 +35,7 @@ export class Fingerprint {
     this.low = Math.imul(b ^ this.high, 0x85ebca6b) ^ (b >>> 16);
   }
 
-  /** The low lane alone, as a signed 32-bit word: enough to find the first record in which two runs differ. */
+  /** The low 32 bits of the hash, as a signed word: enough to find the first trace record in which two runs differ. */
   get short(): number {
     return this.low | 0;
   }

@@ -1,4 +1,4 @@
-/** Ids per page. It is a round number because ranges of ids start just after round numbers. */
+/** The number of ids in each page (sub-array) of an `IdArray`. It is a round number because ranges of ids start just after round numbers. */
 const PAGE = 1_000;
 
 /** Maps integer ids to values. Ids come in dense ranges, so paged arrays suffice: a lookup takes one memory read where a `Map` takes three. */

@@ -10,14 +10,14 @@ const WORDS_MAX = 60_000;
 /** The tables of shapes, interned strings and shared objects that serialised states refer to by id. The ids are the same in all states. */
 export class InternTables {
   readonly shapes: ShapeRegistry;
-  /** The column that holds a state's root value. */
+  /** The column that holds the root value of a serialised state. */
   readonly root: Column;
   readonly words: string[] = [];
   readonly common: unknown[] = [];
   readonly commonIds = new Map<unknown, number>();
   private readonly wordIds = new Map<string, number>();
 
-  /** `kinds` lists the field names of each kind of record. */
+  /** `kinds` has one list of field names for each kind of object that is stored apart as a record. */
   constructor(kinds: readonly (readonly string[])[]) {
     this.shapes = new ShapeRegistry(kinds);
     this.root = new Column(this.shapes.columns);

@@ -9,22 +9,22 @@ const ROOM_MIN = 1_024;
 export class SeenObjectTable {
   private readonly slots = new Map<object, number>();
   private readonly free: number[] = [];
-  /** By slot: the number of the last state in which the object was seen. */
+  /** For each seen object, by its slot in this table: the number of the last serialised state that contained it. */
   state = new Int32Array(ROOM_MIN);
-  /** By slot: the object's position among the objects of the last state in which it was seen. */
+  /** For each seen object, by its slot in this table: its position among the objects of the last serialised state that contained it. */
   ordinal = new Int32Array(ROOM_MIN);
-  /** By slot: the number of the last state that referenced the object more than once. */
+  /** For each seen object, by its slot in this table: the number of the last serialised state that referenced it more than once. */
   sharedIn = new Int32Array(ROOM_MIN);
-  /** By slot: the id of an object that is referenced more than once, or a record's id, or `NONE`. */
+  /** For each seen object, by its slot in this table: its id if it is referenced more than once or is a record, otherwise `NONE`. */
   id = new Int32Array(ROOM_MIN);
-  /** By slot: a record's kind, or `NONE` if the object is not a record. */
+  /** For each seen object, by its slot in this table: its kind of record, or `NONE` if it is not a record. */
   kind = new Int8Array(ROOM_MIN);
 
   get size(): number {
     return this.slots.size;
   }
 
-  /** Returns an object's slot, or `NONE`. */
+  /** Returns an object's slot in this table, or `NONE` if the object has not been seen. */
   find(object: object): number {
     return this.slots.get(object) ?? NONE;
   }

@@ -1,7 +1,10 @@
 import { assert } from './assert.ts';
 
 const LN_2 = 0.6931471805599453;
-/** The number of series terms. The series' argument is at most 1/5, so the next term would be below the last bit. */
+/**
+ * The number of terms of the power series for the logarithm. Its argument is at most 1/5, so the next term would be below a double's
+ * precision.
+ */
 const TERMS = 12;
 
 /**

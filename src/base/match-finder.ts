@@ -4,13 +4,16 @@ import { RECENT_DISTANCES } from './pack-code.ts';
 const SLOT_BITS = 17;
 /** The number of bytes hashed at each position. */
 const HASHED = 6;
-/** Only one in this many positions of the base is indexed. A match that starts between two of them is found by extending it backwards. */
+/**
+ * The match finder indexes only one in this many positions of the delta's base. It finds a match that starts between two of them by
+ * extending that match backwards.
+ */
 const STRIDE = 4;
 /** Only one in this many positions inside a copied range is indexed. */
 const COPY_STRIDE = 8;
 /**
- * The estimated cost of a copy in bits, by its source: the same position of the base (home), a recent distance (newest first), or
- * elsewhere.
+ * The estimated cost in bits of encoding a copy of earlier bytes, by where they come from: the same position of the delta's base (home), a
+ * recently used distance (newest first), or elsewhere.
  */
 const HOME_BITS = 8;
 const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENT_DISTANCES };
@@ -56,8 +59,9 @@ export class MatchFinder {
   private gain = 0;
 
   /**
-   * The first `known` bytes of `all` are the base. `slots` comes from {@link newMatchTable}, and must not be in use elsewhere. `bitsOf` returns
-   * the cost of a range as literal bytes; the range may extend into the next section.
+   * `all` holds the delta's base in its first `known` bytes, followed by the bytes to compress. `slots` is a hash table from {@link
+   * newMatchTable} that is not in use elsewhere. `bitsOf` returns the cost of a range as literal bytes; the range may extend into the next
+   * section.
    */
   constructor(
     private readonly all: Uint8Array,
@@ -69,7 +73,10 @@ export class MatchFinder {
     this.note(0, known, STRIDE);
   }
 
-  /** True if a match at `at` saves bits. `home` is the distance back to the same position of the base. */
+  /**
+   * Looks for an earlier occurrence of the bytes at `at`; true if copying it is cheaper than literal bytes. `home` is the distance back to
+   * the same position in the base that the delta is made against.
+   */
   find(at: number, home: number, recents: RecentDistances): boolean {
     this.gain = 0;
     this.offer(at, home, HOME_BITS);

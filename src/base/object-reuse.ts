@@ -5,12 +5,15 @@ import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { ObjectShape } from './shapes.ts';
 
-/** The table of reused objects is reset once it has more than this many times as many entries as the last state used. */
+/**
+ * The table that tracks reused objects is reset once its size exceeds this multiple of the number of objects that the last restored state
+ * reused.
+ */
 const GONE_MAX = 1.5;
 
 /**
- * Hands out the objects of a discarded state for reuse by the state that is read in its place. Each is reused at most once, unless it is
- * immutable. The object at the same position usually has the same type, and often the same contents.
+ * Lets deserialisation overwrite the objects of a discarded state instead of allocating new ones. The object at the same position usually
+ * has the same type, and often the same contents. Each is reused at most once, unless it is immutable.
  */
 export class ObjectReuse {
   /** For each object, the number of the last restored state that reused it. Most objects are reused every time, so the table rarely changes. */
@@ -21,7 +24,7 @@ export class ObjectReuse {
   /** Objects in `common` also belong to other states, and are never handed out to be overwritten. */
   constructor(private readonly common: { has(value: unknown): boolean }) {}
 
-  /** Starts a new state, for which every object may be reused once more. */
+  /** Begins restoring another state, in which every object may be reused once more. */
   begin(): void {
     if (this.taken.size > GONE_MAX * this.count) this.taken = new Map();
     this.state++;
@@ -40,7 +43,10 @@ export class ObjectReuse {
     return isFixed ? (value as Fields) : this.take(value as Fields);
   }
 
-  /** Returns the fields of `value`, so that an object of another shape at the same position can reuse their contents. */
+  /**
+   * Returns the fields of the discarded object `value`, so that a deserialised object of another shape at the same position can reuse their
+   * contents.
+   */
   fieldsOfOther(value: unknown): Readonly<Fields> {
     return typeof value === 'object' && value !== null && !(value instanceof SharedAcrossCopies)
       ? (value as Fields)

@@ -18,7 +18,10 @@ export const FIRST_TARGET_COPY_SYMBOL = FIRST_RECENT_COPY_SYMBOL + RECENT_DISTAN
 export const FIRST_BASE_COPY_SYMBOL = FIRST_TARGET_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
 const DISTANCES = FIRST_BASE_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
 
-/** A section gets its own prefix code only if that saves more than this many bits per delta, because a code takes memory too. */
+/**
+ * A section of the compressed bytes gets its own prefix code only if that saves more than this many bits per delta, because a code takes
+ * memory too.
+ */
 const OWN_SAVES_BITS = 8;
 
 /** The prefix codes for one section of a delta: for counts of literal bytes (`fresh`), copy lengths, and the literal bytes themselves. */
@@ -36,7 +39,10 @@ export interface SectionPrefixCodes {
 /** The set of prefix codes with which deltas are written. In each section, the symbols that were frequent there get short code words. */
 export class DeltaPrefixCodes {
   readonly distance: PrefixCode;
-  /** The code for the number of consecutive sections that have the same size as in the base. `size` codes how much the next one has grown. */
+  /**
+   * The prefix code for the count of consecutive sections whose size is the same as in the delta's base. `size` is the code for how much
+   * the next section has grown.
+   */
   readonly sameSize: PrefixCode;
   readonly size: PrefixCode;
   private readonly common: SectionPrefixCodes;
@@ -66,7 +72,7 @@ interface Counts {
   readonly fresh: Uint32Array;
   readonly length: Uint32Array;
   readonly bytes: Uint32Array;
-  /** Counts of the literal bytes as differences from the base's bytes. */
+  /** The frequency of each literal byte when it is coded as its difference from the byte at the same position in the delta's base. */
   readonly steps: Uint32Array;
 }
 
@@ -79,7 +85,7 @@ export class SymbolStatistics {
   readonly sameSize = new Uint32Array(INTEGER_SYMBOL_COUNT);
   readonly size = new Uint32Array(INTEGER_SYMBOL_COUNT);
 
-  /** Returns the counts of one section. The caller must also count each symbol in `all`. */
+  /** Returns the symbol counts of one section of the deltas. The caller must count each symbol both there and in the overall counts, `all`. */
   of(section: number): Counts {
     this.sections[section] ??= newCounts();
     return this.sections[section];
@@ -94,7 +100,7 @@ export function countSymbol(counts: Uint32Array, symbol: number): void {
 export function symbolOfInteger(value: number): number {
   if (value < PLAIN) return value;
   const bits = extraBitCount(value);
-  // The highest bit is always set, the next one chooses between the two symbols.
+  // Each power of two has two symbols. The value's highest bit is always 1, so the next bit chooses between them.
   return PLAIN + 2 * (bits + 1 - PLAIN_BITS) + ((value >> bits) & 1);
 }
 
@@ -109,7 +115,10 @@ export function readNumber(symbol: number, from: BitReader): number {
   return ((2 | (symbol & 1)) << bits) | from.read(bits);
 }
 
-/** Builds a section's prefix codes. Each falls back to the one in `common` unless it saves more than `savesBits`. */
+/**
+ * Builds the prefix codes for one section of the deltas. Each is replaced by the shared code in `common` unless it saves more than
+ * `savesBits` bits.
+ */
 function sectionCode(counts: Counts, common: SectionPrefixCodes, savesBits: number): SectionPrefixCodes {
   const fresh = codeOf(counts.fresh, common.fresh, savesBits);
   const length = codeOf(counts.length, common.length, savesBits);

@@ -46,7 +46,7 @@ interface Piece {
 interface Plan {
   readonly pieces: readonly Piece[];
   readonly code: DeltaPrefixCodes;
-  /** The base followed by the target. Valid only until the next plan is made. */
+  /** The delta's base bytes, followed by the bytes to compress. Valid only until the next plan is made, which reuses the buffer. */
   readonly all: Uint8Array;
 }
 
@@ -57,7 +57,10 @@ interface Visitor {
   fresh(section: number, value: number): void;
   byte(section: number, byte: number, step: number): void;
   length(section: number, value: number): void;
-  /** Receives a copy's distance. `others` is the first symbol for this class of distance. */
+  /**
+   * Receives how far back a copy of earlier bytes begins. `others` is the first symbol of the range in which this kind of distance is
+   * coded.
+   */
   distance(others: number, value: number): void;
 }
 
@@ -143,8 +146,8 @@ function counterOf(statistics: SymbolStatistics): Visitor {
 }
 
 /**
- * Decodes the target of {@link DeltaPacker.pack}, given the same base. The result is valid until `room` is used again. The base may itself be in
- * `room`.
+ * Decompresses the bytes that {@link DeltaPacker.pack} compressed, given the same `base`. The result is valid until the scratch buffer
+ * `room` is used again. `base` may itself be in `room`.
  */
 export function unpackDelta(
   { bytes, code }: PackedDelta,
@@ -193,8 +196,8 @@ function readDistance(
 }
 
 /**
- * A cursor over the target. It tracks the current section, that section's code, and the distance back to the same position of the base
- * (`home`).
+ * A cursor over the bytes being compressed. It tracks the current section, that section's prefix codes, and `home`: the distance back to
+ * the same position in the delta's base.
  */
 class Places {
   section = 0;
@@ -214,7 +217,7 @@ class Places {
     this.home = this.start;
   }
 
-  /** Returns the base's byte at the position that corresponds to `at`. */
+  /** Returns the byte of the delta's base at the position that corresponds to `at` in the bytes being compressed. */
   byteAtHome(all: Uint8Array, at: number): number {
     return this.home > 0 ? (all[at - this.home] as number) : 0;
   }
@@ -230,7 +233,7 @@ class Places {
     return bits;
   }
 
-  /** Moves the cursor forward to offset `at` of the target. */
+  /** Moves the cursor forward to offset `at` of the bytes being compressed. */
   goTo(at: number): void {
     if (at < this.end) return;
     const { ends, base } = this;
@@ -242,7 +245,7 @@ class Places {
   }
 }
 
-/** Splits the target into pieces, each of literal bytes and a copy. The last piece's copy has length 0. */
+/** Splits the bytes to compress into LZ77 sequences: literal bytes, then a copy of earlier bytes. The last sequence's copy has length 0. */
 function planOf(target: SectionedBytes, base: SectionedBytes, code: DeltaPrefixCodes): Plan {
   const start = base.bytes.length;
   const all = PACKED.begin(base.bytes, target.bytes.length);
@@ -305,7 +308,10 @@ function visit(
   }
 }
 
-/** Visits the section sizes as differences from the base's, run-length coded because most are unchanged. */
+/**
+ * Passes each section's size to `visitor`, as its difference from that section's size in the delta's base. The differences are run-length
+ * coded, because most are 0.
+ */
 function visitEnds(target: SectionedBytes, base: SectionedBytes, visitor: Visitor): void {
   const { ends } = target;
   visitor.size(ends.length);

@@ -23,7 +23,7 @@ export class PrefixCode {
    * word matches.
    */
   private readonly table = new Uint16Array(1 << QUICK_BITS);
-  /** The symbols whose code words are too long for the table, keyed by word and length. */
+  /** The symbols whose code words are too long for the decoding table, keyed by code word and length. */
   private readonly longer: ReadonlyMap<number, number> | null;
 
   /** The escape symbol, which precedes a symbol that has no code word. */
@@ -122,7 +122,8 @@ function treeDepths(weights: Uint32Array): Uint8Array {
   leaves.sort((a, b) => (weights[a] as number) - (weights[b] as number) || a - b);
   const nodes = leaves.map((symbol) => weights[symbol] as number);
   const parents: number[] = [];
-  // Leaves and inner nodes are both in ascending order of weight, so the lightest node is at the front of one of the two queues.
+  // Build the Huffman tree from two queues, the leaves and the inner nodes. Both are in ascending order of weight, so the lightest node is
+  // at the front of one of them.
   let leaf = 0;
   let inner = leaves.length;
   const lightest = (): number => {

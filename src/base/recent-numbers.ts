@@ -10,8 +10,9 @@ export const NEAR_CODE_COUNT = KEPT * NEIGHBOURS;
 const NOT_NEAR = -1;
 
 /**
- * The last few large numbers written in a state. Many counters advance together: a log's last, committed, applied and persisted index, and
- * each follower's. Coded relative to each other, all but the first keep the same bytes from state to state.
+ * The last few large numbers written while serialising a state, so that similar numbers can be coded relative to them. Many counters
+ * advance together, such as a log's last, committed, applied and persisted index. All but the first then keep the same bytes from state to
+ * state.
  */
 export class RecentNumbers {
   private readonly numbers: number[] = Array.from({ length: KEPT }, () => NaN);
@@ -36,7 +37,7 @@ export class RecentNumbers {
     return NOT_NEAR;
   }
 
-  /** Returns the number for a short code from `nameOf`. */
+  /** Decodes a short code from `nameOf` to the number that it represents. */
   named(name: number): number {
     const apart = (name % NEIGHBOURS) - REACH;
     return this.at(Math.floor(name / NEIGHBOURS)) + apart;

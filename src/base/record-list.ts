@@ -38,7 +38,7 @@ export class RecordList<T extends object> {
   private head = 0;
   /** True while the arrays are shared with a clone, and must be copied before a write. */
   private shared = false;
-  /** The record store that `ids` refer to. */
+  /** The record storage that this list's `ids` refer to. */
   private keeper: RecordStorage | null = null;
   /** The record kind of all the list's items. */
   kind = -1;
@@ -100,7 +100,7 @@ export class RecordList<T extends object> {
     return copy;
   }
 
-  /** Gives every item an id in the record store `keeper`. `find` supplies the ids that are missing. */
+  /** Makes sure that every item of the list has a record id in the storage `keeper`. `find` is called for the items that have none yet. */
   number(keeper: RecordStorage, find: (item: T) => RecordRef): void {
     if (this.keeper !== keeper) this.copyFrom(this.head, keeper);
     const { items, ids } = this;
@@ -150,7 +150,10 @@ export class RecordList<T extends object> {
     if (this.shared) this.copyFrom(this.head);
   }
 
-  /** Gives the list its own arrays, without the items before `head`. If the record store changes, all ids are dropped. */
+  /**
+   * Copies the list's arrays, which may be shared with a clone, and leaves out the items before `head`. If the record storage `keeper`
+   * changes, all record ids are dropped.
+   */
   private copyFrom(head: number, keeper = this.keeper): void {
     this.items = keeper === this.keeper ? this.items.slice(head) : this.slice(head - this.head, this.length);
     this.ids = keeper === this.keeper ? this.ids.slice(head) : [];

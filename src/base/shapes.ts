@@ -20,7 +20,10 @@ export interface ObjectShape {
 interface Step {
   readonly keys: readonly string[];
   readonly next: Map<string, Step>;
-  /** The field name last looked up in this node. With `last`, it caches that transition, which is usually the next one needed. */
+  /**
+   * The field name that was last looked up in this node of the shape tree. `last` is the child node that it led to, cached because the next
+   * lookup is usually the same.
+   */
   lastKey: string;
   last: Step | null;
   shape: ObjectShape | null;
@@ -35,7 +38,10 @@ export class ShapeRegistry {
 
   private readonly kinds: readonly string[];
 
-  /** `kinds` lists the field names of each kind of record. An object with exactly those fields, in that order, is a record. */
+  /**
+   * `kinds` lists the field names of each kind of record. An object with exactly those fields, in that order, counts as a record, and is
+   * stored apart from the serialised state.
+   */
   constructor(kinds: readonly (readonly string[])[]) {
     this.kinds = kinds.map((fields) => fields.join());
   }

@@ -5,8 +5,8 @@ import type { Rng } from './rng.ts';
 const STREAMS_MIN = 256;
 
 /**
- * A snapshot of the random streams at one moment. A state written soon afterwards stores only each stream's number of draws since, in a
- * byte or two. The stream's own words would add twelve incompressible bytes per stream to every state.
+ * A snapshot of all random number streams at one moment. A state that is serialised soon afterwards stores only how many draws each stream
+ * has made since, in a byte or two. Storing a stream's full state would add twelve incompressible bytes per stream to every state.
  */
 export class RngStreamTable {
   private words = new Int32Array(STREAMS_MIN * RNG_STATE_WORDS);

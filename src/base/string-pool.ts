@@ -63,7 +63,7 @@ interface StringLocation {
  *             ◀────── open ────────▶
  */
 export class StringPool extends SharedAcrossCopies {
-  /** The uncompressed pages, oldest first. */
+  /** The string pool's pages that are not compressed yet, oldest first. */
   private readonly open: StringPage[] = [new StringPage()];
   private readonly known = new Map<string, StringLocation>();
 

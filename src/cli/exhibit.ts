@@ -50,11 +50,14 @@ interface Exhibit {
   /** The number of runs with the protocol rule on, and the seeds on which a check was violated anyway. */
   readonly on: { runs: number; readonly violated: { readonly seed: number; readonly checks: string }[] };
   /**
-   * The number of runs with the protocol rule off, the seeds on which none of the checks meant to detect that failed, and in how many runs
-   * each check failed.
+   * The results with the protocol rule off: the number of `runs`, the seeds on which the rule's guarding checks `missed` it, and in how
+   * many runs each check failed (`by`).
    */
   readonly off: { runs: number; readonly missed: number[]; readonly by: Record<string, number> };
-  /** The seeds on which a run without the protocol rule was degraded but passed the checks meant to detect that, each with what happened. */
+  /**
+   * The seeds on which the run without the protocol rule was degraded but violated none of the rule's guarding checks, each with a
+   * description of what happened.
+   */
   readonly degraded: { readonly seed: number; readonly words: string }[];
 }
 
@@ -90,8 +93,8 @@ async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Resu
         tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
         hear.push((at, { violated: checks }) => {
           on.runs++;
-          // If the rule's story needs a defect to be set (`given`), that defect violates other checks too, so only the rule's own checks
-          // count.
+          // If the rule's story runs with a deliberate defect (`given`), that defect violates other checks too, so only the rule's own
+          // checks count.
           const bad = given.length === 0 ? checks : checks.filter((check) => rule.guards.includes(check));
           if (bad.length > 0) on.violated.push({ seed: at, checks: bad.join(', ') });
         });
@@ -120,8 +123,8 @@ async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Resu
 }
 
 /**
- * True if no run with the rule had a violation, and at least one run without it was caught. One is enough, since chance may decide on which
- * seeds the violation shows.
+ * True if a protocol rule was demonstrated: no run with it had a violation, and at least one run without it did. One is enough, since
+ * chance may decide on which seeds the violation shows.
  */
 function isGood({ on, off }: Exhibit): boolean {
   return on.violated.length === 0 && off.missed.length < off.runs;

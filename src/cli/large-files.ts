@@ -18,8 +18,8 @@ interface Room {
 }
 
 /**
- * Reads files whose texts must fit into the heap together. A file that is larger than the space left is refused unread, and a pipe once it
- * has exceeded that size. Only room for the text itself is required, since a log without warnings needs no more.
+ * Reads files whose texts must all fit into the heap. A file larger than the remaining space is refused without being read; a pipe is
+ * refused once it has exceeded that space. Only the text itself must fit, since analysing a log without warnings needs no more.
  */
 export async function readLargeFiles(
   names: readonly string[],

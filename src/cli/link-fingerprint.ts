@@ -5,7 +5,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { CliDependencies } from './dependencies.ts';
 
-/** How much of a run is fingerprinted for a link without a moment, which plays from the beginning. */
+/** How much simulated time a link's fingerprint covers if the link names no time, and so plays from the beginning. */
 const BEGINNING_US = 10 * US_PER_S;
 /**
  * The most simulation events that are run to compute a link's fingerprint: a few seconds of work. The fingerprint covers no more than

@@ -77,7 +77,7 @@ export interface LoadedScenario {
    */
   readonly origin: LinkOrigin;
   readonly droppedSecrets?: readonly string[] | undefined;
-  /** The step of the course that the scenario's link names. */
+  /** The step of the built-in course that the link points to, if the scenario was loaded from such a link. */
   readonly step?: PageAddress;
   /** True if the scenario has the random faults that `--nemesis` adds for its seed. */
   readonly isTrial?: boolean;
@@ -131,8 +131,8 @@ export async function loadScenario(
 }
 
 /**
- * If a link's `break` parameter names a protocol rule, switches that rule off: in the link's own scenario if the rule concerns it, and
- * otherwise in the rule's story.
+ * If a link's `break` parameter names a protocol rule, switches that rule off. It does so in the link's own scenario if that is one for the
+ * rule, and otherwise loads the rule's example scenario.
  */
 function withoutBrokenRule(source: LoadedScenario, io: Io): Result<LoadedScenario> {
   const rule = CHECKED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);

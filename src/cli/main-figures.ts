@@ -3,9 +3,9 @@ import type { FigureId, FigureValues } from '../model/figure-table.ts';
 import { comparedFigure } from '../model/figures.ts';
 
 /**
- * The metrics that `compare` prints without `--all`: their paths in the report, and their labels. `$1` is the id in the path. A report's
- * latencies leave out writes that still wait, and its lag is sampled, so the rows with a third item use the engine's own measurement
- * instead.
+ * The metrics that `compare` prints without `--all`, each as a pattern for its path in the report and a label, in which `$1` is the id in
+ * the path. A third item names an engine measurement to use instead, since a report's latencies omit writes that still wait, and its lag is
+ * only sampled.
  */
 const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[] = [
   [/^throughput\.opsPerS$/, 'operations per second'],

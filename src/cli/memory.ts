@@ -20,14 +20,15 @@ export function retainedHeapBytes(build: () => unknown): number | null {
 
 /** Tunes V8's garbage collector for long runs. */
 export function tuneGarbageCollector(): void {
-  // Thousands of Regions hold their elections at once, so their first messages outlive a collection. V8 would conclude that all messages
-  // do, and allocate them in the old generation from then on, which triples the garbage there.
+  // Disable pretenuring. Thousands of Regions hold their first elections at once, so those messages survive a garbage collection. V8 would
+  // conclude that all messages do, and allocate them in the old generation, which triples the garbage there.
   v8.setFlagsFromString('--no-allocation-site-pretenuring');
   // By default V8 lets the heap grow to four times the live data.
   v8.setFlagsFromString('--heap-growing-percent=150');
   // Little survives in the young generation, so parallel collector threads would spend more time waiting for each other than copying.
   v8.setFlagsFromString('--no-parallel-scavenge');
-  // While a cluster starts, no write objects exist. V8 would drop their shapes, and compile the whole write path again for each run.
+  // Keep V8's hidden classes alive. While a cluster starts, no objects of the write path exist, so V8 would drop theirs and recompile that
+  // path for each run.
   v8.setFlagsFromString('--retain-maps-for-n-gc=1000');
 }
 

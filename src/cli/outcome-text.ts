@@ -140,8 +140,8 @@ function keysOf(gap: Gap): string {
 }
 
 /**
- * Describes the oldest outage that is still going on when the run ends. Null if there is none, or if the service has stalled, which the
- * result reports itself. An outage younger than an election timeout does not change the run's result.
+ * Describes the oldest outage that is still going on when the run ends. Null if there is none, or if the service counts as stalled, which
+ * the result line already reports. An outage shorter than an election timeout does not change the run's result.
  */
 function outageOf({ service, atMs }: Outcome): string | null {
   const gap = service.gaps.find(({ untilMs }) => untilMs === null);
@@ -168,7 +168,8 @@ function deliveryLine(each: Delivery): string {
   const parts = [
     `${kind === 'view' ? 'view ' : ''}${id} ${starting && state === 'following' ? 'starting' : state}${hasError ? '' : since}`,
     ...(lagMs === null ? [] : [`${formatRoundedMs(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
-    // Do not say "lacks nothing" of a stuck changefeed or view: it may lack a schema change or a watermark, which are not keys.
+    // Do not print "lacks nothing" for a stuck changefeed or view. Only missing keys are counted, and it may be missing a schema change or
+    // a watermark.
     ...(lacking === null || (lacking === 0 && isDeliveryStuck(each)) ? [] : [lack]),
     ...(overtaken === undefined
       ? []

@@ -43,7 +43,7 @@ interface Job {
   readonly command: ShardedWork['command'];
   /** The job's name, from a hash of its arguments and its number of shards, so that the reports of different jobs do not get mixed up. */
   readonly name: string;
-  /** The arguments of each shard, up to `--shard`. All are {@link PLAIN}. */
+  /** The command-line arguments of each shard, up to `--shard`. All match {@link PLAIN}, so they can be quoted safely. */
   readonly words: readonly string[];
   readonly shards: number;
   readonly threads: number;
@@ -113,8 +113,8 @@ export async function printSchedulerJob(work: ShardedWork, args: Args, io: Io): 
 }
 
 /**
- * Returns the arguments that name the scenario in a job. A story keeps its readable name and flags if they are all {@link PLAIN} and hold
- * no URI. Any other scenario is passed as a link, so no file has to be copied.
+ * Returns the arguments that name the scenario in a batch job's file. A story keeps its readable name and flags if they all match {@link
+ * PLAIN} and contain no URI. Any other scenario is passed as a link, so that no file has to be copied.
  */
 async function scenarioWords(
   scenario: ScenarioDoc,
@@ -133,7 +133,7 @@ async function scenarioWords(
     : fail('--print: the scenario is too large for the link that would carry it');
 }
 
-/** A shell command that selects the reports of the hunt's shards that have found something. */
+/** A shell command that picks, from the reports of a hunt's shards, those that found a failure. */
 const FOUND = `grep '"found":{'`;
 
 function slurm({ command, name, words, shards, threads, program }: Job): string {

@@ -89,7 +89,7 @@ function originNote(
   engine: HeadlessEngine,
 ): string | null {
   const from = print === null ? null : engine.differsFrom(print);
-  // If the link is from another release, that was already noted when it was read.
+  // A link from another release needs no explanation here: one was printed when the link was read.
   const why = release === RELEASE_NAME ? 'this link was made with another version of the model: ' : '';
   if (from !== null)
     return `${why}from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;

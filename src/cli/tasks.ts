@@ -61,7 +61,7 @@ export type SweepAnswer = Result<SeedTrialResult>;
 /** The result of one run for the `exhibit` command, with the ids of the violated checks. */
 export type ExhibitAnswer = Result<RuleOffRunResult>;
 
-/** A piece of long work that a worker thread can do. Tasks and their results are plain data. */
+/** A long-running task for a worker thread. Tasks and their results are plain data. */
 export type Task =
   | FuzzTask
   | SweepTask

@@ -170,7 +170,7 @@ export async function cli(
     build?: string;
     real?: boolean;
     heapBytes?: number;
-    /** If true, the thread of an `inspect` task runs out of memory. */
+    /** If true, the test pretends that the thread of an `inspect` task runs out of memory. */
     fillsHeap?: boolean;
     /** Simulates Ctrl-C after this many tasks are done. */
     interruptAfter?: number;

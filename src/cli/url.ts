@@ -41,8 +41,8 @@ export const URL_COMMAND: CliCommand = {
 };
 
 /**
- * Returns the course step that the scenario's link names, unless a flag other than `--base` is given. A step's short link keeps the
- * position in the lesson, but is valid only for an unchanged run.
+ * Returns the step of the built-in course that the scenario's link points to; null if any flag other than `--base` is given. A link to a
+ * step keeps the position in the lesson, but is valid only for an unchanged run.
  */
 function unchangedStep({ step }: LoadedScenario, args: Args) {
   return Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag)) ? null : step;

@@ -18,14 +18,14 @@ interface WorkerPort extends Endpoint {
 }
 
 /**
- * Returns the transactions that the simulated database committed after `since`, up to the playhead; null if the database does not exist
- * then.
+ * Returns the transactions that the simulated database committed after `since`, up to the time that the page shows; null if the database
+ * does not exist then.
  */
 export type TransactionSource = (since: SqlHistoryPosition) => Promise<SqlHistory | null>;
 
 /** A SQLite instance that mirrors the rows of a simulated database. */
 export interface Database {
-  /** Runs a SQL query against the database's state at the playhead. */
+  /** Runs a SQL query against the simulated database, as of the time that the page shows. */
   query(text: string): Promise<Result<QueryResult>>;
   close(): void;
 }

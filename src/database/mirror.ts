@@ -31,7 +31,7 @@ export class SqliteMirror {
     this.sqlite = this.fresh();
   }
 
-  /** How far the mirror has replayed the simulated database's transactions. */
+  /** How far this SQLite copy has replayed the simulated database's transactions. */
   get followed(): SqlHistoryPosition {
     return this.at;
   }

@@ -15,7 +15,10 @@ const end = {
     await mirror;
     return SQL_HISTORY_START;
   },
-  /** Replays `committed` and runs the query. Also returns how far SQLite has replayed, for the next call. */
+  /**
+   * Replays the simulated database's `committed` transactions into SQLite, and runs the query. Also returns how far SQLite has replayed,
+   * for the next call.
+   */
   async query(
     committed: SqlHistory,
     text: string,

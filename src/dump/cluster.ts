@@ -101,7 +101,7 @@ export function importCluster(pasted: readonly ParsedText[], chosenLabel: string
      */
     latestMs: maxBy([...times, ...stamps], (ms) => ms ?? 0) ?? null,
     stores: new Map(stores.map((store) => [store.id, store])),
-    /** Every report of every store, also the older ones: two reports of a store give a rate. */
+    /** All pasted status reports of the stores, including older ones, since two reports of one store give a rate of change. */
     reports,
     /** All PD members; empty if no text lists them all. */
     members,
@@ -177,8 +177,8 @@ export function replicasPerRegion(stores: readonly Store[]): number | null {
 }
 
 /**
- * Returns 5 or 7 if the stores' counts show that many replicas per Region. An even number more likely includes a learner, such as three
- * voters and one learner.
+ * Returns 5 or 7 if the stores' replica counts show that many replicas per Region, and so that many voters. An even number is ignored,
+ * since it more likely includes a learner.
  */
 function countedVoters(stores: readonly Store[]): number | undefined {
   const each = replicasPerRegion(stores) ?? 0;

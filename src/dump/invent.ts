@@ -8,7 +8,10 @@ import { placementRulesInForce } from './placement.ts';
 import type { ParsedText, Region, Store } from './read/reading.ts';
 import { importedSettingsOf } from './settings.ts';
 
-/** Invented Regions per store: enough that each way in which PD may place a Region is likely to occur. */
+/**
+ * How many Regions per store are generated for a cluster that has none yet: enough that each placement that PD may choose is likely to
+ * occur.
+ */
 const REGIONS_A_STORE = 10;
 const REGIONS_MIN = 60;
 

@@ -78,8 +78,8 @@ const LAYOUT_DEFAULTS = [
 ] as const;
 
 /**
- * Returns the parsed texts with two synthetic ones around them: the first holds what any pasted text overrides, and the last holds what was
- * merged from several texts.
+ * Returns the parsed texts between two synthetic ones, given that later texts override earlier ones. The first holds values that any pasted
+ * text may override, and the last holds what was merged from several texts.
  */
 export function mergeParsedTexts(pasted: readonly ParsedText[]) {
   const [first, last] = [emptyParsedText(''), emptyParsedText('')];
@@ -137,7 +137,10 @@ function namesStores(pasted: readonly ParsedText[]): boolean {
   );
 }
 
-/** Gives each server the id of the listed store at its address. The other servers get new ids if that is safe, and are unmatched otherwise. */
+/**
+ * Matches servers, which are known only by address, to the listed stores, and gives them those stores' ids. The remaining servers get new
+ * ids if `mayNumber` says that is safe, and otherwise stay unmatched.
+ */
 function matchServers(servers: readonly Server[], listed: readonly Store[], mayNumber: boolean) {
   const matched: Store[] = [];
   const others: Server[] = [];
@@ -164,7 +167,10 @@ function matchServers(servers: readonly Server[], listed: readonly Store[], mayN
   return { matched, numbered, unmatched, isCovered: servers.length > 0 && covers && unmatched.length === 0 };
 }
 
-/** Returns whether the stores are complete: the more confident of what the list of servers and the list of stores say. */
+/**
+ * Returns whether all stores of the cluster are known. It takes the more confident of two answers: that of the pasted server list and that
+ * of the store list.
+ */
 function areAllStores(ofServers: ListCompleteness, isListLikely: boolean): ListCompleteness {
   return ofServers === 'part' && isListLikely ? 'likely' : ofServers;
 }

@@ -36,8 +36,8 @@ function findDoubt(imported: ImportedCluster): Sentence | false {
   const settled = regions.filter(
     ({ outgoing, pending, down }) => outgoing.length + pending.length + down.length === 0,
   );
-  // A Region with too few voters may have lost them to a fault, so it hints at a rule only if at least three remain and at least two are
-  // missing.
+  // Find the Regions whose number of voters suggests a placement rule that was not pasted. Too few voters may come from a fault instead, so
+  // that counts only if at least three remain and at least two are missing.
   const other = settled.filter(
     ({ voters: { length } }) => length > maxReplicas || (length >= 3 && length <= maxReplicas - 2),
   );

@@ -24,7 +24,8 @@ export function importedSettingsOf(config: ReadonlyMap<string, string>, version:
     usesRules: flag('enable-placement-rules', true),
     mergeMib,
     mergeKeys: figure('max-merge-region-keys', 0) || mergeMib * KEYS_PER_MIB,
-    // The split size is a setting of TiKV, so no output of PD has it. Its default grew in the same release as that of the merge size.
+    // The Region split size is a TiKV setting, which PD never prints. Without a version, infer it from the merge size, whose default grew
+    // in the same release.
     splitMib: version === '' && mergeMib <= 20 ? 96 : defaults.splitMib,
     crossTableMerge:
       flag('enable-cross-table-merge', defaults.crossTableMerge) ||

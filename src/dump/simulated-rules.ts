@@ -9,9 +9,9 @@ export function areLocationLabelsKnown({ config, hasRules }: ImportedCluster): b
 }
 
 /**
- * Returns a function that gives a Region's placement rules for plans and simulations, guessing them if the pasted texts do not say. A
- * Region that spans a rule's boundary gets the rules of its first key, and replicas are spread over zones unless the texts say otherwise.
- * Equal rules are the same object.
+ * Returns a function that gives a Region's placement rules for plans and simulations, guessing them if they were not pasted. A Region that
+ * spans a rule's boundary gets the rules of its first key, and replicas are spread over zones unless the pasted texts say otherwise. Equal
+ * rules share one object.
  */
 export function assumedPlacementRules(
   imported: ImportedCluster,

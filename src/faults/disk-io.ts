@@ -2,8 +2,8 @@ import type { FaultParams } from './fault.ts';
 import { choiceParam } from './fault.ts';
 
 /**
- * The parameter that says whether a disk fault hits only the Raft log or all writes. A leader may apply ahead of its own log, so a store
- * whose log alone is stuck serves a light load for minutes. Applying writes to the device too (tikv:
+ * The parameter that says whether a disk fault affects only the Raft log or all writes. A leader may apply entries before its own log is on
+ * disk, so with only the log stuck it serves a light load for minutes. But applying entries writes to the disk too (tikv:
  * components/raftstore/src/store/fsm/apply.rs, write_to_db).
  */
 export const AFFECTED_WRITES_PARAM = choiceParam(

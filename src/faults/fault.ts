@@ -46,7 +46,10 @@ export interface FaultParam {
   /** The inclusive bounds of a numeric parameter. */
   readonly min: number;
   readonly max: number;
-  /** The values from which the nemesis picks a number parameter: a list of interesting ones, or the ids of the existing Regions. */
+  /**
+   * The values from which the random fault injector picks this numeric parameter: a list of interesting ones, or `region` for the ids of
+   * the existing Regions.
+   */
   readonly drawn?: readonly number[] | 'region';
 }
 

@@ -48,7 +48,7 @@ export function encodeOpenRow(change: RowChange): OpenEvent {
   const value =
     type === 'DELETE' ? `{"d":${at(data)}}` : `{"u":${at(data)}${old === null ? '' : `,"p":${at(old)}`}}`;
   const handle = data[columns.findIndex(({ key }) => key)];
-  // Go leaves out a field that is zero or empty.
+  // Omit `rid` if it is 0, as TiCDC's JSON encoder in Go omits fields that are zero or empty.
   const rid = handle === '0' ? '' : `,"rid":${handle}`;
   return {
     key: `{"ts":${formatRealTso(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)}${rid},"t":${ROW}}`,

@@ -56,7 +56,10 @@ export function sqlStatementsForTxns(
   return statements;
 }
 
-/** If `apart`, splits an update into a delete and an insert. This is for a row that may be missing in the target, or not in its old state. */
+/**
+ * If `apart` is true, splits an UPDATE into a DELETE and an INSERT. That works even if the row is missing downstream, or does not have its
+ * old values there.
+ */
 function divided(change: RowChange, apart: boolean): readonly RowChange[] {
   if (change.type !== 'UPDATE' || !apart) return [change];
   return [

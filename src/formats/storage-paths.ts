@@ -22,7 +22,7 @@ export function dataFileName(number: number, extension: string): string {
   return `CDC${String(number).padStart(20, '0')}.${extension}`;
 }
 
-/** The number in a name that {@link dataFileName} made; 0 for anything else. */
+/** Returns the number in a file name that {@link dataFileName} made; 0 for any other name. */
 export function dataFileNumber(name: string): number {
   return Number(/^CDC(\d{6,})\./.exec(name)?.[1] ?? 0);
 }

@@ -23,8 +23,8 @@ export function invalidFaultError(scenario: ScenarioDoc): string | null {
 }
 
 /**
- * Returns the texts of a scenario's commands, without those in the script of the library story with the same id. If one of them is refused,
- * the input was bad, whereas a story's own command may be refused under another seed.
+ * Returns, as text, the commands that a user added: those not in the script of the library story with the scenario's id. A refused user
+ * command means bad input, whereas a story's own command may be refused just because of another seed.
  */
 export function userCommandTexts(scenario: ScenarioDoc): ReadonlySet<string> {
   const story = libraryDoc(scenario.id);

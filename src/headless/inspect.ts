@@ -56,8 +56,8 @@ export function parsePlanOption(
 }
 
 /**
- * Builds the report of `inspect`. Without a plan, it fails if nothing could be read. With one, it has the plan's facts and, of the
- * cluster's, only what is already broken or at risk.
+ * Builds the report of `raftide inspect`. Without a planned cluster change, it fails if no input could be read. With one, it reports on
+ * that change, and of the cluster's current state only what is broken or at risk.
  */
 export function inspectReport(
   imported: ImportedCluster,

@@ -50,13 +50,16 @@ export interface FailureReport {
   readonly needsPerson: boolean;
   /** What an operator must do to restore writes; null if no operator is needed. */
   readonly remedy: OperatorRemedy | null;
-  /** The operator's commands that were played, or null if there were none. `writesAfterMs` is null if writes did not resume on some seed. */
+  /**
+   * The operator's recovery commands that were simulated, or null if there were none. `writesAfterMs` is null if writes did not resume on
+   * some seed.
+   */
   readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: SeedMinMax | null } | null;
   readonly withoutServiceMs: SeedMinMax | null;
   readonly stoppedRegions: SeedMinMax;
   readonly lostWrites: SeedMinMax | null;
   readonly writeMsAfter: SeedMinMax | null;
-  /** The slowest Region's median write latency at the end of the run, as a range over the seeds. */
+  /** The median write latency of the slowest Region at the end of the run, as a range over the seeds. */
   readonly slowestMsAfter: SeedMinMax | null;
   readonly runs: readonly {
     readonly seed: number;
@@ -89,7 +92,7 @@ export class LayoutResults {
 
   constructor(private readonly plan: LayoutsPlan) {}
 
-  /** Records one job's answer. Fails with one line if the layout cannot be run. */
+  /** Records the result of one run of a deployment layout. Returns a one-line error if the layout cannot be run. */
   add({ layout, run }: LayoutJob, answer: LayoutJobResult): Result<null> {
     if (!answer.ok) return fail(`${layout.id} cannot be run: ${answer.error}`);
     const own = this.played.get(layout) ?? new Map<string, (typeof answer.value)[]>();

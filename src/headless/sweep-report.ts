@@ -20,8 +20,8 @@ export interface Shard {
 export const ALL_SEEDS_SHARD: Shard = { index: 0, of: 1 };
 
 /**
- * The seeds, options and scenario that a sweep report covers. Reports can be merged only if they differ in nothing but their first seed,
- * their shard's index and how far they came.
+ * The seeds, options and scenario that a sweep report covers. Two reports can be merged only if they differ in nothing but their first
+ * seed, their shard index and their progress.
  */
 export interface SweepCoverage extends SeedRange {
   readonly shard: Shard;
@@ -84,14 +84,14 @@ export interface SweepReport extends SweepFindings {
 }
 
 /**
- * The reasons for a missing verdict that mean a run proves nothing. A run that was only too short, or whose check gave up on a key, still
- * proves something.
+ * The reasons for a missing verdict that make a run inconclusive. A run that was merely too short, or in which a check gave up on one key,
+ * still counts as evidence.
  */
 const VOID: readonly WhyNotJudged[] = ['memory', 'recovery', 'idle'];
 
 /**
- * True if no seed of a whole sweep proves anything: each lacks a verdict for a reason in `VOID`. Always false for a shard, which says
- * nothing about the other shards.
+ * True if a sweep is inconclusive: every seed ended without a verdict, for one of the reasons in `VOID`. Always false for a single shard,
+ * since the other shards may have verdicts.
  */
 export function provesNothing({ seeds, notJudged, coverage }: SweepReport): boolean {
   const voided = new Set(notJudged.filter(({ why }) => VOID.includes(why)).map(({ seed }) => seed));
@@ -154,8 +154,8 @@ export class SweepTotals {
       notJudged: bySeed(this.notJudged),
       refused: bySeed(this.refused),
       deeds: byName(actions),
-      // The counters about follower replication's agents are not sorted by name: every seed has all of them, already ordered with causes
-      // before effects.
+      // Keep the order of the follower-replication counters instead of sorting them by name: every seed has all of them, with causes before
+      // effects.
       agents: Object.fromEntries(agents),
       paths: byName(paths),
       coverage,

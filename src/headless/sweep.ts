@@ -87,7 +87,7 @@ async function failedSeed(trial: SeedTrialResult, base: string): Promise<FailedS
     words: failure.words,
     atMs: failure.at / US_PER_MS,
     commands: scenario.commands.map(({ at, ...action }) => formatTimedCommand({ at, action })),
-    // If the scenario is too large for a link, the error takes its place. `sweep --json` still lists the commands.
+    // If the scenario is too large for a link, report that error in place of the link. `sweep --json` still lists the commands.
     link: link.ok ? `${base}${link.value}` : link.error,
   };
 }

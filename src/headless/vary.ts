@@ -10,8 +10,8 @@ import { invalidFaultError } from './commands.ts';
 import { linkBaseUrl } from './link-base.ts';
 
 /**
- * Plans the runs that vary one setting, and validates each run's fault parameters, which may be what is varied. `planVary` cannot, as it
- * does not know the fault kinds.
+ * Plans the runs that vary one setting, like `planVary`, and also validates each run's fault parameters, since one of them may be the
+ * varied setting. `planVary` cannot, as it does not know the kinds of fault.
  */
 export function checkedVaryPlan(
   scenario: ScenarioDoc,

@@ -13,7 +13,10 @@ const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
     cluster.changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
 };
 
-/** True if at least one of these safety rules needs no feature, or one that the scenario has. Also true if no rules are given. */
+/**
+ * True if at least one of these protocol rules can apply to the scenario, because it needs no optional feature or one that the scenario
+ * has. Also true if no rules are given.
+ */
 export function canRulesApplyToScenario(rules: readonly RuleSpec[], scenario: ScenarioDoc): boolean {
   return rules.length === 0 || rules.some(({ needs }) => needs === undefined || HAS[needs](scenario));
 }

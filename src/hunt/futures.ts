@@ -11,7 +11,7 @@ import type { FuturesAtMoment, FailingRun, AlternativeFutureResults, LaterComman
 
 export const FUTURES_PER_MOMENT = 12;
 const MOMENTS = 12;
-/** Alternative continuations of a failing run branch off around at most this many of the times at which it has commands, the last ones. */
+/** When a failing run is rerun with new random draws, branch points are placed around at most this many of its last command times. */
 const COMMANDS_MAX = 5;
 const RESOLUTION_US = 10 * US_PER_MS;
 
@@ -48,9 +48,9 @@ export function expectsRecovery({ commands }: ScenarioDoc): boolean {
 }
 
 /**
- * Returns the commands that an alternative continuation from `at` never drops; none if the scenario has no `expectRecovery`. Without that
- * command, no continuation could hang. Without the healing of the faults begun by then, or the rest of a recovery that is under way, every
- * one would.
+ * Returns the commands that must stay when a failing run is rerun from `at` without its later commands; none if it has no `expectRecovery`.
+ * That command stays, or no rerun could hang. The healing of faults begun by then and the rest of a recovery under way stay, or every rerun
+ * would hang.
  */
 function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
   if (!expectsRecovery(scenario)) return [];
@@ -68,8 +68,8 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
 }
 
 /**
- * Returns the times at which alternative continuations branch off a failing run: the start, the failure, just before and just after its
- * last few commands, and then the middles of the widest gaps.
+ * Returns the times from which a failing run is rerun with new random draws: its start, its failure, just before and after its last few
+ * commands, and the middles of the widest gaps between those.
  */
 export function branchTimesOfFailingRun({ scenario, finding }: FailingRun): readonly SimTime[] {
   const { commands } = scenario;
@@ -155,7 +155,7 @@ export async function exploreFutures(
     update({ inevitable: { at: doomed, command } });
   }
 
-  // After the last command, keeping and dropping the later commands give the same runs.
+  // Reruns that branch off after the last command are the same whether later commands are kept or dropped, so reuse their results.
   const lastCommandAt = scenario.commands.at(-1)?.at ?? 0;
   update({ kept: futures.dropped.filter(({ at }) => at >= lastCommandAt) });
   await curve(

@@ -11,16 +11,13 @@ import {
 } from './state.ts';
 import type { PlannedTrial, TrialPlanner } from './trials.ts';
 
-/**
- * The budget of the search for a violation that users can see, as a percentage of the hunt's budget, or of the default budget if that is
- * less.
- */
+/** The budget for finding a user-visible violation, as a percentage of the smaller of the hunt's budget and the default budget. */
 const BUDGET_PERCENT = 25;
 
 /**
- * Continues a hunt with only the checks that users can see, since a check of an internal invariant often just restates its rule. Every
- * other trial branches from the run in which the invariant broke, at that moment or earlier, and the rest continue the series from trial
- * `from`.
+ * Continues a search for failures with only the checks of user-visible guarantees, since a check of an internal invariant often just
+ * restates its rule. Half of the trials branch off the run that broke the invariant, at that moment or earlier. The others continue the
+ * normal series from trial `from`.
  */
 export async function huntUserVisibleHarm(
   { scenario, finding }: FailingRun,
@@ -59,7 +56,7 @@ export async function huntUserVisibleHarm(
       last = round[i];
       left -= Math.max(1, played.events);
       const { finding: found, control, print } = played;
-      // A failed assertion, which has no `says`, is an internal invariant too, and does not count as a violation that users can see.
+      // A failed assertion (a failure without `says`) breaks only an internal invariant, so it does not count as a user-visible violation.
       const isHarm =
         found !== null && found.says !== null && found.check !== 'replicas-differ' && control === null;
       const find: FailingTrial | null = isHarm

@@ -14,8 +14,8 @@ import { addCoverage, EMPTY_COVERAGE, coverageOfTrial } from './coverage.ts';
 
 /**
  * Searches for a run that fails, shrinks it, and optionally reruns it with other random draws. `onState` is called after every step, and
- * the last state is also the result. Fails with a one-line message if the plan names an unknown rule, or its cluster cannot be built.
- * `isSpent` ends the search as the budget does.
+ * the last state is also the result. The search ends when its budget is used up or `isSpent` returns true. Fails with a one-line message if
+ * the plan names an unknown rule, or its cluster cannot be built.
  */
 export async function hunt(
   plan: HuntPlan,
@@ -56,7 +56,8 @@ export async function hunt(
     const smallest = await shrinkFailure(find, last, runner, (shrunk) => update({ shrunk }));
     const shrunk = await withNoticed(smallest, plan, runner);
     update({ shrunk });
-    // The unchanged scenario may break a user-visible guarantee later on, in the part that shrinking to its first violation has cut off.
+    // If the given scenario failed unchanged, search from that same trial: shrinking cut the run off at its first violation, and a
+    // user-visible one may come later.
     const harmFrom = isUnchangedTrial(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
       await huntUserVisibleHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) =>

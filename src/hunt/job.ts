@@ -15,15 +15,18 @@ export interface HuntJob {
   readonly nemesis: boolean;
   /** True if the random fault injector must not change the scenario's load and settings. */
   readonly asGiven?: boolean;
-  /** The point up to which the scenario's commands are replayed, before the fault injector continues with new faults. */
+  /** The point up to which the scenario's commands are replayed. From there on, the random fault injector adds new faults. */
   readonly branch?: TrialBranchPoint | undefined;
   /** The rare code branches (coverage points) that few trials have reached, at which the fault injector should strike. */
   readonly rare?: readonly CoveragePointId[];
-  /** Makes the injected faults last longer: the run is replayed with the commands after the first `percent` postponed by `us`. */
+  /** Makes the injected faults last longer. The run is replayed, and all but the first `percent` % of its commands are postponed by `us`. */
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
   /** The ids of the checks that judge the run, besides those of `expectRecovery`. If absent, all checks that apply to the scenario judge it. */
   readonly checks?: readonly string[] | undefined;
-  /** If true, only those checks judge the run whose violation a client, or the reader of a target, can see. */
+  /**
+   * If true, only the checks of user-visible guarantees run: those whose violation a client or a reader of a sink's destination could
+   * notice.
+   */
   readonly harmOnly?: boolean | undefined;
   /**
    * If true, the scenario is only run to its end, past any violation and without a control run, and the result lists the user-visible
@@ -34,7 +37,7 @@ export interface HuntJob {
   readonly control: RuleSet | null;
 }
 
-/** The `check` of a finding in which the hunt's goal condition was met, and no guarantee was violated. */
+/** The pseudo check id that a hunt reports when its goal condition was met, although no guarantee was violated. */
 export const GOAL_MET_CHECK_ID = 'goal';
 /** True if a finding says that the cluster did not recover after its faults were healed. */
 export function isHang({ check }: RunFailure): boolean {
@@ -63,18 +66,21 @@ export function commandKindOf(command: ScenarioCommand): string {
 
 export interface TrialResult {
   /**
-   * A scenario that replays the run without the fault injector. After a failure it has no further command, and ends about 2 s later at the
-   * latest.
+   * A scenario that replays the run without the random fault injector. If the run failed, the scenario has no commands after the failure,
+   * and ends at most about 2 s after it.
    */
   readonly scenario: ScenarioDoc;
   readonly finding: RunFailure | null;
   /** How the control run, with the safety rules switched back on, failed; null if it was clean, or was not run. */
   readonly control: RunFailure | null;
-  /** The run's fingerprint digits, for the link to the failure. */
+  /** A short hash of the run's trace, to be put into the link that replays the failure. */
   readonly print: LinkFingerprint;
   /** The number of simulated events, summed over every run of the job. */
   readonly events: number;
-  /** Indexes of the job's commands that were not possible. The scenario of a failure lacks them. */
+  /**
+   * Indexes of the scenario's commands that the engine refused as impossible. They are removed from the scenario that is reported for a
+   * failure.
+   */
   readonly refused: readonly number[];
   /** How often each action was carried out and each fault began. */
   readonly actions: CountsByName;
@@ -85,8 +91,8 @@ export interface TrialResult {
   /** False if the run ended too early for a verdict, or its recovery gave up. */
   readonly isJudged: boolean;
   /**
-   * For a job with `toEnd`: the violated checks that a client, or the reader of a target, can see. Absent if the run was cut short with
-   * none.
+   * For a job with `toEnd`: the violated checks that a client or a reader of a sink's destination could notice. Absent if the run was cut
+   * short before any was violated.
    */
   readonly noticed?: readonly string[] | undefined;
 }

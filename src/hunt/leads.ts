@@ -12,29 +12,32 @@ import { pick } from './chance.ts';
 import type { TrialResult } from './job.ts';
 import { must } from '../base/assert.ts';
 
-/** A trial that has reached a coverage point, from which new trials can branch. */
+/** A trial that has reached a rare code branch (coverage point), from which new trials can branch off. */
 interface Lead {
   readonly scenario: ScenarioDoc;
   readonly reached: CoverageHit;
-  /** The number of trials that were kept for reaching the coverage point, plus those that were branched from it. */
+  /** How often this coverage point was used: the number of trials that were kept for reaching it, plus those that branched off there. */
   readonly uses: number;
 }
 
 const SALTS = 1_000_000;
 /**
- * The choices for how long before a coverage point a new trial branches off the trial that reached it. Branching a little earlier explores
- * the neighbouring cases.
+ * The possible lead times, in ms, by which a new trial branches off an earlier one before the rare code branch (coverage point) that it
+ * reached. Branching a little early explores similar cases.
  */
 const BEFORE_MS = [0, 0, 0, 5, 50, 500] as const;
-/** The weight of a coverage point that was used once, when the next one to branch from is drawn. Weights fall with the square of the uses. */
+/**
+ * The weight of a coverage point that has been used once, in the random choice of the next point to branch a trial from. Weights fall with
+ * the square of the number of uses.
+ */
 const WEIGHT_MAX = 10_000;
 
 /** A coverage point is rare if fewer than one in this many trials has reached it. */
 const RARE_ONE_IN = 16;
 
 /**
- * Keeps for each coverage point the newest trial that reached it before `expectRecovery` and did not fail. The fewer trials reached a
- * point, the more often new trials branch from there.
+ * For each rare code branch (coverage point), keeps the newest trial that reached it before `expectRecovery` and did not fail. The fewer
+ * trials have reached a point, the more often new trials branch off there.
  */
 export class CoverageGuidedCorpus {
   private readonly byMark = new Map<CoveragePointId, Lead>();
@@ -81,8 +84,8 @@ export class CoverageGuidedCorpus {
 }
 
 /**
- * Returns a trial that replays `played` up to a given time. Of the later commands it keeps only those of the final migration or recovery,
- * each step once.
+ * Returns a trial that replays the scenario `played` up to a given time, and branches off there. Of the later commands it keeps only those
+ * of the final migration or recovery, each step once.
  */
 export function trialBranchingFrom(
   played: ScenarioDoc,
@@ -95,7 +98,7 @@ export function trialBranchingFrom(
   const commands = played.commands.filter((command) =>
     ending.includes(command) || command.at > at ? isLastOfEnding(command) : command.do !== 'expectRecovery',
   );
-  // A workload that is still running at the branch continues until the new faults end.
+  // A workload that is still running when the new trial branches off continues until that trial's faults end.
   const workload = played.workload.map((spec) =>
     'endAtUs' in spec && spec.endAtUs > at ? { ...spec, endAtUs: 0 } : spec,
   );

@@ -16,8 +16,8 @@ import type { FailingRun, ShrunkRun } from './state.ts';
 const TRIES_MAX = 240;
 const EVENTS_MAX = 800_000;
 /**
- * Until it has made this many tries, shrinking may spend three times `EVENTS_MAX`: a large run would use that limit up in a handful of
- * tries.
+ * Until it has tried this many candidates, shrinking may use three times `EVENTS_MAX` events, since a large run would reach that limit in a
+ * handful of tries.
  */
 const TRIES_MIN = 24;
 /** How many candidates are run at once. The first that still fails is taken. */
@@ -36,7 +36,7 @@ type Groups = readonly (readonly number[])[];
 
 type Grouping = (commands: readonly ScenarioCommand[]) => Groups;
 
-/** A generator of batches of jobs. Its caller passes their answers to `hear`, in order, until `hear` returns false. */
+/** A generator of batches of shrinking jobs. Its caller runs them and passes the results to `hear`, in order, until `hear` returns false. */
 type Steps<T> = Generator<readonly HuntJob[], T, void>;
 
 /**
@@ -71,8 +71,8 @@ export class Shrinker {
   }
 
   /**
-   * Shrinks only the list of commands, as the explanation of a failure needs. Commands that heal a fault are dropped last: an unhealed
-   * fault lasts longer than it did in the run, and could stand in for a command that the run needs.
+   * Shrinks only the list of commands, which is all that explaining a failure needs. Commands that heal a fault are dropped last: an
+   * unhealed fault lasts longer than it really did, and could make a needed command look unnecessary.
    */
   *dropCommands(): Steps<void> {
     yield* this.dropInBulk(causesOf);
@@ -90,7 +90,7 @@ export class Shrinker {
       this.best = { ...best, ...spent };
       return !this.isExhausted;
     }
-    // The resulting scenario lacks the commands that were not possible, and those that came after the failure.
+    // The shrunk scenario omits the commands that were refused as impossible, and those that came after the failure.
     const kept = candidate.kept.filter((_, i) => !refused.includes(i)).slice(0, scenario.commands.length);
     this.best = { scenario, finding, print, kept, ...spent };
     this.taken = index;
@@ -151,8 +151,9 @@ export class Shrinker {
   }
 
   /**
-   * Tries to drop halves of the commands, then quarters, down to one group at a time. Later chunks go first, because the run stays the same
-   * up to them. `expectRecovery` is left to `dropSingly`: a failure that shows at rest needs it, and would keep its whole chunk.
+   * Shrinks by dropping halves of the commands, then quarters, down to one group at a time. Later chunks are tried first, because the run
+   * stays the same up to them. `expectRecovery` is left to `dropSingly`: a failure that shows only once the cluster is idle needs it, so
+   * its chunk could never be dropped.
    */
   private *dropInChunks(groupsOf: Grouping): Steps<void> {
     const groups = () => {
@@ -241,8 +242,8 @@ export async function shrinkFailure(
 }
 
 /**
- * True if two findings are of the same check. Hangs must also have the same reason, since a run hangs for many, most easily because the
- * command that healed it was dropped.
+ * True if two failures violate the same check. Two hangs must also have the same reason, because a shrunk run easily hangs for another one,
+ * such as having lost the command that healed a fault.
  */
 function isSameFailure(a: RunFailure, b: RunFailure): boolean {
   return a.check === b.check && (!isHang(a) || a.says?.[0] === b.says?.[0]);
@@ -271,7 +272,7 @@ export function commandGroupsOf(commands: readonly ScenarioCommand[]): Groups {
   return units;
 }
 
-/** Like `commandGroupsOf`, but also groups a zone's restart or a changefeed's resumption with the command that it ends. */
+/** Groups commands like `commandGroupsOf`, and also joins a zone's restart or a changefeed's resumption to the command whose effect it ends. */
 function causesOf(commands: readonly ScenarioCommand[]): Groups {
   const ends = faultEndingCommands(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
   const causes: number[][] = [];

@@ -32,7 +32,7 @@ export type TrialSource = { readonly share: number } & (
   | { readonly use: 'drawn'; readonly plots: readonly RandomScenarioOutline[] }
   /** Trials on small clusters in which operations on Regions overlap with faults. */
   | { readonly use: 'races' }
-  /** Trials that continue earlier ones of one kind, from a coverage point that few trials have reached. */
+  /** Trials that branch off earlier trials of the kind `of`, at a code branch (coverage point) that few trials have reached. */
   | { readonly use: 'leads'; readonly of: 'drawn' | 'races' }
 );
 
@@ -53,7 +53,10 @@ const PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
  * random scenarios.
  */
 const RACES_PERCENT = 20;
-/** The percentage of the budget for random scenarios, and of that for races of Region operations, that goes to continuing earlier trials. */
+/**
+ * The percentage of trials' budget that goes to branching off earlier trials. It applies both to random scenarios and to races of Region
+ * operations.
+ */
 const LEADS_PERCENT = 30;
 
 /**
@@ -65,9 +68,10 @@ const TELLING_COMMANDS = 3;
 const ADDED_MAX = 2;
 
 /**
- * Returns the sources of trials for a hunt with these rules off: the stories that have the rules' feature, or else those of their topics,
- * plus random scenarios. Stories of other rules that the same checks guard get a larger share. A rule's own story is never included, nor is
- * one with a copy of its script: that would be a replay, not a search. With no rule off, there are only random scenarios and races.
+ * Returns the sources of trials for a hunt with these protocol rules off: random scenarios, plus the stories that have the feature which
+ * the rules need, or else the stories of the rules' topics. Stories of other rules with the same guarding checks get a larger share. A
+ * rule's own story, or a copy of its script, is never included: that would be a replay, not a search. With no rule off, there are only
+ * random scenarios and races of Region operations.
  */
 export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSource[] {
   if (rules.length === 0)
@@ -119,8 +123,8 @@ function topicsOf(rule: RuleSpec): readonly StoryTopicId[] {
 }
 
 /**
- * Returns an example scenario's weight in a hunt: 4 if it shows a safety rule whose first guarding check is that of one of `rules`, 2 if
- * the rules share any guarding check, else 1.
+ * Returns a story's weight in a search for failures with `rules` switched off. It is 4 if the story demonstrates a rule with the same first
+ * guarding check as one of `rules`, 2 if they share any guarding check, and otherwise 1.
  */
 function kinship({ id }: ScenarioDoc, rules: readonly RuleSpec[]): number {
   const shown = RULES.filter(({ story }) => story === id);
@@ -134,7 +138,10 @@ function scenariosOf(ids: readonly string[]): readonly ScenarioDoc[] {
   return [...new Set(ids)].flatMap((id) => libraryDoc(id) ?? []);
 }
 
-/** True if `scenario` has the commands of the given story, or the same kinds of command in the same order and little else. */
+/**
+ * True if `scenario` is nearly a copy of the given story: it has the same commands, or the same kinds of command in the same order and few
+ * others.
+ */
 function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
   if (commands.length < TELLING_COMMANDS)
     return commands.length > 0 && firstDifferingTime(scenario.commands, commands) === Infinity;
@@ -147,8 +154,8 @@ function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
 }
 
 /**
- * Returns the example scenario that is known to fail without the one safety rule that a hunt switches off, and that {@link trialSourcesFor}
- * leaves out. Null if there is none, if several rules are off, or if the hunt is given a scenario.
+ * Returns the id of the story that is known to fail without the protocol rule that a hunt switches off; {@link trialSourcesFor} excludes
+ * that story. Null if there is none, if several rules are off, or if the hunt is given a scenario.
  */
 export function storyExcludedFromHunt({
   off,

@@ -19,7 +19,10 @@ export interface HuntPlan {
   readonly from: number;
   /** True to rerun the shrunk failing run with other random draws, to find from when the failure is inevitable. */
   readonly futures: boolean;
-  /** True to search on for harm that users can see, if a rule is off and the failure found breaks only an internal invariant. */
+  /**
+   * True to keep searching for a user-visible violation, if a protocol rule is off and the failure found so far breaks only an internal
+   * invariant.
+   */
   readonly harm: boolean;
 }
 
@@ -51,8 +54,8 @@ export interface TrialSummary {
   /** The id of the scenario that the trial was made from. */
   readonly base: string;
   /**
-   * How the trial ended. `unrelated`: it failed, and so did its control run. `not-at-rest`: it has no verdict, or it hangs and so does its
-   * control run.
+   * How the trial ended. `unrelated`: it failed, but so did its control run with the rules switched back on. `not-at-rest`: it has no
+   * verdict, or both it and its control run hang.
    */
   readonly outcome: 'clean' | 'failed' | 'unrelated' | 'not-at-rest';
   /** A scenario that replays the trial. */
@@ -85,29 +88,29 @@ export interface ShrunkRun extends FailingRun {
   readonly events: number;
 }
 
-/** Whether the alternative continuations that branch off a run at some time keep or drop its later commands. */
+/** Whether reruns that branch off a run at some time keep or drop the commands after that time. */
 export type LaterCommandsPolicy = 'dropped' | 'kept';
 
 /**
- * The results of the alternative continuations (futures) that branch off a failing run at one time. `rerolledScenarioFrom` gives the scenario of
- * each.
+ * The results of rerunning a failing run from one time on, each time with new random draws. `rerolledScenarioFrom` gives the scenario of
+ * each rerun.
  */
 export interface FuturesAtMoment {
   readonly at: SimTime;
-  /** For each alternative continuation of the run, true if it fails. */
+  /** For each rerun with new random draws, true if it fails too. */
   readonly fails: readonly boolean[];
 }
 
 export interface AlternativeFutureResults {
   /**
-   * The results of the run's alternative continuations with later commands dropped, for the branch times done so far, in order. `kept` is
-   * the same with those commands kept.
+   * The results of rerunning the failing run with new random draws and without its later commands, for each branch time done so far, in
+   * order. `kept` has the results with those commands.
    */
   readonly dropped: readonly FuturesAtMoment[];
   readonly kept: readonly FuturesAtMoment[];
   /**
-   * The time from which all tried continuations of the run fail, with later commands dropped. `command` is the one given at that time, if
-   * any. Null until the time is known, and if some continuation still passes at the last branch time.
+   * The time from which the failure is inevitable: all reruns that branch off from then on fail, even without the later commands. `command`
+   * is the one given at that time, if any. Null until the time is known, and if a rerun from the last branch time still passes.
    */
   readonly inevitable: { readonly at: SimTime; readonly command: ScenarioCommand | null } | null;
 }
@@ -133,9 +136,12 @@ export interface HuntState {
   readonly find: FailingTrial | null;
   /** For each check, the first failure other than a hang whose control run failed too: a known flaw of the real system, or a bug of Raftide. */
   readonly unrelated: readonly FailingTrial[];
-  /** The smallest failing run so far. It is set as soon as `find` is. */
+  /** The smallest failing run so far. It is set as soon as a failure has been found (`find`). */
   readonly shrunk: ShrunkRun | null;
-  /** The search for harm that users can see. Null unless the plan asks for it and no user would have noticed the failure found. */
+  /**
+   * The follow-up search for a user-visible violation. Null unless the plan asks for it and the failure found is one that no user would
+   * notice.
+   */
   readonly harm: HarmSearch | null;
   readonly futures: AlternativeFutureResults | null;
 }

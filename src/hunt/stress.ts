@@ -9,10 +9,10 @@ import { withGcSafeForLateFeeds } from './draw/settings.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
-/** A pattern for the `group.name` of settings, and a function that gives their value at a level from 0 to 3. */
+/** One way to push settings to an extreme: a pattern for their `group.name`, and a function that gives their value at a level from 0 to 3. */
 type Strain = readonly [RegExp, (level: number, now: number) => number];
 
-/** The ways to strain a scenario's settings. They select settings by name, so a new setting takes part without an edit here. */
+/** The ways to push a scenario's settings to an extreme. They select settings by name, so a new setting is included without an edit here. */
 const STRAINS: readonly Strain[] = [
   [/(Quota|Window)Bytes$/, (level) => 1_000 << level],
   [/^(cdc|store)\..*BytesPerS$/, (level) => 2_000 << level],
@@ -29,9 +29,9 @@ const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([g
 );
 
 /**
- * Returns the scenario with one or two kinds of limit scaled down to a trial's size, or with longer timeouts, which would otherwise hide a
- * hang; unchanged if the result is invalid. With the defaults, a trial is too short and too small to fill a quota, keep a worker busy or
- * see garbage collected.
+ * Returns the scenario with one or two kinds of setting pushed to an extreme; unchanged if the result is invalid. Limits are lowered, since
+ * a short trial would otherwise never fill a quota, saturate a worker or see GC. Timeouts are lengthened, since they would otherwise hide a
+ * hang.
  */
 export function withStressedSettings(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const config = { ...scenario.config } as Groups<unknown>;

@@ -62,14 +62,14 @@ export interface PlannedTrial {
 }
 
 /**
- * Plans trials so that each source gets its share of the events: a cheap story is run often, and a costly one seldom. A round of trials
- * depends only on the plan and on the rounds before it.
+ * Plans the runs (trials) of a search for failures, so that each source of scenarios gets its share of the simulated events: a cheap story
+ * runs often, a costly one seldom. Each round of trials depends only on the plan and on earlier rounds.
  */
 export class TrialPlanner {
   private readonly accounts: readonly Account[];
   /**
-   * The earlier trials to branch from, kept apart for random scenarios and for races of Region operations: among the many cheap races,
-   * every coverage point of a capture or a sink would count as rare.
+   * The earlier trials that new ones can branch from, in two separate corpora: random scenarios, and races of Region operations. In one
+   * corpus, the many cheap races would make all capture and sink code look rarely covered.
    */
   private readonly leads = { drawn: new CoverageGuidedCorpus(), races: new CoverageGuidedCorpus() };
 
@@ -133,8 +133,8 @@ export class TrialPlanner {
 
   private judging({ rules }: ScenarioDoc): Pick<HuntJob, 'goal' | 'checks' | 'control'> {
     const { goal, scenario } = this.plan;
-    // Some safety rules matter only with settings (`given`) that break more than the rule guards, so with those settings only the rule's
-    // own checks judge.
+    // Some protocol rules matter only under special settings (`given`), which also break guarantees that the rule does not protect. With
+    // those settings, run only the rule's own checks.
     const remedies = this.rules.some(
       ({ given }) => given !== undefined && (scenario === null || hasSettings(scenario, given)),
     );
@@ -152,8 +152,8 @@ export class TrialPlanner {
   ): Omit<PlannedTrial, 'hear'> {
     const { goal, scenario } = this.plan;
     const plain = scenario ?? this.prepared(this.varied(base, turn, rng));
-    // Stress the settings only if a safety rule is off. Without a control run, a real failure could not be distinguished from what the
-    // stressed settings do by themselves.
+    // Use extreme settings only if a protocol rule is off. Only then is there a control run, with the rule on, to distinguish a real
+    // failure from one that the settings cause.
     const isStrained = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
     const drawn = isStrained ? withStressedSettings(plain, rng) : plain;
     const nemesis = base.use === 'nemesis' || base.use === 'steady' || base.use === 'drawn';
@@ -164,7 +164,8 @@ export class TrialPlanner {
       rare: this.leads.drawn.rare,
       // A user who gives a scenario and no rule is asking about that very cluster, so keep its load and settings.
       asGiven: scenario !== null && this.rules.length === 0,
-      // To reach a lag goal, hold the faults longer: the fault injector heals them within seconds, and no lag would grow beyond that.
+      // If the search's goal is a lag, make the faults last longer. The fault injector heals them within seconds, and no lag would grow
+      // beyond that.
       hold:
         goal.on === 'lag'
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
@@ -189,11 +190,11 @@ export class TrialPlanner {
   }
 
   /**
-   * Draws a random scenario. While it lacks the feature that the disabled rules need, draws again from the next outline, at most
-   * `REDRAWS_MAX` times.
+   * Generates a random scenario. If it lacks a feature that the disabled protocol rules need, retries with the next scenario template, at
+   * most `REDRAWS_MAX` times.
    */
   private drawn(plots: readonly RandomScenarioOutline[], turn: number, rng: Rng): ScenarioDoc {
-    // The first outline of a random scenario depends on the seed, since a short hunt does not use all outlines equally often.
+    // The seed decides which template of random scenarios comes first, since a short search does not use all templates equally often.
     const first = this.plan.seed + this.plan.from + turn;
     for (let again = 0; ; again++) {
       const plot = must(plots[(first + again) % plots.length], 'a plot');
@@ -203,8 +204,8 @@ export class TrialPlanner {
   }
 
   /**
-   * Returns a trial's scenario with its own disabled rules switched back on, and, if they can be set, with the settings that the plan's
-   * rules need in order to matter.
+   * Prepares a story for a trial: switches its own disabled rules back on, and applies, if possible, the settings without which the rules
+   * under test would not matter.
    */
   private prepared(story: ScenarioDoc): ScenarioDoc {
     const scenario = { ...story, rules: { ...story.rules, off: [] } };
@@ -231,8 +232,8 @@ function hasSettings(scenario: ScenarioDoc, settings: readonly string[]): boolea
 }
 
 /**
- * Returns the events that a source will have used halfway through its next trial, divided by its share. The source with the lowest value
- * goes next.
+ * Returns the scheduling priority of a source of trials; the lowest value goes next. It is the number of events that the source will have
+ * used halfway through its next trial, divided by its share.
  */
 function dueAt({ base, planned, runs, events }: Account): number {
   return ((planned + 0.5) * (runs === 0 ? GUESSED_EVENTS[base.use] : events / runs)) / base.share;

@@ -16,7 +16,10 @@ const CHANGES_MAX = 3;
 const STARTED_US = 600 * US_PER_MS;
 /** The choices for how long a run continues after its only incident. */
 const AFTERMATHS_US = [2 * US_PER_S, 6 * US_PER_S];
-/** In a trial with one incident, each workload kept from the story has at most this many threads, with at least this think time. */
+/**
+ * The limits for a story's workloads in a trial that injects a single incident: at most this many threads each, with at least this think
+ * time.
+ */
 const LIGHT = { threads: 2, thinkUs: 150 * US_PER_MS };
 
 /**
@@ -35,8 +38,8 @@ export function varyScenarioRandomly(
 }
 
 /**
- * Returns the scenario's cluster under load, with one random incident in place of its commands; the scenario unchanged if that is invalid.
- * Liveness checks need this: they are silent while several things are wrong, and the fault injector heals too soon for them.
+ * Returns the scenario with a workload and a single random incident instead of its commands, or unchanged if that would be invalid.
+ * Liveness checks need such runs: they report nothing while several faults overlap, and the random fault injector heals too soon for them.
  */
 export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = drawIncident(scenario, rng);
@@ -74,8 +77,8 @@ function addBurst(scenario: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
 }
 
 /**
- * Prepares a scenario for random fault injection: all or the first of its commands, with a load, and twice as long, since faults are
- * injected only in the first half of a run.
+ * Prepares a scenario for random fault injection. It keeps all commands or a random prefix of them, adds a workload if there is none, and
+ * doubles the run's length, since faults are injected only in the first half.
  */
 export function prepareForFaultInjection(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = scenario.commands.slice(
@@ -172,7 +175,7 @@ const replace: Change = (scenario, rng) => {
   return inserted({ ...scenario, commands: rest, untilUs: scenario.untilUs + longerUs }, instead, first.at);
 };
 
-/** Adds clients that read and write a few keys all the time, and so notice what a script's single put does not. */
+/** Adds clients that constantly read and write a few keys, and so notice violations that a script's single put would miss. */
 function addLoad(scenario: ScenarioDoc, rng: Rng, leastThinkUs = US_PER_S / 20): ScenarioDoc {
   const load = {
     ...DEFAULT_MIXED,

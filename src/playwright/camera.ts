@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from './clock.ts';
 import type { RemoteApi } from './remote.ts';
 
-/** How often the camera polls whether a paused run has begun to play, in real time. */
+/** How often the video recorder polls whether a paused run has begun to play, in real time. */
 const LOOK_MS = 10;
 /** After this many identical frames of a paused run, the last frame is repeated instead of taking new screenshots. */
 const STILL_FRAMES = 2;
@@ -10,7 +10,7 @@ const STILL_FRAMES = 2;
 export interface FrameSink {
   /** Adds a screenshot of the page as the next frame. Returns false if it equals the previous frame. */
   shoot(): Promise<boolean>;
-  /** Adds the previous frame once more. */
+  /** Appends the previous frame to the video once more. */
   repeat(): void;
 }
 

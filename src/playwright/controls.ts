@@ -10,9 +10,9 @@ import type { RemoteApi } from './remote.ts';
 export interface ActionControl {
   readonly element: Locator;
   readonly words: string;
-  /** The control's label in earlier releases. */
+  /** The label that this button or menu item had in earlier releases. */
   readonly formerly?: string;
-  /** The control's action; null if something has to be typed first, or nothing can be done. */
+  /** The action of this button or menu item; null if something has to be typed first, or nothing can be done. */
   readonly action: Action | null;
   /** Why the control is disabled; '' if it can be clicked. */
   readonly impossible: string;
@@ -55,11 +55,11 @@ export class Controls {
     if (await button.isDisabled()) throw new DemoError(`${step}: this is the first stop`);
     await this.click(step, button);
     await this.rest();
-    // Skip a lesson's question screen, so that a script that counts its calls of `next` need not know of it.
+    // Skip a lesson's quiz question, so that a demo script that counts its calls of `next` need not account for it.
     if ((await this.page.locator('[data-lesson][data-question]').count()) > 0) await this.turn(step);
   }
 
-  /** Returns the buttons of a lesson's Your turn, where the user acts, once the engine has determined which are enabled. */
+  /** Returns the buttons of a lesson's interactive exercise ("Your turn"), once the engine has determined which are enabled. */
   async switches(step: string): Promise<Pick<ActionControl, 'element' | 'words'>[]> {
     await this.raftide.sentence();
     await this.rest();
@@ -106,8 +106,8 @@ export class Controls {
   }
 
   /**
-   * Presses a button of a lesson's Your turn. Waits until the run plays, which shows that the page has handled the press, and then pauses
-   * it. After "Start again" it only waits for the lesson to come to rest.
+   * Presses a button of a lesson's interactive exercise. Waits until the run plays, which shows that the page has handled the press, and
+   * then pauses it. After "Start again", it only waits until the lesson has paused.
    */
   async pressSwitch(step: string, button: Locator): Promise<void> {
     const startsAgain = (await button.getAttribute('data-lesson-again')) !== null;
@@ -179,7 +179,7 @@ export class Controls {
     if (!names.includes(name))
       throw new DemoError(`point: there is no ${name}; there are ${names.join(', ')}`);
     const mark = this.page.locator(`[data-point=${JSON.stringify(name)}]`).first();
-    // Focus the point first: where lines cross, the focused dot is drawn on top.
+    // Focus the chart's point before clicking it: where lines cross, the focused dot is drawn on top.
     await mark.focus();
     await this.click('point', mark);
   }
@@ -202,7 +202,7 @@ export class Controls {
     }
     if ((await element.count()) === 0) return null;
     const { why, action } = await element.evaluate((button: HTMLElement) => ({
-      // A button that first goes back in time has no action yet, but can still be clicked.
+      // A button that first rewinds the run has no `data-action` yet, but can still be clicked.
       why: button.ariaDisabled === 'true' ? button.title : '',
       action: button.dataset['action'] ?? 'null',
     }));
@@ -249,7 +249,7 @@ export class Controls {
     await this.closeMenu();
     await this.page.keyboard.press('ControlOrMeta+k');
     await this.page.locator('[cmdk-input]:focus').waitFor({ timeout: this.timeoutMs });
-    // Without the trailing space, a bare action name would only search the palette's list.
+    // Without the trailing space, the command palette would treat a bare action name as a search of its list.
     await this.pointer.type(`${text} `);
   }
 
@@ -266,7 +266,8 @@ export class Controls {
     const answer = await this.page.evaluate(
       async ({ known, toasts, timeoutMs }) => {
         for (const end = performance.now() + timeoutMs; performance.now() < end;) {
-          // Read the toast before the commands: an accepted click may also show a toast, which must not be taken for a refusal.
+          // Read the toast before the run's commands: an accepted click may show a toast too, and finding its command afterwards shows that
+          // it was no refusal.
           const toast = [...document.querySelectorAll<HTMLElement>('[data-toast]')].find(
             ({ dataset }) => !toasts.includes(dataset['toast']),
           );
@@ -292,7 +293,10 @@ export class Controls {
     return things.evaluateAll((all) => all.map((each) => each.getAttribute('data-ref') ?? ''));
   }
 
-  /** Returns the reference under which the current view draws an entity; undefined if it is not drawn. */
+  /**
+   * Returns the reference of the element that represents an entity in the cluster drawing, which may be a stand-in for it; undefined if it
+   * is not drawn.
+   */
   private async drawnAs(ref: EntityRef): Promise<EntityRef | undefined> {
     await this.closeMenu();
     await this.settle();
@@ -312,8 +316,8 @@ export class Controls {
   }
 
   /**
-   * Returns the other references under which the page may draw an entity: a capture as its process, a store by its id, and a narrow Region
-   * only as its replicas.
+   * Returns the references of the elements that may represent an entity in the cluster drawing: a capture's process, a store's id, or the
+   * replicas of a Region that is too narrow to be drawn itself.
    */
   private async standIns(ref: EntityRef): Promise<readonly EntityRef[]> {
     const [kind, id = ''] = ref.split(':');

@@ -94,7 +94,7 @@ export class Demo {
     return this.presenter.sentence();
   }
 
-  /* ---- actions: each returns the page's sentence ------------------------------------------------------- */
+  /* ---- actions: each method returns the sentence that the page then shows ------------------------------ */
 
   /** Splits a Region. Without `region`, this method, `merge` and `moveLeader` use the Region that the button names. */
   split({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
@@ -180,7 +180,7 @@ export class Demo {
   async choose(ref: EntityRef, words: string | RegExp, options: ActionOptions = {}): Promise<string> {
     await this.presenter.prepare(options);
     const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
-    // Labels of earlier releases match first, so that an existing script keeps choosing the same action.
+    // Match the labels that menu items had in earlier releases first, so that an existing demo script keeps choosing the same action.
     const offer =
       offers.find((each) => contains(each.formerly ?? each.words, words)) ??
       offers.find((each) => contains(each.words, words));
@@ -242,7 +242,7 @@ export class Demo {
     return this.controls.openFlow();
   }
 
-  /* ---- lessons: each move returns the page's sentence -------------------------------------------------- */
+  /* ---- lessons: each method returns the sentence that the page then shows ------------------------------ */
 
   /** Presses a lesson's Next button, and waits until the lesson pauses again, which may be at the start of the next lesson. */
   async next(): Promise<string> {
@@ -251,7 +251,10 @@ export class Demo {
     return this.presenter.readSentence();
   }
 
-  /** Presses "Why did it break?", or "Now break it" in a story about a rule. Returns the headline once the explanation's cards are shown. */
+  /**
+   * Presses "Why did it break?", or "Now break it" in a story about a protocol rule. Returns the explanation's headline once its list of
+   * events is shown.
+   */
   async why(): Promise<string> {
     await this.raftide.pause();
     await this.caption(null);
@@ -260,8 +263,8 @@ export class Demo {
   }
 
   /**
-   * In a lesson's Your turn, presses the button whose label matches `words`, or "Start again", and pauses the run. `play` and `waitFor`
-   * then stay in the lesson.
+   * In a lesson's interactive exercise ("Your turn"), presses the button whose label matches `words`, or "Start again", and pauses the run.
+   * `play` and `waitFor` then stay in the lesson.
    */
   async press(words: string | RegExp): Promise<string> {
     if (typeof words !== 'string' && !(words instanceof RegExp))
@@ -276,7 +279,7 @@ export class Demo {
     if (await found.element.isDisabled()) throw new DemoError(`${step}: it cannot act now`);
     await this.presenter.offCamera(async () => {
       try {
-        // The press starts the run, so freeze the page's clock to keep the run from advancing.
+        // Pressing the button starts playback, so freeze the page's clock to keep the run from advancing.
         await this.raftide.stepClock(0);
         await this.controls.pressSwitch(step, found.element);
       } finally {
@@ -302,7 +305,7 @@ export class Demo {
     return this.presenter.readSentence();
   }
 
-  /* ---- trade-offs: each returns the page's sentence ---------------------------------------------------- */
+  /* ---- trade-offs: each method returns the sentence that the page then shows --------------------------- */
 
   /**
    * Shows the chart of runs that vary one setting (the trade-off), and waits for all its points. The setting is the story's own, or is

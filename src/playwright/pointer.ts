@@ -31,7 +31,8 @@ export class Pointer {
     const start = this.clock().now();
     for (const [i, letter] of Array.from(text).entries()) {
       await this.page.keyboard.type(letter);
-      // Time each key from the start, since a video frame may be longer than the time between two keys.
+      // Schedule each keystroke from the start of typing, not from the previous one, since a video frame may last longer than the time
+      // between two keystrokes.
       const leftMs = start + (i + 1) * KEY_MS * this.pace - this.clock().now();
       if (leftMs > 0) await this.clock().wait(leftMs);
     }

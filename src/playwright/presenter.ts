@@ -16,11 +16,11 @@ const READING_MS = { first: 800, perLetter: 35 };
 const TIMEOUT_LOOK_MS = 100;
 
 export interface ActionOptions {
-  /** By default the run plays until the page has measured what the action cost. With `false` it pauses at the action. */
+  /** By default, the run plays on until the page has measured the action's impact. With `false`, it pauses at the action. */
   readonly wait?: boolean;
   /**
-   * Whether the story's later commands are kept. By default a click drops them while the tool panel (dock) is closed, and any other action
-   * keeps them. With `true`, a click opens that panel first.
+   * Whether the story's later commands stay after this action. By default they stay, except after a click while the tool panel is closed.
+   * With `true`, that panel is opened before a click.
    */
   readonly keepScript?: boolean;
 }
@@ -60,8 +60,8 @@ export class Presenter {
   }
 
   /**
-   * Clicks an action's button, or its item under More. If that would not do what is `wanted`, it uses the context menu of the first entity
-   * in `things`.
+   * Clicks an action's button, or its item in the More menu. If that would not perform the `wanted` action, uses the context menu of the
+   * first entity in `things` instead.
    */
   async clickVerb(
     step: string,
@@ -83,14 +83,15 @@ export class Presenter {
       for (const ref of things) await this.controls.selectTarget(step, ref);
       await this.controls.settle();
       const button = await this.controls.verb(step, id);
-      // A button without an action either goes back in time first, or is disabled.
+      // A button that has no `action` either rewinds the run first, or is disabled.
       const hasMenu = wanted !== null && things.length > 0;
       if (
         button !== null &&
         (isWanted(button) || (button.action === null && (button.impossible === '' || !hasMenu)))
       )
         return this.take(step, button, options);
-      // The button has chosen another target, or is stricter than the engine. Fall back to the context menu, which asks the engine.
+      // The button would act on another target, or is disabled although the engine may allow the action. Fall back to the context menu,
+      // which asks the engine.
       await this.controls.closeMenu();
     }
     if (wanted === null)
@@ -121,7 +122,8 @@ export class Presenter {
   ): Promise<string> {
     await this.offCamera(async () => {
       const at = await this.controls.command(step, gesture);
-      // While the tool panel (dock) is closed, a click also starts the run, which may have reached the script's next command by now.
+      // Pause and rewind to the action: while the tool panel is closed, a click also starts playback, which may have reached the story's
+      // next command by now.
       await this.raftide.pause();
       await this.raftide.seek(at);
       if (keepScript === false) await this.dropCommandsAfter(step, at);
@@ -149,7 +151,7 @@ export class Presenter {
     const { timeoutMs } = this.manner;
     const endMs = clock.now() + timeoutMs;
     let isLate = false;
-    // After the timeout, pause repeatedly, because a pause has no effect on a run that has not begun to play.
+    // After the timeout, keep calling `pause`, because it has no effect until the run has begun to play.
     const timer = setInterval(() => {
       isLate = clock.now() >= endMs;
       if (isLate) this.raftide.pause().catch(() => undefined);

@@ -18,7 +18,7 @@ export function nearestSpellings(word: string, candidates: readonly string[], li
 
 /** `(did you mean a, b?)` with a leading space, or the empty string when nothing is near. */
 export function didYouMean(word: string, candidates: readonly string[]): string {
-  // A name that is valid in another place is not suggested as its own correction.
+  // Suggest nothing if the word is itself a candidate: it is spelled correctly, and only used in the wrong place.
   const near = candidates.includes(word) ? [] : nearestSpellings(word, candidates);
   return near.length === 0 ? '' : ` (did you mean ${near.join(' or ')}?)`;
 }

@@ -2,13 +2,13 @@ import type { ProcessId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { Message, Timer } from './actor.ts';
 
-/** An entry of the world's queue. Frozen: keyframes share it. `seq` orders entries of one moment. */
+/** An event in the simulation's queue. It is frozen, because keyframes share it. `seq` orders events with the same time. */
 export type QueueItem = Delivery | LocalQueueItem;
 
 /**
- * What happens to a message if nothing else stops it. `lost`: like a packet that is never resent, it breaks its connection, and later
- * messages on that are lost too. `discarded`: only this message is dropped. `buffered`: it has reached the machine of a paused process, so
- * no cut can stop it.
+ * The fate of a message, unless something else stops it. `lost`: it breaks its connection, like a packet that is never resent, and later
+ * messages on that connection are lost too. `discarded`: only this message is dropped. `buffered`: it has reached the machine of a paused
+ * process, so a network cut can no longer stop it.
  */
 export type MessageOutcome = 'arrives' | 'lost' | 'discarded' | 'buffered';
 
@@ -27,8 +27,8 @@ export interface Delivery {
   /** Whether the message will be lost. Decided at sending, or by a user's action in flight, and applied when the message is due. */
   readonly fate: MessageOutcome;
   /**
-   * True if the message was added to the traffic totals at sending, because its path was clear. Any other message counts only if it
-   * arrives.
+   * True if the message was added to the traffic totals when it was sent, because nothing blocked its path. Any other message is added only
+   * if it arrives.
    */
   readonly isCounted: boolean;
 }

@@ -45,7 +45,7 @@ export class ConnectionDirection {
     this.pinging = false;
   }
 
-  /** Resets past times to 0 before serialisation, since they no longer have any effect. */
+  /** Resets the connection's times that are already in the past to 0 before serialisation, since they no longer have any effect. */
   settle(now: SimTime): void {
     if (this.lastDueAt <= now) this.lastDueAt = 0;
     if (this.freeAt <= now) this.freeAt = 0;
@@ -75,8 +75,8 @@ export function baseLatencyUs(
   to: Process,
 ): number {
   const own = zoneLatencies?.get(from.zone)?.get(to.zone);
-  // Between clusters the latency is at least `crossClusterUs`, however near the zones are, unless a client sends. A broker or database is
-  // listed in a zone, but is outside the cluster.
+  // Between clusters the latency is at least `crossClusterUs`, however near their zones are, unless the sender is a client. A message
+  // broker or SQL database counts as outside the cluster, although it is listed in a zone.
   if (from.cluster !== to.cluster && from.kind !== 'client') return Math.max(net.crossClusterUs, own ?? 0);
   return from.zone === to.zone ? net.intraAzUs : (own ?? net.crossAzUs);
 }

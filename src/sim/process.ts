@@ -30,20 +30,23 @@ export class Mailbox {
   private aside: MailboxEntry[] = [];
   /** True while the first entry is in service. Its completion is in the world's queue, or held by a pause or a stall. */
   busy = false;
-  /** How many of the waiting entries share the current entry's fsync, or the extra delay that a fault has added to it. */
+  /**
+   * The number of waiting queue entries that are batched with the one in service: they share its fsync, or the extra delay that a fault
+   * added to it.
+   */
   batched = 0;
 
-  /** The number of unfinished entries, including those set aside. */
+  /** The number of unfinished items in the queue, including those set aside by a stall. */
   get depth(): number {
     return this.queue.length - this.head + this.aside.length;
   }
 
-  /** The number of entries that are set aside because their tag is stalled. */
+  /** The number of queued work items that are set aside because a fault stalls work with their tag. */
   get asideDepth(): number {
     return this.aside.length;
   }
 
-  /** The sum of the costs of all entries in the queue, without those set aside. */
+  /** The total cost of all items in the queue, except those set aside by a stall. */
   get totalCost(): number {
     return this.queue.slice(this.head).reduce((sum, { cost }) => sum + cost, 0);
   }
@@ -56,7 +59,7 @@ export class Mailbox {
     return this.queue[this.head] ?? null;
   }
 
-  /** Sets the first entry aside until its tag is no longer stalled. */
+  /** Sets the queue's first item aside until work with its tag is no longer stalled. */
   setFirstAside(): void {
     this.aside = [...this.aside, this.take()];
   }

@@ -86,7 +86,7 @@ export class ToyActor implements Actor {
     return copy;
   }
 
-  /** The log's lines without their times. */
+  /** The lines of this test actor's log, without their times. */
   get happened(): string[] {
     return this.log.map((line) => line.slice(line.indexOf(' ') + 1));
   }

@@ -4,7 +4,7 @@ import type { DrillMethod, DisasterForecast, DrillResult } from '../model/drill.
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
-/** How long the simulation of a disaster and its recovery computes before it yields to the page's run, in ms. */
+/** The length in ms of each time slice in which a disaster and its recovery are simulated, before yielding to the run that the page shows. */
 const SLICE_MS = 12;
 
 /** Computes what a disaster and each recovery method would cost in a scenario, in short time slices between the frames of the page's run. */

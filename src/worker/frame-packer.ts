@@ -101,7 +101,7 @@ function placesOf<R>(
     let place = index;
     const former = before[index];
     if (former === undefined || keyOf(former) !== key) {
-      // Another row was at this index before, or none, so look up the row's former index by key.
+      // The row has moved or is new, so look up its index in the previous frame by key.
       places ??= new Map(before.map((other, at) => [keyOf(other), at]));
       place = places.get(key) ?? -1;
     }

@@ -82,7 +82,7 @@ export const FIELDS_SENT_WHOLE = [
 export type FieldSentWhole = (typeof FIELDS_SENT_WHOLE)[number];
 
 export interface RowsPacket<R> {
-  /** For each row, its index in the previous table, or −1 to take the next row of `fresh`. */
+  /** For each row, its index in the previous frame's table, or −1 if it is the next of the changed rows in `fresh`. */
   readonly from: Int32Array;
   readonly fresh: readonly R[];
 }

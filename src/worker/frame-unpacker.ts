@@ -24,7 +24,7 @@ export class FrameUnpacker {
       const single = packet.singles[at];
       return [name, single === 'same' ? (before?.[name] ?? null) : single] as const;
     });
-    // The cast is safe: the packer used the same lists of names, so every field of a frame is present.
+    // The cast is safe: the packet was encoded with the same lists of field names, so every field of a frame is present.
     this.before = {
       ...packet.head,
       peers: peersOf(before?.peers, packet.peers),

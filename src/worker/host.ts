@@ -49,9 +49,12 @@ import type { Fork, PreventingRuleResult } from '../model/fork.ts';
 import type { WriteReplay } from '../engine/waterfall/replay.ts';
 import type { Waterfall, WriteId } from '../model/waterfall.ts';
 
-/** The number of queue items handled between two checks of the time budget: well below a millisecond of work. */
+/** The number of simulation events handled between two checks of the time budget: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
-/** A seek saves fewer keyframes while its target is further away than this, because people mostly look around where they land. */
+/**
+ * While a seek is further than this from its target time, it saves fewer keyframes, because users mostly look around the time that they
+ * seek to.
+ */
 const NEAR_US = 5_000_000;
 
 /** Loads `engine/readings.ts` on first use, since a story plays without inspections, reports or English text. */
@@ -402,8 +405,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 }
 
 /**
- * Strips what a sink wrote from a trace record, except for the cells of a queue's rows if `keepsCells`. The log never shows it, and a file
- * of megabytes would be copied on every request.
+ * Removes the data that a sink wrote from a trace record, since the event log never shows it and a file of megabytes would be copied on
+ * every request. With `keepsCells`, the cells of rows sent to a queue stay.
  */
 function withoutBytes(record: TraceRecord, keepsCells: boolean): TraceRecord {
   const { event } = record;

@@ -3,12 +3,15 @@ import type { EngineCore } from '../engine/core.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
-/** The memory limit for the former run and the open one together, with their keyframes. It is well below the limit for the open run alone. */
+/**
+ * The memory limit for the previous run and the current one together, including their keyframes. It is well below the limit for the current
+ * run alone.
+ */
 const BYTES_MAX = 400_000_000;
 
 /**
- * Keeps the run that was replaced by one with the same scenario id, as after a switch of timers, clocks or rules, so that switching back is
- * only a seek.
+ * Keeps the previous run when it is replaced by another run of the same scenario id, as after switching timers, clocks or rules. Switching
+ * back then needs only a seek.
  */
 export class PreviousRunCache {
   private kept: EngineCore | null = null;
@@ -16,16 +19,16 @@ export class PreviousRunCache {
   constructor(private readonly bytesMax = BYTES_MAX) {}
 
   /**
-   * Returns the kept run if it is of `scenario` and `at` is not 0, as if it had just been computed up to `at`, or as far as it had come.
-   * Otherwise null.
+   * Returns the cached previous run, positioned as if it had just been computed up to `at` (or as far as it had got). Null if it is not a
+   * run of `scenario`, or if `at` is 0.
    */
   take(scenario: ScenarioDoc, at: SimTime): EngineCore | null {
     const { kept } = this;
     if (kept === null || at === 0 || !isDeepEqual(kept.savedDoc, scenario)) return null;
     this.kept = null;
     kept.seek(Math.min(at, kept.newest));
-    // Forget what was computed beyond the playhead. Otherwise the user's next action would count as a change of the past, and discard the
-    // commands after it.
+    // Discard what was computed beyond the current time. Otherwise the user's next action would count as changing the past, and drop the
+    // later commands.
     kept.cut();
     return kept;
   }

@@ -43,15 +43,14 @@ import type { LagSampleRef, LagWaterfall, Waterfall, WriteId } from '../model/wa
 export type { TraceFilter, TraceWindow, WrittenFile };
 
 /**
- * The calls from the page to the engine. The page pulls: one `advance` in flight per animation frame, and no callbacks across the worker.
- * Everything is plain data. `F` and `M` are the types of frames and marks: whole on the page, and deltas through the port
- * (`frame-packet.ts`).
+ * The calls that the page makes to the engine's worker. All are pull-based and pass plain data: one `advance` in flight per animation
+ * frame, and no callbacks. `F` and `M` are the types of frames and timeline marks, which cross the port as deltas (`frame-packet.ts`).
  */
 export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /**
-   * Builds a scenario's cluster, at time 0. `print` holds the fingerprints of the run that a link's sender saw, to compare with. For
-   * `keptKinds`, see `EngineOptions`. If this run was prepared, or the last load replaced it, it may already be at any time up to
-   * `wantedAt`.
+   * Builds a scenario's cluster, normally at time 0. If this run was precomputed by `prepare`, or was cached when the last load replaced
+   * it, it may start at any time up to `wantedAt`. `print` holds the fingerprints of the run that a link's sender saw, to compare with. For
+   * `keptKinds`, see `EngineOptions`.
    */
   load(
     scenario: ScenarioDoc,
@@ -60,8 +59,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     wantedAt?: SimTime,
   ): Promise<Result<LoadReply<F>>>;
   /**
-   * Computes a run for about `budgetMs`, ahead of a `load` with the same arguments. Returns true once the run has reached `at`. Any other
-   * load discards it.
+   * Precomputes a run for about `budgetMs`, so that a later `load` with the same arguments is quick. Returns true once the run has reached
+   * `at`. Loading another run discards the work.
    */
   prepare(
     scenario: ScenarioDoc,
@@ -72,8 +71,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /** Frees every run in the worker, and everything computed from them. */
   unload(): Promise<void>;
   /**
-   * Runs until simulated time `until`, or until about `budgetMs` of the worker's time is spent. Behind the newest computed moment, this
-   * replays the run and compares it with the first pass.
+   * Runs until the simulated time `until`, or until about `budgetMs` of the worker's time is spent. A period that was already computed is
+   * replayed, and compared with its first computation.
    */
   advance(until: SimTime, budgetMs: number): Promise<AdvanceReply<F, M>>;
   /**
@@ -81,7 +80,7 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    * at `at` or the run has ended; otherwise continue with `advance`.
    */
   seek(at: SimTime, budgetMs: number): Promise<AdvanceReply<F, M>>;
-  /** Advances by one queue item, or up to and including the next message delivery or Raft tick, within a limit of items. */
+  /** Advances by one simulation event, or through the next message delivery or Raft tick, up to a limit on the number of events. */
   step(what: 'event' | 'message' | 'tick'): Promise<AdvanceReply<F, M>>;
   /**
    * Runs until `condition` becomes true (`met` names the event), or to `until` or the end of the run. Returns early after about `budgetMs`
@@ -89,9 +88,9 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    */
   runUntil(condition: RunCondition, budgetMs: number, until?: SimTime): Promise<RunUntilReply<F, M>>;
   /**
-   * Carries out an action at the cursor. If the cursor is in the past, the run's later part is discarded; to return to it, keep its
-   * commands and pass them to `rewrite`. An impossible action fails with the reason and changes nothing. `click` marks the action as a
-   * visitor's click.
+   * Carries out an action at the current simulated time. If later times were already computed, that part of the run is discarded; to
+   * restore it, pass its commands to `rewrite`. An impossible action fails with the reason and changes nothing. `click` marks the action as
+   * a user's click.
    */
   act(action: Action, click?: UserActionOptions): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /**
@@ -101,7 +100,7 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /** Changes the run's title and captions. If a caption now waits for a new kind of event, the run starts again from time 0. */
   retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void>;
-  /** For each action, why it would be refused at the cursor, or null if it is possible. */
+  /** Returns, for each action, why it would be refused at the current simulated time, or null if it is possible. */
   impossible(actions: readonly Action[]): Promise<readonly (RefusalStatement | null)[]>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
@@ -119,9 +118,9 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
   /** Returns a few summary metrics for the time between two moments. */
   summary(from: SimTime, to: SimTime): Promise<RunRangeSummary>;
-  /** Returns the metrics of a time range, up to the cursor. */
+  /** Returns the metrics of a time range, up to the current simulated time (the cursor). */
   measureRange(range: TimeRange): Promise<RangeFigures>;
-  /** Returns the writes and checkpoints between two moments, with metrics that count from `shownFrom`. */
+  /** Returns the writes and checkpoints between the times `from` and `to`. Their summary metrics count only from `shownFrom`. */
   journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<JournalWindow>;
   /**
    * Returns the recent Raft messages whose flight ended after `after`. A large run gives a sample: each Region's share is limited, and the
@@ -129,9 +128,9 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    */
   delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]>;
   /**
-   * Runs the scenario with and without the commands in `spec` (an experiment) towards `until` for about `budgetMs`, and returns the metrics
-   * at `now`. Calling again with the same `spec` continues it. After the experiment closes, its run is followed for `followsUs` more. Null
-   * if the run no longer has those commands.
+   * Runs an experiment: the scenario with and without the commands in `spec`, towards `until`, for about `budgetMs`. Returns the metrics at
+   * `now`; call again with the same `spec` to continue. Once the comparison has ended, the run is followed for `followsUs` more. Null if
+   * the run no longer has those commands.
    */
   experiment(
     spec: ExperimentSpec,
@@ -142,7 +141,10 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   ): Promise<ExperimentState | null>;
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
-  /** Follows the write that a command made, towards `until`, for about `budgetMs`. Calling again continues from there. */
+  /**
+   * Tracks the progress of the write that a command made, up to the simulated time `until`. Computes for about `budgetMs`; calling again
+   * continues from there.
+   */
   followCommand(
     write: CommandWriteProgress['write'],
     until: SimTime,
@@ -151,13 +153,13 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /** Replays a write to compute its latency waterfall, for about `budgetMs`. Null if the run has had no such write. */
   waterfall(write: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'>;
   slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
-  /** Identifies the worst lag between two moments: of the changefeed or view `only`, or of any if that is null. */
+  /** Finds the sample with the worst lag between two times, of the changefeed or view named `only`, or of any if that is null. */
   worstLag(from: SimTime, to: SimTime, only: string | null): Promise<LagSampleRef | null>;
   /** Returns the waterfall that breaks one lag down into stages; null if the run has not had that lag. */
   lagWaterfall(lag: LagSampleRef): Promise<LagWaterfall | null>;
   /** Finds the times of the story's captions up to `until`, for about `budgetMs`. Calling again continues from there. */
   findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes>;
-  /** Returns the sorter's state at the cursor, for the changefeed's span that contains the user key `key`. */
+  /** Returns the sorter's state at the current simulated time, for the changefeed's span that contains the user key `key`. */
   sorter(changefeed: ChangefeedId, key: string): Promise<SorterView>;
   /** Returns the contents of a Raft message that is in flight or among those that `delivered` returns; otherwise null. */
   raftMessage(name: RaftMessageRef): Promise<RaftMessageContent | null>;
@@ -172,8 +174,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    */
   findFork(failure: ViolationToExplain, budgetMs: number): Promise<Fork | number>;
   /**
-   * Finds which missing protocol rule makes a run fail or, with a rule `given`, what fails in spite of that rule. Call again while it
-   * returns a number, the fraction done.
+   * Finds the protocol rule whose absence makes a run fail or, if a rule is `given`, what fails even with that rule. While it returns a
+   * number (the fraction done), call it again.
    */
   findRule(
     scenario: ScenarioDoc,
@@ -197,13 +199,16 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   layoutJob(job: LayoutJob): Promise<LayoutJobResult>;
   /** Plays the run for one point of a trade-off, without touching the loaded run. */
   pointJob(scenario: ScenarioDoc): Promise<PointResults>;
-  /** What changefeeds have written to queues, object stores and databases up to the cursor, as files. */
+  /** Returns, as files, what changefeeds have written to queues, object stores and databases up to the current simulated time. */
   written(): Promise<readonly WrittenFile[]>;
-  /** Returns the transactions that a simulated SQL database has committed after `since`; null if it does not exist at the cursor. */
+  /**
+   * Returns the transactions that a simulated SQL database has committed after `since`; null if the database does not exist at the current
+   * simulated time.
+   */
   committed(process: ProcessId, since: SqlHistoryPosition): Promise<SqlHistory | null>;
   /**
-   * Returns what a disaster would cost at moments of the run, played without the scenario's own disaster. Null if that run cannot be
-   * built, or the run was changed meanwhile.
+   * Returns what a disaster would cost at each of several times in the run, simulated without the scenario's own disaster. Null if that run
+   * cannot be built, or was changed meanwhile.
    */
   prospects(): Promise<readonly DisasterForecast[] | null>;
   /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
@@ -231,9 +236,9 @@ export interface LoadReply<F = Frame> {
 
 export interface AdvanceReply<F = Frame, M = readonly TimeAxisMark[]> {
   readonly frame: F;
-  /** Newest moment computed so far; the timeline is solid up to here. */
+  /** The latest simulated time that has been computed. The page draws the timeline as a solid line up to it. */
   readonly newest: SimTime;
-  /** Moment of the newest keyframe at or before the cursor. */
+  /** The time of the newest keyframe (saved state) at or before the current simulated time. */
   readonly keyframeAt: SimTime;
   /** The timeline's marks so far, such as commands, faults, violations, outages and captions. */
   readonly marks: M;

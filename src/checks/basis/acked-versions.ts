@@ -26,7 +26,7 @@ export class AckedVersions {
   /** By request id: the value of each write whose outcome is not known yet. */
   private begun = new InFlightMap<number, string | null>();
 
-  /** The number of the last trace record observed. `news` has the key versions that this record revealed as applied. */
+  /** The number of the last trace record observed. `news` lists the key versions that this record showed to have been applied. */
   private newest = -1;
   private news: readonly { readonly key: number; readonly version: AckedVersion }[] = EMPTY;
 

@@ -18,10 +18,10 @@ export interface ChangefeedScope extends KeyRange {
 }
 
 /**
- * The key range and start ts of each changefeed, learned from the trace. The range is the hull of everything that the changefeed subscribed
- * to, so a hole between subscriptions stays inside. The start is the smallest checkpoint that it ever subscribed from (or its first own
- * checkpoint, until it subscribes). An operator who overwrites the checkpoint moves the start there. In a document with tables the range
- * counts only for raw keys: `ReplicatedTables` decides for rows.
+ * The key range and start ts of each changefeed, learned from the trace. The range is the smallest that covers all its subscriptions,
+ * including any hole between them. The start ts is the smallest checkpoint that it ever subscribed from, or until then its first own
+ * checkpoint; overwriting the checkpoint moves the start there. In a document with tables, the range applies only to raw keys, and
+ * `ReplicatedTables` decides for rows.
  */
 export class ChangefeedScopes {
   static readonly kinds = [
@@ -98,7 +98,7 @@ export class ChangefeedScopes {
     return event.kind === 'cdc.subscribed' && this.onSubscribed(event);
   }
 
-  /** Returns true if the changefeed is tracked from this subscription on, and was not before. */
+  /** Handles a CDC subscription. Returns true if it is the one with which the changefeed begins to be tracked. */
   private onSubscribed(event: EventOf<'cdc.subscribed'>): boolean {
     if (this.removed.has(event.changefeed)) return false;
     // Ignore subscriptions of tools and of the DDL job table. An undo, for example, reads the downstream cluster and need not replicate

@@ -39,7 +39,7 @@ interface Step {
 interface RegionWrites<P> {
   /** The highest log index of the Region that any store has applied. */
   applied: number;
-  /** Proposals above `applied`, in the order of their indexes. Several leaders may have written one index. */
+  /** The Region's proposals that no store has applied yet, in order of log index. One index may have proposals from several leaders. */
   pending: readonly P[];
   /** The newest epoch version; null until the Region is known. */
   step: Step | null;
@@ -71,7 +71,7 @@ interface Batch {
  * before or after it in the trace.
  */
 export abstract class AppliedProposalTracker<P extends Entry> {
-  /** The number of the last trace record observed. `found` has the proposals that this record revealed as having taken effect. */
+  /** The number of the last trace record observed. `found` lists the Raft proposals that this record showed to have taken effect. */
   private newest = -1;
   private found: readonly Effective<P>[] = [];
   private readonly regions: RegionColumn<RegionWrites<P>>;
@@ -85,7 +85,7 @@ export abstract class AppliedProposalTracker<P extends Entry> {
     }));
   }
 
-  /** True while applied entries wait to be judged, so the next record may show that a proposal took effect. */
+  /** True while some applied log entries have not been examined yet, so that the next trace record may show that a proposal took effect. */
   get waits(): boolean {
     return this.held.length > 0;
   }
@@ -108,7 +108,7 @@ export abstract class AppliedProposalTracker<P extends Entry> {
     if (this.tookEffect(record)) for (const { write, applied } of this.found) visit(write, applied);
   }
 
-  /** True if this record shows that a proposal took effect. Pass the next record of the trace, or the last one again. */
+  /** True if this trace record shows that a Raft proposal took effect. Call with each record in order; repeating the last one is allowed. */
   tookEffect(record: TraceRecord): boolean {
     if (record.n !== this.newest) {
       this.newest = record.n;

@@ -30,8 +30,8 @@ export interface ForfeitedGuarantee {
 }
 
 /**
- * The checks whose guarantee an operator's action gives up, by the kind of action and the prefix of the sink's target. What those checks
- * find afterwards is reported as expected damage, and does not fail the run.
+ * The checks whose guarantee an operator gives up, by the kind of action and the prefix of the sink's destination. Later violations of
+ * those checks are reported as expected, and do not fail the run.
  */
 const FORFEITS: readonly { kind: ForfeitedGuarantee['kind']; target: string; checks: readonly string[] }[] = [
   { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
@@ -119,7 +119,7 @@ export class ForfeitedGuarantees {
   private former: readonly Writer[] = [];
   private failed: readonly StoreId[] = [];
   /**
-   * The command that started the newest unsafe recovery. `lostHistory` is the first such command that lost log entries, and `splitBrain`
+   * The command that started the newest unsafe recovery. `lostHistory` is the first unsafe recovery that lost log entries, and `splitBrain`
    * the first whose removed stores kept running.
    */
   private recovery: CausingCommand | null = null;
@@ -197,8 +197,8 @@ export class ForfeitedGuarantees {
   }
 
   /**
-   * Returns the newest operator action of this kind that gave up a guarantee for the target of `changefeed`, by default the downstream
-   * cluster.
+   * Returns the newest operator action of this kind that gave up a guarantee for the destination of `changefeed`. Without `changefeed`, the
+   * destination is the downstream cluster.
    */
   newest(kind: ForfeitedGuarantee['kind'], changefeed?: ChangefeedId): ForfeitedGuarantee | null {
     const target = changefeed === undefined ? DOWNSTREAM : this.writerOf(changefeed).target;

@@ -4,8 +4,8 @@ import { CopyOnWriteList } from './chunks.ts';
 import type { KeyIdTable } from './key-table.ts';
 
 /**
- * Groups keys by a status, and re-examines only the keys that were touched since the last update. So the cost of a sample depends on what
- * has changed, not on all that was ever written. It is a cache: a clone of its owner starts with a new one.
+ * Groups keys by a status, and on each update re-examines only the keys that changed since the last one. An update therefore costs time by
+ * what has changed, not by all that was ever written. It is a cache, so a clone of its owner starts with an empty one.
  */
 export class KeyStatusTally<Status> {
   private readonly statuses = new CopyOnWriteList<Status | null>();
@@ -24,7 +24,7 @@ export class KeyStatusTally<Status> {
     if (this.inputs !== null) this.touched.add(key);
   }
 
-  /** Marks every key that has a status, so that the next `update` re-examines it. */
+  /** Marks every key that currently has a status as changed, so that the next `update` recomputes its status. */
   touchCounted(): void {
     for (const { keys } of this.groups.values()) for (const key of keys) this.touched.add(key);
   }

@@ -23,7 +23,10 @@ const nameOf = (key: number, ts: number) => `${key} ${ts}`;
 
 /** Finds the acknowledged writes that unsafe recoveries lost: those that are in no surviving log. */
 export class LostWrites {
-  /** The key, Region and log index of each upstream write and prewrite that took effect. `terms` and `stamps` have its term and timestamp. */
+  /**
+   * The key, Region and log index of each upstream write and prewrite that took effect. The parallel lists `terms` and `stamps` hold each
+   * one's Raft term and timestamp.
+   */
   private entries = new CopyOnWriteTriples();
   private terms = new CopyOnWriteNumbers();
   private stamps = new CopyOnWriteNumbers();
@@ -113,7 +116,7 @@ export class LostWrites {
       return;
     }
     const name = this.lost.size === 0 ? '' : nameOf(this.basis.keys.idOf(write.key), write.startTs);
-    // The write is no longer lost: its lock survived, and a reader has committed it again.
+    // A write that was counted as lost is not lost after all if its lock survived and a reader has committed it again.
     if (this.lost.has(name)) this.lost = new Map([...this.lost].filter(([each]) => each !== name));
     this.keep(write, write.startTs);
   };

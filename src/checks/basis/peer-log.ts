@@ -11,7 +11,10 @@ export class PeerLog extends TermRuns {
   formerLast = 0;
   /** The last index that is known to be on disk. Later entries are still being written. */
   private saved = 0;
-  /** The log as it was before an append at `from` replaced its end, until that append is on disk. */
+  /**
+   * The Raft log as it was before an append at index `from` overwrote its tail. Kept until that append is on disk, since a crash would
+   * bring it back.
+   */
   private replaced: { readonly log: PeerLog; readonly from: number } | null = null;
 
   appended(from: number, terms: readonly number[]): void {
@@ -66,7 +69,10 @@ export class PeerLog extends TermRuns {
     return copy;
   }
 
-  /** Returns the oldest log that reaches `index`, among this log and those that it replaced. Returns this log if none does. */
+  /**
+   * Returns the oldest version of this peer's log that still reaches `index`: this log, or an earlier one that it replaced. Returns this
+   * log if none does.
+   */
   private oldestReaching(index: number): PeerLog {
     const older = this.replaced?.log.oldestReaching(index);
     return older !== undefined && older.last >= index ? older : this;

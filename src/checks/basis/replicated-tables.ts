@@ -22,7 +22,10 @@ type RangeAndFilter = Pick<EventOf<'ddl.followed'>, 'startKey' | 'endKey' | 'fil
 interface Scope {
   readonly startKey: string;
   readonly endKey: string;
-  /** The changefeed's filters by ascending `fromTs`. The newest begins at Infinity until etcd has the status that was written with it. */
+  /**
+   * The changefeed's table filters over time, by ascending `fromTs`. The newest has `fromTs` Infinity until the changefeed status that was
+   * written with it has reached etcd.
+   */
   readonly periods: readonly Period[];
   /** Every table filter that the changefeed has had. */
   readonly filters: readonly TableFilter[];
@@ -128,8 +131,8 @@ export class ReplicatedTables {
   }
 
   /**
-   * True if the filter of `changefeed` excludes this row. With null, true if there are changefeeds to the downstream cluster and all their
-   * filters exclude the row.
+   * True if the table filter of `changefeed` excludes this row. If `changefeed` is null: true if there are changefeeds to the downstream
+   * cluster, and all their filters exclude the row.
    */
   leaveOut(changefeed: ChangefeedId | null, key: string, ts: number): boolean {
     const id = this.scopes.size === 0 ? 0 : tableOfKey(key);
@@ -194,7 +197,10 @@ export class ReplicatedTables {
       });
   }
 
-  /** Sets when the newest filter starts to apply: at the checkpoint that is stored with it, or at an earlier one that an operator sets. */
+  /**
+   * Sets the timestamp from which a changefeed's newest table filter applies: the checkpoint that is stored with the filter, or an earlier
+   * one that an operator sets.
+   */
   private onCheckpoint(event: EventOf<'changefeed.persisted' | 'changefeed.overwritten'>): void {
     const { kind, changefeed, checkpoint } = event;
     const scope = this.scopes.get(changefeed);

@@ -67,7 +67,10 @@ export class SharedCheckState {
   stalenessUs: number | null = null;
   /** How long a deadlock between transactions may last. Infinity if the lock wait is no longer than two of the longest round trips. */
   deadlockUs = 2 * TXN.lockWaitUs.real;
-  /** True if the stores' timestamp batches are at least as large as the `watchable` defaults, and the stores use a cache or an HLC. */
+  /**
+   * True if the stores take timestamps from a cache or a hybrid logical clock, and fetch batches at least as large as the defaults of the
+   * fast (`watchable`) timers.
+   */
   hasUsualCache = true;
 
   constructor(

@@ -16,7 +16,10 @@ export interface TermRun {
 export class TermRuns {
   /** The index of the log's last entry; 0 if no entry is known. */
   last = 0;
-  /** The first index of the newest run of entries with one term. That run is kept apart because nearly every query is about it. */
+  /**
+   * The first index of the log's last range of entries with the same term. That range is stored separately because nearly every query is
+   * about it.
+   */
   private start = 0;
   private term = 0;
   private older: readonly TermRun[] = EMPTY;
@@ -43,7 +46,7 @@ export class TermRuns {
     if (index < this.last) this.become(this.between(0, index));
   }
 
-  /** The log begins anew after a snapshot at `index`, whose entry had `term`. */
+  /** Restarts the log from a snapshot whose last entry has `index` and `term`. */
   reset(index: number, term: number): void {
     this.become([{ start: index, end: index, term }]);
   }
@@ -62,7 +65,7 @@ export class TermRuns {
     return this.last > 0 && to > this.last ? Math.max(from, this.last + 1) : 0;
   }
 
-  /** Returns the runs of same-term entries that overlap `[from, to]`, clipped to it, in order. */
+  /** Returns the ranges of log entries with one term that overlap `[from, to]`, clipped to it, in order. */
   between(from: number, to: number): readonly TermRun[] {
     const { start, last, term } = this;
     if (last === 0 || from > Math.min(to, last)) return EMPTY;
@@ -77,7 +80,7 @@ export class TermRuns {
   }
 
   private extend(index: number, term: number): void {
-    // After a gap in the indexes, the entries in the gap and all entries before it are unknown.
+    // If the new entry's index leaves a gap in the log, forget all earlier entries: their terms now count as unknown.
     if (this.last === 0 || index !== this.last + 1) this.reset(index, term);
     else if (term === this.term) this.last = index;
     else this.become([...this.between(0, this.last), { start: index, end: index, term }]);

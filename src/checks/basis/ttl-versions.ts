@@ -21,8 +21,8 @@ export class TtlVersions {
   }
 
   /**
-   * Judges a store's claim that a version has expired. Returns the version the first time that the claim is true by that store's clock, and
-   * null otherwise.
+   * Checks a store's claim that a version's TTL has expired. Returns the version the first time that the claim is true by that store's
+   * clock, and null otherwise.
    */
   judge(event: EventOf<'raw.expired'>): TtlVersion | null {
     const name = nameOf(event.key, event.ts);

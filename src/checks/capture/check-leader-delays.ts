@@ -48,8 +48,8 @@ export class CheckLeaderDelays {
   }
 
   /**
-   * True if a CheckLeader round of `asker` may have timed out: since `since` some voter did not answer it, and some Region with an id up to
-   * `newest` had no majority that could end the round early.
+   * True if a CheckLeader round of the store `asker` may have timed out. That needs a voter that has been silent at some time after
+   * `since`, and a Region (id up to `newest`) without a responsive majority to end the round early.
    */
   delayRoundOf(asker: StoreId, since: SimTime, newest: RegionId): boolean {
     const isSilent = (store: StoreId) =>

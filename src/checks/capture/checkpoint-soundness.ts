@@ -24,7 +24,7 @@ const INFO = {
   kinds: [...ChangefeedScopes.kinds, 'cdc.sent'],
 } as const satisfies CheckInfo;
 
-// The package is CommonJS: bundlers hand over its class directly, Node's own loader wraps it.
+// `sorted-btree` is CommonJS: bundlers import its class directly, while Node's own loader wraps it in `default`.
 const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
   SortedBTree) as typeof SortedBTree;
 
@@ -105,7 +105,8 @@ class CheckpointSoundness extends CheckBase {
       // Rows of one sink batch share a downstream timestamp; the last row of a key wins.
       if (write.ts >= this.downstream.get(key)) {
         this.downstream.set(key, write.ts);
-        // A reader that commits a sink's lock on its behalf does not know which upstream version the row is, so assume the newest.
+        // In BDR mode, a reader that commits a sink's lock on its behalf does not know which upstream version the row copies, so assume the
+        // newest.
         this.carried.set(key, this.bdrMode && write.sourceTs === 0 ? this.upstream.get(key) : write.sourceTs);
       }
       return;

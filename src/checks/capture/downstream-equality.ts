@@ -123,16 +123,16 @@ export class DownstreamEquality extends CheckBase {
   /** For each key that differs between the clusters: the timestamp of the oldest upstream version that is known to be missing. */
   private missedTs = new CopyOnWriteNumbers();
   /**
-   * How many keys are equal, missing, stale or extra downstream, over the whole key space. Usable unfiltered only if a changefeed
-   * replicates all keys.
+   * How many keys are equal, missing, stale or extra downstream. The counts cover the whole key space, so they are valid as they are only
+   * if a changefeed replicates all keys.
    */
   private counts = new Counts();
   private firstUpstreamTs = Infinity;
   private recoveryWritten = false;
   private restored = false;
   /**
-   * The backup with the latest timestamp. `tooLate` has the keys written below that timestamp after the backup began, for which its safe
-   * interval was too short.
+   * The backup with the latest timestamp. `tooLate` lists the keys that it missed because its safe interval was too short: they were
+   * written after it began, with a lower timestamp.
    */
   private backup: { readonly ts: Ts; readonly cause: CausingCommand } | null = null;
   private tooLate: ReadonlyMap<number, CausingCommand> = new Map();
@@ -141,15 +141,15 @@ export class DownstreamEquality extends CheckBase {
   /** The earliest start ts of any changefeed so far. */
   private firstStartTs = Infinity;
   /**
-   * Whether each compared key is equal, missing, stale or extra downstream. Used instead of `counts` when some keys are not replicated or
-   * can expire.
+   * The status of each compared key in the downstream cluster: equal, missing, stale or extra. Used instead of the simpler `counts` when
+   * some keys are not replicated or can expire.
    */
   private readonly surveyed: KeyStatusTally<Status>;
   /** The keys that differ between the clusters because an operator made a changefeed skip changes. */
   private readonly leftBehind: KeyStatusTally<true>;
   private readonly lacks = new Map<ChangefeedId, KeyStatusTally<Lack>>();
   /**
-   * The keys that differed between the clusters while they had a value with a time to live, ordered by the second in which that value
+   * The keys whose value had a TTL while it differed between the upstream and downstream clusters, ordered by the second in which the value
    * expires.
    */
   private expiring = new TimedHeap<number>(0);
@@ -211,8 +211,8 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /**
-   * Compares what readers of the two clusters get, skipped keys included. Null while there is no changefeed, unless the downstream cluster
-   * was written and no changefeed has left stale rows there.
+   * Compares, key by key, what a read returns upstream and downstream, including keys that an operator skipped. Null while there is no
+   * changefeed, unless the downstream cluster was written and no changefeed has left stale rows there.
    */
   comparison(now = 0): KeyComparison | null {
     if (!this.hasSomethingToCompare()) return null;
@@ -319,7 +319,10 @@ export class DownstreamEquality extends CheckBase {
     for (const tally of this.lacks.values()) tally.touch(key);
   }
 
-  /** Returns the cache key of the per-key comparison: what it depends on besides the versions of each key, the checkpoints and the time. */
+  /**
+   * Returns the cache key for the comparison of the two clusters: everything that it depends on besides each key's versions, the
+   * checkpoints and the time.
+   */
   private inputs(): readonly unknown[] {
     return [
       this.upstream,
@@ -358,7 +361,10 @@ export class DownstreamEquality extends CheckBase {
     return this.upstream.code.get(key) !== this.downstream.code.get(key);
   }
 
-  /** Accepts the sink's premature deletes of values whose time to live is over by `at`: those keys are now rightly absent. */
+  /**
+   * Handles values that the sink deleted downstream before their TTL ran out. Once a TTL has expired, by the time `at`, the key is rightly
+   * absent.
+   */
   private forgive(at: number): void {
     for (const [key, deleted] of this.early) {
       if (!isOver(deleted, at)) continue;
@@ -461,7 +467,7 @@ export class DownstreamEquality extends CheckBase {
     return this.scopes.size > 0 || (this.recoveryWritten && !this.scopes.leftovers);
   }
 
-  /** For a key that no changefeed has to replicate: true if one would have to, had no changes been skipped. */
+  /** True if a key that no changefeed has to replicate would have to be replicated, had an operator not skipped changes. */
   private wasSkipped(key: number): boolean {
     return (
       (this.upstream.ts.get(key) > this.firstStartTs || this.downstream.ts.get(key) > 0) &&
@@ -483,8 +489,8 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /**
-   * True if some changefeed must replicate the key, or if there is no changefeed. A key whose last change is older than the changefeed
-   * counts only if it is downstream anyway and no other changefeed can have left it there.
+   * True if the key is compared between the clusters: some changefeed must replicate it, or there is no changefeed. A key whose last change
+   * is older than the changefeed is compared only if it is downstream anyway and no other changefeed can have left it there.
    */
   private inScope(key: number, scopes = this.scopes.all()): boolean {
     if (scopes.length === 0) return true;

@@ -35,15 +35,18 @@ class GcSafePoint extends CheckBase {
   /** The GC safe point of each cluster: versions up to it may have been collected. */
   private safePoints = { upstream: TS_ZERO, recovery: TS_ZERO };
   /**
-   * For each changefeed, the timestamp up to which it needs no versions any more. A span that is being prepared, or a capture that lost its
-   * lease, may subscribe from further back.
+   * For each changefeed, the timestamp up to which it no longer needs old MVCC versions. A span that is being prepared, or a capture that
+   * lost its lease, may still subscribe from an earlier timestamp.
    */
   private delivered = new Map<ChangefeedId, Ts>();
 
   /** The highest safe point up to which an upstream store has run GC. */
   private collected = TS_ZERO;
 
-  /** By cluster and key, the newest commits, ascending. Most runs collect nothing, so until there is a safe point only the last is kept. */
+  /**
+   * The newest commit timestamps of each key, ascending, keyed by cluster and key. Most runs never run GC, so until there is a safe point
+   * only the last is kept.
+   */
   private commits = new Map<string, readonly Ts[]>();
 
   constructor(private readonly steps: AppliedTxnTracker) {

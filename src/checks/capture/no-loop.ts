@@ -14,7 +14,10 @@ const INFO = {
   kinds: [],
 } as const satisfies CheckInfo;
 
-/** Checks that no change is replicated back to its source. Goes by the version that a write really copies, not by the write's source mark. */
+/**
+ * Checks that no change is replicated back to the cluster it came from. It tracks which version each write really copies, and does not
+ * trust the write's own flag for its source.
+ */
 class NoLoop extends CheckBase {
   /**
    * The writes that sinks have committed, by cluster, commit ts and key. The key is needed because a client's async commit may have the

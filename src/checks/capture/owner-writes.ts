@@ -25,7 +25,7 @@ interface Reign {
 const NOBODY: Reign = { revision: -1, process: '' };
 
 class OwnerWrites extends CheckBase {
-  /** By process: the revision of its newest election. */
+  /** For each capture process: the etcd revision at which it was last elected owner. */
   private elected = new Map<ProcessId, number>();
   /** The newest owner that has written a status, by cluster. Each cluster has an etcd of its own, with its own revisions. */
   private newest = { upstream: NOBODY, recovery: NOBODY };

@@ -82,20 +82,20 @@ class PointInTime extends CheckBase {
   private readonly owed: ReplicatedTables;
   private upstream = new Past();
   private downstream = new Past();
-  /** The newest syncpoints of each changefeed. `logged` has the checkpoint of its redo log. */
+  /** The newest syncpoints of each changefeed. `logged` has the checkpoint of each changefeed's redo log. */
   private points = new Map<ChangefeedId, readonly Claim[]>();
   private logged = new Map<ChangefeedId, Ts>();
   /** The schema changes that were executed downstream, each as its changefeed and schema version. */
   private executed: readonly string[] = [];
   private recovering: ChangefeedId = '';
   /**
-   * The point in time that the last recovery claims to have restored. Null again when the next recovery begins, a changefeed enters any
-   * state but `stopped`, or the application switches over.
+   * The point in time that the last disaster recovery claims to have restored. Reset to null when the next recovery begins, a changefeed
+   * enters any state but `stopped`, or the application switches over.
    */
   private recovered: Claim | null = null;
   /**
-   * Timestamp ranges in which `cdc redo apply` has passed the barriers of syncpoints. Syncpoints that the changefeed later writes in such a
-   * range are wrong.
+   * Timestamp ranges in which `cdc redo apply` has already written rows downstream beyond a pending syncpoint. A syncpoint that the
+   * changefeed later writes in such a range is wrong.
    */
   private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: CausingCommand }[] =
     [];
@@ -133,7 +133,8 @@ class PointInTime extends CheckBase {
         this.onStatements(event, record, report);
         return;
       case 'changefeed.state-changed':
-        // After a recovery drill the changefeed resumes from its checkpoint, so the recovered snapshot no longer has to hold.
+        // A changefeed that resumes after a recovery drill writes again from its checkpoint, so stop checking that downstream matches the
+        // recovered snapshot.
         if (event.state !== 'stopped') this.recovered = null;
         return;
       case 'recovery.began':
@@ -187,8 +188,8 @@ class PointInTime extends CheckBase {
   }
 
   /**
-   * Checks the schema after a recovery. Redo must have executed the DDL jobs from its log's checkpoint on, and no recovery method may leave
-   * a job later than the claimed ts.
+   * Checks the downstream schema after a disaster recovery. Redo must have executed the DDL jobs from its log's checkpoint on, and no
+   * recovery method may leave a job that is later than the timestamp it claims to have restored.
    */
   private compareSchema(
     { way, claimedTs }: EventOf<'recovery.ended'>,

@@ -103,7 +103,8 @@ class RedoCoverage extends CheckBase {
         log.checkpoint = maxTs(log.checkpoint, event.checkpoint);
         this.onReached(log, event.resolved, record, report);
       } else if (event.kind === 'recovery.began' && event.way === 'redo') {
-        // The last owner may have died before it learned that its redo meta file was written.
+        // Also check the timestamp that redo recovery claims: the last TiCDC owner may have written it to the meta file, and died before
+        // learning that the write succeeded.
         this.onReached(log, event.claimedTs, record, report);
       }
     }

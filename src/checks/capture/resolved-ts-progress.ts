@@ -56,8 +56,8 @@ const INFO = {
  */
 const BOUND_US = 4_500_000;
 /**
- * A write on a store, a lock in a Region, or silence from PD explains a stalled resolved ts once it has lasted longer than this. Such a
- * lock is judged separately.
+ * A pending write on a store, a lock in a Region, or silence from PD counts as the cause of a stalled resolved ts once it has lasted longer
+ * than this. How long such a lock lasts is checked separately.
  */
 const RECENT_US = US_PER_S;
 
@@ -67,14 +67,17 @@ interface Subscription {
   readonly requestId: number;
   /** When the subscription's scan ended or its resolved ts last rose; null during the scan. A capture measures a stall from this time. */
   readonly risen: SimTime | null;
-  /** The start of the subscription's current stall: like `risen`, but also reset each time that a stall is judged. */
+  /** When the subscription's resolved ts began to stall. Like `risen`, but also reset each time that the check judges a stall. */
   readonly since: SimTime | null;
 }
 
 class ResolvedTsProgress extends CheckBase {
   private subscriptions = new Map<string, Subscription>();
   private faults = 0;
-  /** When the last disturbance of the whole system ended. `storeCalmSince` has the same for each store, and `leaders` for each Region. */
+  /**
+   * When the last fault or other disturbance of the whole system ended. `storeCalmSince` has that time for each store, and `leaders` for
+   * each Region.
+   */
   private calmSince: SimTime = 0;
   private storeCalmSince = new Map<StoreId, SimTime>();
   private readonly leaders: RegionColumn<{ readonly store: StoreId; readonly since: SimTime }>;
@@ -82,8 +85,8 @@ class ResolvedTsProgress extends CheckBase {
   private newestRegion: RegionId = 0;
   private grantedAt = new Map<StoreId, SimTime>();
   /**
-   * When PD last granted a timestamp to a client. This shows that PD answers even if a store has no cache, and so asks PD only between its
-   * rounds.
+   * When PD last granted a timestamp to a client. It proves that PD responds even if a store has no timestamp cache, and so asks PD only
+   * once per resolved-ts round.
    */
   private clientGrantedAt: SimTime = -Infinity;
   /** When the upstream PD last granted a timestamp to anybody. `pdBackAt` is when it last did so after a silence. */
@@ -101,7 +104,7 @@ class ResolvedTsProgress extends CheckBase {
   private downstreamLocks = new PrewriteLocks('recovery');
   private downstreamStores: readonly StoreId[] = [];
   private silent: CheckLeaderDelays;
-  /** The expired locks that were already reported as holding back a resolved ts, by start ts and key. */
+  /** The expired locks that were already reported for holding back a resolved ts, keyed by start ts and key. */
   private reported = new Set<string>();
   /** The newest key range of each Region. */
   private readonly ranges: RegionColumn<KeyRange & { readonly version: number }>;
@@ -310,7 +313,8 @@ class ResolvedTsProgress extends CheckBase {
         if (isUpstream) this.judgeLock(lock, each, Math.max(leader.since, each.risen ?? at), record, report);
         continue;
       }
-      // A CheckLeader round that waits for its time-out may have begun just before the last resolved ts was published.
+      // Excuse the stall if a CheckLeader round may be waiting for its timeout. Such a round may have begun just before the last resolved
+      // ts was published.
       if (this.silent.delayRoundOf(store, each.since - RECENT_US, this.newestRegion)) continue;
       const says = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
       report(this.violation(record, region, store, says));
@@ -323,8 +327,8 @@ class ResolvedTsProgress extends CheckBase {
   }
 
   /**
-   * Reports a lock that holds back a resolved ts for too long. A lock is excused while its client may come back, plus the time that a
-   * capture needs to find that it does not.
+   * Reports a lock that holds back a resolved ts for too long. It may do so while its client could still return, plus the time that a
+   * capture needs to detect that the client is gone.
    */
   private judgeLock(
     lock: PrewriteLock,
@@ -363,8 +367,8 @@ class ResolvedTsProgress extends CheckBase {
   }
 
   /**
-   * Since when the Region of a key has had its leader and has not been updated. Infinity if it has no leader, or the leader's store is down
-   * or paused.
+   * Returns the time since which the key's Region has had the same leader and has not been updated. Infinity if it has no leader, or the
+   * leader's store is down or paused.
    */
   private ledSince(key: string): SimTime {
     const encoded = encodeRawKey(key);

@@ -100,7 +100,7 @@ class ResolvedTsQuorum extends CheckBase {
     at: SimTime,
   ): void {
     const before = this.beliefs.get(region) ?? new Map<StoreId, Belief>();
-    // Any leader that had a majority before this change had it until now.
+    // Before recording the change, note the time for each leader that a majority still followed until now.
     for (const [candidate, belief] of before) {
       if (!belief.leader || !hasMajority(before, candidate)) continue;
       this.agreed.set(region, new Map([...(this.agreed.get(region) ?? [])]).set(candidate, at));
@@ -126,7 +126,7 @@ class ResolvedTsQuorum extends CheckBase {
     }
   }
 
-  /** Returns the time of the first remembered grant of the upstream PD that reaches `ts`; null if `ts` is beyond all grants. */
+  /** Returns when the upstream PD granted the first remembered batch of timestamps that reaches `ts`; null if `ts` is beyond all of them. */
   private grantedAt(ts: Ts): SimTime | null {
     let low = 0;
     let high = this.grants.length;
@@ -140,8 +140,8 @@ class ResolvedTsQuorum extends CheckBase {
 }
 
 /**
- * True if `store` is a leader, and at least half of the Region's voters regard it as one, in its term and epoch. Half of an even number is
- * enough: the check requires less than the store must.
+ * True if `store` is a leader, and at least half of the Region's voters regard it as the leader of its term and epoch. Exactly half is
+ * accepted, which is less than the store itself must require.
  */
 function hasMajority(beliefs: ReadonlyMap<StoreId, Belief>, store: StoreId): boolean {
   const own = beliefs.get(store);

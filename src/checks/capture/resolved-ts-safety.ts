@@ -60,9 +60,8 @@ interface Subscription {
 }
 
 /**
- * Checks that no write arrives below a published resolved ts. Each key's bound is the largest resolved ts that any store published for it.
- * A write is late if it takes effect anywhere after a bound at or above its timestamp. It is also late if its proposer applies it after
- * publishing such a bound itself, even if another store applied it earlier.
+ * Checks that no write takes effect at or below a resolved ts that any store has already published for its key. A write is also too late if
+ * the store that proposed it applies it after publishing such a resolved ts itself, even if another store applied it earlier.
  */
 class ResolvedTsSafety extends CheckBase {
   private readonly writes: AppliedWriteTracker;

@@ -15,14 +15,17 @@ const INFO = {
   kinds: ['sink.sent', 'span.table-state'],
 } as const satisfies CheckInfo;
 
-/** A sink's write request. `turn` numbers the assignment of the span under which the capture sent it. */
+/**
+ * A write request that a capture's sink sent downstream. `turn` counts the assignments of the key span to captures, and identifies the one
+ * under which it was sent.
+ */
 interface Sent {
   readonly capture: CaptureId;
   readonly span: string;
   readonly turn: number;
 }
 
-/** The latest capture of a span that has had a write take effect, and when its first such write did. */
+/** The most recent capture whose write to a key span took effect downstream, and when its first such write did. */
 interface Writer {
   readonly capture: CaptureId;
   readonly turn: number;
@@ -35,7 +38,7 @@ const KEPT_MAX = 20_000;
 class SingleWriter extends CheckBase {
   private readonly writes: AppliedWriteTracker;
   private sent = new Map<number, Sent>();
-  /** How many times each span was assigned to a capture. `turns` has the number of each capture's latest assignment. */
+  /** For each key span, how many times it was assigned to a capture. `turns` has, for each capture, the count at which it last got the span. */
   private holders = new Map<string, number>();
   private turns = new Map<string, number>();
   private writers = new Map<string, Writer>();

@@ -31,8 +31,8 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /**
- * How many recent writes are kept per Region at least, for a subscription whose snapshot is older than what other stores have applied. The
- * list is cut back to this length when it is twice as long.
+ * The minimum number of recent writes kept per Region, to check a subscription whose snapshot is older than what other stores have applied.
+ * The list is cut back to this length when it is twice as long.
  */
 const KEPT_MAX = 128;
 
@@ -52,14 +52,17 @@ interface Subscription {
   readonly filterLoop: boolean;
   /** The log index at which the subscription's snapshot was taken; -1 until then. */
   readonly cut: number;
-  /** True if the check had already dropped some writes after the snapshot's index, so the stream may send writes that it does not know. */
+  /**
+   * True if the check had already forgotten some writes after the index of the subscription's snapshot. The CDC stream may then send writes
+   * that the check does not know.
+   */
   readonly partial: boolean;
   readonly expected: Write[];
 }
 
 interface Recent {
   writes: Write[];
-  /** The log index up to which writes were dropped from `writes`. */
+  /** The log index up to which old writes have been removed from `writes`. */
   forgotten: number;
 }
 

@@ -69,15 +69,15 @@ class Debt {
   /** By key, the newest version that an incremental scan sent. Older versions no longer have to be delivered. */
   scanned = new Map<string, Ts>();
   /**
-   * By key, the oldest version that the checkpoint passed undelivered because a scan sent a newer one. Removed when a version of the key
-   * arrives.
+   * For each key, the oldest version that was never delivered although the checkpoint has passed it, because an incremental scan sent a
+   * newer one. Removed when a version of the key arrives.
    */
   overtaken = new Map<string, Ts>();
   range: KeyRange | null = null;
   startTs: Ts | null = null;
   /** True once an operator has set the start ts, which older subscriptions then do not lower. */
   overwritten = false;
-  /** The start ts that the changefeed, or its predecessor, had before an operator made it skip changes. */
+  /** The start ts that this changefeed, or an earlier one, had before an operator moved it forward and so skipped changes. */
   firstStartTs: Ts | null = null;
   /** The changes that the changefeed did not deliver because an operator made it skip them. */
   skipped: Skipped | null = null;
@@ -375,7 +375,7 @@ class TargetCompleteness extends CheckBase {
       if (there.includes(ts)) continue;
       if (missing++ === 0) first = [key, ts];
     }
-    // Forget arrivals up to the checkpoint: only later ones are looked up again.
+    // Forget the delivered versions at or below the checkpoint: only later ones will be looked up again.
     for (const [key, tss] of debt.there) {
       const left = tss.filter((ts) => ts > checkpoint);
       if (left.length === 0) debt.there.delete(key);

@@ -56,7 +56,8 @@ class WatermarkOrder extends CheckBase {
           this.violation(record, 0, 0, ['watermark-order.went-back', changefeed, watermark, before, ts]),
         );
     };
-    // A deposed owner may learn late that its last write succeeded. Readers take the largest value, so that does no harm.
+    // A deposed TiCDC owner may learn late that its last write succeeded, and so trace an old watermark. That is harmless, because readers
+    // take the largest value.
     const deposed = this.owner.revision > 0 && record.by !== this.owner.process;
     switch (event.kind) {
       case 'changefeed.state-changed':

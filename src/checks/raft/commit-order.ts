@@ -100,7 +100,7 @@ class CommitOrder extends CheckBase {
   }
 }
 
-/** What is wrong with applying the entries up to `last` now, null when nothing is. */
+/** Returns why a peer must not apply the log entries up to `last` now; null if it may. */
 function complaintAbout(
   { region, store, from }: EventOf<'raft.applied'>,
   last: number,

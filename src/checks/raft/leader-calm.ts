@@ -29,8 +29,8 @@ const INFO = {
 /** The most elections in a row, each in a newer term, that a peer may start without any other peer voting. */
 const LONELY_MAX = 3;
 /**
- * An old leader may overlap a new one for this many times as long as it took to elect the new one, or this many election timeouts if that
- * is longer. CheckQuorum ends the overlap within an election timeout or two.
+ * How long an old leader may stay leader after a new one is elected, as a multiple of that election's duration or of the election timeout,
+ * whichever is longer. CheckQuorum ends the overlap within an election timeout or two.
  */
 const OVERLAP_FACTOR = 8;
 
@@ -93,8 +93,8 @@ class LeaderCalm extends CheckBase {
         break;
       }
       case 'region.destroyed':
-        // A destroyed peer no longer counts as leader. A new leader is removed while it leads if it commits a removal that its predecessor
-        // proposed.
+        // A destroyed peer no longer counts as leader. A peer can be destroyed while it leads, if it commits its own removal that the
+        // previous leader proposed.
         if (this.leaders.get(event.region)?.store === event.store) this.leaders.delete(event.region);
         if (this.replaced.get(event.region)?.store === event.store) this.replaced.delete(event.region);
         break;
@@ -105,7 +105,8 @@ class LeaderCalm extends CheckBase {
       case 'process.started':
       case 'process.resumed':
         this.stopped.delete(storeName(event.process));
-        // A restarted or resumed store first handles its queued work and must then learn of the new leader, so drop its deadlines.
+        // A store that was restarted or resumed must first handle its queued work and learn of the new leader, so drop the deadlines by
+        // which its old leaders must step down.
         for (const [region, old] of this.replaced)
           if (`store-${old.store}` === storeName(event.process)) this.replaced.delete(region);
         break;
@@ -131,7 +132,8 @@ class LeaderCalm extends CheckBase {
     if (role === 'leader') {
       this.lonely.delete(region);
       if (old !== undefined && old.store !== store && !this.stopped.has(`store-${old.store}`)) {
-        // A leader transfer takes no time at all, but an old leader that does not hear of it still needs its election timeout to step down.
+        // Give the old leader at least an election timeout to step down. A leader transfer is instant, but an old leader that does not hear
+        // of it needs that long.
         const tookUs = Math.max(this.electionUs, record.at - old.heardAt);
         const deadline = record.at + OVERLAP_FACTOR * tookUs;
         this.replaced.set(region, { region, store: old.store, by: store, deadline });

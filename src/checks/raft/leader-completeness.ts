@@ -23,12 +23,12 @@ interface Committed {
   end: number;
   readonly term: number;
   readonly committedIn: number;
-  /** The run of entries committed before `start`, which is never modified again. */
+  /** The previous range of committed entries, which ends before `start` and is never modified again. */
   readonly before: Committed | null;
 }
 
 interface RegionState {
-  /** The Region's newest run of committed entries, which links to the older runs. */
+  /** The Region's newest range of committed log entries, which links to the older ranges. */
   committed: Committed | null;
   last: number;
   /** The leader of the newest term, null when it stepped down or restarted. */
@@ -174,7 +174,7 @@ class LeaderCompleteness extends CheckBase {
 
   /**
    * Returns an index in `[from, to]` at which `log` lacks the committed entry, with that entry's term; null if there is none. The newest
-   * run of committed entries is searched first.
+   * committed entries are searched first.
    */
   private firstDifference(
     region: RegionState,
@@ -203,7 +203,10 @@ class LeaderCompleteness extends CheckBase {
   }
 }
 
-/** Returns the first index of `run` that `log` lacks, or 0 if it has them all. A log with neither entries nor a snapshot lacks everything. */
+/**
+ * Returns the first index in the entry range `run` that `log` lacks, or 0 if it has them all. A log with neither entries nor a snapshot
+ * lacks everything.
+ */
 function firstMissing(log: TermRuns, run: TermRun): number {
   return log.last === 0 ? run.start : log.firstOther(run.start, run.end, run.term);
 }

@@ -11,7 +11,10 @@ const INFO = {
   kinds: ['raft.committed', 'process.crashed'],
 } as const satisfies CheckInfo;
 
-/** Reports a panic as a violation. The process itself verifies its log, whenever it learns a commit index. */
+/**
+ * Reports a process's panic as a violation. The actual test is in the process, which verifies its Raft log whenever it learns a commit
+ * index.
+ */
 class LogKept extends CheckBase {
   constructor() {
     super(INFO);

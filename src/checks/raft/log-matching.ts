@@ -26,7 +26,7 @@ interface Entry {
 }
 
 interface Gap {
-  /** The index of the first entry after the gap. */
+  /** The index of the first entry after a gap in a peer's Raft log. */
   readonly from: number;
   readonly violation: Violation;
 }
@@ -42,7 +42,10 @@ class LogMatching extends CheckBase {
   private readonly others: RegionColumn<Map<number, readonly Entry[]>>;
   /** The lowest index any peer ever appended, before which there are only snapshots. */
   private readonly first: RegionColumn<number>;
-  /** The gap in each peer's log that has one. It is not a violation yet: the snapshot that fills it may still be on its way to the disk. */
+  /**
+   * For each peer whose Raft log has a gap, that gap. It is not a violation yet: the snapshot that fills it may still be being written to
+   * disk.
+   */
   private gaps = new Map<string, Gap>();
   private readonly logs: PeerLogs;
 

@@ -76,7 +76,7 @@ class StateMachineSafety extends CheckBase {
     const entries = this.entriesOf(event.region);
     const first = this.first.get(event.region) ?? this.first.set(event.region, from);
     const before = this.applied.get(event.region, store);
-    // A peer that was there from the beginning starts where the first one started, any other with a snapshot.
+    // The first index that a peer applies must be the first that any peer of the Region applied, unless the peer began with a snapshot.
     const expected = before === undefined ? first : before + 1;
     this.evaluations++;
     if (from !== expected) {

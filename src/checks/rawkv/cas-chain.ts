@@ -27,7 +27,10 @@ interface Swap {
 interface Link {
   readonly ts: number;
   readonly value: string | null;
-  /** True if the key was also written by a plain write, which takes no latch. The guarantee then no longer applies (tikv#13573). */
+  /**
+   * True if the key was also written by a plain write, which takes no latch. Compare-and-swap is then not guaranteed to be atomic
+   * (tikv#13573).
+   */
   readonly mixed: boolean;
 }
 
@@ -74,7 +77,8 @@ class CasChain extends CheckBase {
     const link = this.links.get(key);
     const swap = this.begun.get(write.request);
     if (swap === undefined) {
-      // A plain write matters only once a swap of the key has begun. The value that a key's first swap expects is not checked.
+      // A plain write is tracked only once a compare-and-swap of the key has begun, so the value that a key's first swap expects is not
+      // checked.
       if (link !== undefined) this.links.set(key, { ts: write.ts, value: write.value, mixed: true });
       return;
     }

@@ -29,7 +29,10 @@ interface Stamped {
   readonly request: number;
   /** The write's log index; 0 before it is proposed. */
   index: number;
-  /** For a lock-free write, the simulation step in which it got its timestamp and must also be proposed. Otherwise null. */
+  /**
+   * For a write that takes no memory lock: the simulation step in which it got its timestamp, and in which it must also be proposed. Null
+   * for other writes.
+   */
   readonly item: number | null;
 }
 

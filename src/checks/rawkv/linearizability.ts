@@ -49,7 +49,7 @@ interface Begun {
   readonly shown: string | null;
   /** The id of the batch request that carries the operation, or the operation's own id if it was sent alone. */
   readonly carrier: number;
-  /** The id of the extra operation that represents this write's lost attempts, once an attempt was lost. */
+  /** Set once an attempt of this write was lost: the id of the extra, never answered operation that represents all its lost attempts. */
   readonly ghost?: number;
 }
 
@@ -57,10 +57,16 @@ class Linearizability extends CheckBase {
   private readonly keys: KeyIdTable;
   private registers = new CopyOnWriteList<RegisterState>();
   private begun = new InFlightMap<number, Begun>();
-  /** Counts the operations that are never answered (lost attempts and expiries). Their ids are negative, below every request id. */
+  /**
+   * Counts the extra operations that represent lost write attempts and TTL expiries, and are never answered. Their ids are negative, so
+   * they cannot clash with request ids.
+   */
   private ghosts = 0;
   private mortal = new TtlVersions();
-  /** Keys whose history became too complex to judge and that have had answers since. `unjudged` counts those answers. */
+  /**
+   * The keys whose history became too complex to check for linearizability, and that have had operations answered since. `unjudged` counts
+   * those answers.
+   */
   private givenUp: ReadonlySet<string> = new Set();
   private unjudged = 0;
 
@@ -91,7 +97,8 @@ class Linearizability extends CheckBase {
         this.onFailed(event);
         return;
       case 'client.unknown':
-        // A write with an unknown outcome stays open in its register, but no answer is expected any more.
+        // A write with an unknown outcome may still take effect, so it stays pending in the key's linearizability model. But no answer is
+        // expected any more.
         if (event.op === 'get') this.onFailed(event);
         else this.begun.delete(event.request);
         return;
@@ -144,7 +151,8 @@ class Linearizability extends CheckBase {
     if (!isUndetermined(event.error)) return;
     for (const begun of [...this.begun.values()]) {
       const { key, operation, carrier } = begun;
-      // A retried compare-and-swap may not take effect twice: its answer says whether it swapped, however often it was sent.
+      // Skip reads and compare-and-swaps. A retried swap must not take effect twice: its answer says whether it swapped, however often it
+      // was sent.
       if (carrier !== event.request || operation.op === 'get' || operation.op === 'cas') continue;
       const ghost = begun.ghost ?? -++this.ghosts;
       this.begun.set(operation.id, { ...begun, ghost });
@@ -155,7 +163,10 @@ class Linearizability extends CheckBase {
     }
   }
 
-  /** Handles a value whose time to live is over. It may vanish from now on, which is modelled as an unanswered compare-and-swap to absent. */
+  /**
+   * Handles a value whose TTL has run out. It may vanish at any time from now on, which is modelled as a never answered compare-and-swap
+   * from that value to absent.
+   */
   private onExpired(event: EventOf<'raw.expired'>): void {
     if (event.cluster !== 'upstream') return;
     const expiry = this.mortal.judge(event);

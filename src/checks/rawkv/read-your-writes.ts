@@ -24,7 +24,7 @@ interface Read {
   readonly key: number;
   /** The key's newest acknowledged version when the read began. */
   readonly floor: AckedVersion;
-  /** The versions newer than `floor` that took effect before the read ended. */
+  /** The key's versions that are newer than `floor` (the last one acknowledged before the read) and took effect before the read ended. */
   readonly newer: readonly AckedVersion[];
 }
 

@@ -49,7 +49,7 @@ interface Possible {
 
 interface Reading {
   readonly id: number;
-  /** The values that the operation can have seen, ascending. */
+  /** The values that this pending operation may have read from the register, in ascending order. */
   readonly values: readonly number[];
 }
 
@@ -79,8 +79,8 @@ export function beginOperation(register: RegisterState, operation: RegisterOpera
 }
 
 /**
- * Records an attempt of a write that was lost and will never be answered. All lost attempts of a write are one open operation: during an
- * outage a client makes dozens, and their orders would be too many to keep.
+ * Records a write attempt that was lost and will never be answered. All lost attempts of one write share one pending operation: during an
+ * outage a client makes dozens, and there would be too many orders of them to track.
  */
 export function addLostAttempt(register: RegisterState, attempt: RegisterOperation): RegisterState {
   const at = register.open.findIndex(({ id }) => id === attempt.id);
@@ -89,8 +89,8 @@ export function addLostAttempt(register: RegisterState, attempt: RegisterOperati
 }
 
 /**
- * Returns the register after an operation was answered with `outcome`. If it has no states left and is not given up, no linearization
- * explains the answer.
+ * Returns the register's linearizability state after an operation was answered with `outcome`. If no possible state remains, and the check
+ * has not given up, no linearization explains the answer.
  */
 export function completeOperation(
   register: RegisterState,
@@ -114,8 +114,8 @@ export function completeOperation(
   for (let state = waiting.pop(); state !== undefined; state = waiting.pop()) {
     const explained = explain(state);
     if (explained !== null) found.set(nameOf(explained), explained);
-    // A state that explains the answer needs no further open writes, unless the operation is a write that others may still directly
-    // precede.
+    // If this state explains the answer, do not try further pending writes, unless the answered operation is a write that they could still
+    // be ordered just before.
     if (explained !== null && (!writes || state.done.includes(operation.id))) continue;
     for (const other of writers) {
       const next = takeEffect(state, other);
@@ -144,14 +144,14 @@ export function cancelOperation(register: RegisterState, id: number): RegisterSt
   return {
     ...register,
     open: register.open.filter((other) => other.id !== id),
-    // Drop the states that assumed that the operation had taken effect.
+    // Drop the register's possible states in which the cancelled operation had taken effect.
     states: register.states.filter((state) => !state.done.includes(id)).map((state) => forget(state, id)),
   };
 }
 
 /**
- * Resets the register after a violation, as if the answer had been right. Open puts stay open. The other open operations are dropped, since
- * no history is left to judge them by.
+ * Resets a key's linearizability model after a violation, as if the wrong answer had been right. Pending puts stay pending. Other pending
+ * operations are dropped, since the history to check them against is gone.
  */
 export function resetToAnswer(
   register: RegisterState,
@@ -179,8 +179,8 @@ function afterRead(state: Possible, operation: RegisterOperation, { seen }: Regi
 }
 
 /**
- * Returns the state after an open write takes effect. Null if the write already has and may not repeat, or is a compare-and-swap that fails
- * in this state.
+ * Returns the register's state after a pending write takes effect. Null if the write has taken effect already and may not repeat, or is a
+ * compare-and-swap that fails in this state.
  */
 function takeEffect(state: Possible, operation: RegisterOperation): Possible | null {
   const { id, op, value } = operation;

@@ -97,7 +97,7 @@ class EpochArithmetic extends CheckBase {
     }
   }
 
-  /** Returns the broken rule if another replica got a different epoch from the same log entry; otherwise null. */
+  /** Returns the violated epoch rule if another replica got a different Region epoch from the same log entry; otherwise null. */
   private brokenEntry(event: Updated): EpochRule | null {
     if (['bootstrap', 'recovered', 'snapshot', 'split-new', 'created'].includes(event.reason)) return null;
     const entry = `${event.region}/${event.index}`;

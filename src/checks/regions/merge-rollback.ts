@@ -54,7 +54,7 @@ class MergeRollback extends CheckBase {
     report: ReportViolation,
   ): void {
     const index = this.prepared.get(`${event.store}/${event.region}`);
-    // The store got the PrepareMerge through a snapshot, so it is not known which merge is rolled back.
+    // If the store got the PrepareMerge through a snapshot, it is not known which merge this rolls back, so skip it.
     if (index === undefined) return;
     this.onEnd(event.region, index, { how: 'rolled back', store: event.store }, record, report);
   }

@@ -54,9 +54,9 @@ interface Touched {
 }
 
 /**
- * Checks that Regions cover every key exactly once. A split or merge is one step of the simulation but several records (parent and
- * children, target and source), so the check waits for the end of the step in which something changed. Gaps count only once the cluster
- * serves (its first write, or its first change after bootstrap): until then its stores are still starting.
+ * Checks that Regions cover every key exactly once. A split or merge is one simulation step but several trace records, so the check runs at
+ * the end of each step that changed a Region. Gaps are ignored while the stores are starting: until the cluster's first write, or its first
+ * Region change after bootstrap.
  */
 class RangePartition extends CheckBase {
   private regions = new Map<RegionId, Authority>();

@@ -34,7 +34,7 @@ interface Streak {
 }
 
 class StoreIdCheck extends CheckBase {
-  /** The current series of refusals, by capture, Region and the store id that the capture asks for. */
+  /** The current streak of rejected CDC requests, keyed by capture, Region and the store id that the capture addresses. */
   private streaks = new Map<string, Streak>();
   private readonly leaders: RegionColumn<{ readonly store: StoreId; readonly since: SimTime }>;
   /** When each process last crashed, or had a Region heartbeat to PD lost or held up. */

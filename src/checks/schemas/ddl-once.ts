@@ -30,7 +30,7 @@ class DdlOnce extends SchemaCheck {
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     say: ReportViolationMessage,
   ): void {
-    // Redo apply repeats a DDL job at its checkpoint, and then writes all later rows again, so start afresh.
+    // `cdc redo apply` repeats a DDL job at its checkpoint and then writes all later rows again, so forget what was written before.
     if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
     if (event.kind === 'sink.wrote')
       raiseHighWaterMark(changefeed, `table ${tableOfKey(event.key)}`, event.ts);

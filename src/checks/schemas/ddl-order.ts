@@ -30,7 +30,8 @@ class DdlOrder extends SchemaCheck {
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     say: ReportViolationMessage,
   ): void {
-    // A job also counts as arrived when the changefeed stops waiting for it: rows keep flowing while TiDB builds an index.
+    // A DDL job also counts as applied downstream once the changefeed stops waiting for it, because rows keep flowing while TiDB builds an
+    // index.
     if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished')
       raiseHighWaterMark(changefeed, `job ${event.version}`, 1);
     if (event.kind !== 'sink.wrote') return;

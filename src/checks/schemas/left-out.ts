@@ -89,8 +89,8 @@ export function nameConflictCaveats(
 }
 
 /**
- * Returns a warning about the rows that were last changed before a new filter added their table. `newest` has each key's last commit ts,
- * negated for a delete.
+ * Returns a warning about rows that were last changed before a new filter added their table to the changefeed. `newest` has each key's last
+ * commit ts, negated for a delete.
  */
 export function tableAddedLateCaveats(
   { id, startTs }: WatchedChangefeed,
@@ -121,7 +121,7 @@ export function tableAddedLateCaveats(
   ];
 }
 
-/** True if the changefeed replicates this schema change, but no longer the table after it. */
+/** True if the changefeed replicates this DDL job, but the job takes its table out of the changefeed. */
 function loses(
   { id, startTs }: WatchedChangefeed,
   job: CommittedDdlJob,
@@ -136,8 +136,8 @@ function loses(
 }
 
 /**
- * Returns the schema change that took a table out of the changefeed before `ts`, or null. Follows the table back through its ids, to its
- * last job that the changefeed replicated.
+ * Returns the DDL job that removed a table from the changefeed before `ts`, or null. A table's id can change, so this follows its ids back
+ * to the last job that the changefeed replicated.
  */
 function lostAt(
   changefeed: WatchedChangefeed,

@@ -21,7 +21,10 @@ interface Writer {
 }
 
 interface Target {
-  /** The start ts of the target's first changefeed. The target's tables began as upstream's were at that time. */
+  /**
+   * The start ts of the first changefeed that wrote to this destination. The destination's tables began as copies of upstream's at that
+   * time.
+   */
   readonly baseTs: number;
   readonly got: ReadonlySet<number>;
   /**
@@ -140,8 +143,8 @@ export class MissedDdlJobs {
   }
 
   /**
-   * True if the target needs this schema change, which includes a change to its table while the filter excluded that table. A table that is
-   * new to the target begins with its current schema.
+   * True if a changefeed's destination needs this DDL job. That includes a job on a replicated table from a time when the filter excluded
+   * the table. A table that is new to the destination starts with its current schema.
    */
   private isNeeded(id: ChangefeedId, job: CommittedDdlJob, { baseTs }: Target): boolean {
     const { owed } = this.basis;
@@ -151,7 +154,7 @@ export class MissedDdlJobs {
     );
   }
 
-  /** True if some changefeed to this target must still deliver the schema change. If the change then does not arrive, that is a violation. */
+  /** True if some changefeed to this destination must still deliver the DDL job. It would be a violation if the job then never arrived. */
   private isOnItsWay(target: string, job: CommittedDdlJob): boolean {
     return [...this.writers].some(
       ([id, writer]) =>

@@ -25,7 +25,7 @@ export interface WatchedChangefeed {
   readonly id: ChangefeedId;
   /** The changefeed's start ts; null until etcd has its first status. */
   readonly startTs: Ts | null;
-  /** The numbers that the check has noted for this changefeed, under keys that the check chooses. */
+  /** Numbers that a check remembers for this changefeed, such as high-water marks, under keys of its own choice. */
   readonly marks: Map<string, number>;
 }
 
@@ -95,7 +95,7 @@ export abstract class SchemaCheck extends CheckBase {
   }
 }
 
-/** The ids that the table of a job has before and after it. */
+/** Returns the ids that a DDL job's table has before and after the job. */
 export function tableIdsOfJob({ before, after }: CommittedDdlJob): readonly number[] {
   return [before, after].flatMap((table) => table?.id ?? []);
 }

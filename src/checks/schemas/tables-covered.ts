@@ -96,7 +96,10 @@ class TablesCovered extends SchemaCheck {
     });
   }
 
-  /** Reports each table whose span has not reached the `claimed` timestamp. `kind` is the kind of event that shows a span's progress. */
+  /**
+   * Reports each table whose key span has not reached the timestamp that the changefeed has `claimed`. `kind` names the trace event that
+   * shows a span's progress.
+   */
   private compare(
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     kind: 'sink.flushed' | 'puller.resolved',
@@ -110,7 +113,7 @@ class TablesCovered extends SchemaCheck {
         continue;
       this.evaluations++;
       if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= owed) continue;
-      // Mark the table as fully replicated, so that it is reported only once.
+      // Pretend that the table is fully replicated from now on, so that this violation is reported only once.
       raiseHighWaterMark(changefeed, `${kind} ${id}`, Infinity);
       say([
         kind === 'sink.flushed' ? 'tables-covered.checkpoint' : 'tables-covered.redo',

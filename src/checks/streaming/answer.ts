@@ -22,7 +22,7 @@ class Answers {
   private readonly views = new ViewCatalogue();
   private readonly commits = new Map<string, Commit>();
   private readonly versions = new Map<string, number>();
-  /** By front end: the newest epoch that its session has read. */
+  /** For each SQL front end: the newest epoch that its session has read. */
   private readonly seen = new Map<string, Epoch>();
 
   observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
@@ -60,7 +60,10 @@ class Answers {
     demand(right?.length === rows && digestOfRows(right) === digest, ['stream-answer.differs', stream, text]);
   }
 
-  /** Returns the view's last commit up to `epoch` in that storage version. Undefined if the view had not reached the epoch in that version. */
+  /**
+   * Returns a materialized view's last commit at or before `epoch`, as of the storage version `version`. Undefined if the view had not
+   * reached `epoch` by that version.
+   */
   private commitAt(key: string, version: number, epoch: Epoch): Commit | undefined {
     let commit = this.commits.get(key);
     while (commit !== undefined && commit.version > version) commit = commit.before;

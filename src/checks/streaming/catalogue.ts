@@ -72,7 +72,10 @@ export class ViewCatalogue {
     return [...this.views.values()].filter((view) => view.stream === stream);
   }
 
-  /** Returns the views that a view reads in its own database, each with the epoch of the snapshot that it starts from. */
+  /**
+   * Returns the materialized views of the same database that a view reads, each with the epoch of the snapshot from which the view starts
+   * reading it.
+   */
   upstreams({ stream, name, inputs, snapshots }: TracedView): (TracedView & { readonly snapshot: Epoch })[] {
     return inputs.flatMap((input, i) => {
       const found = this.get(stream, input.name);

@@ -33,7 +33,10 @@ class Content {
   }
 }
 
-/** Returns the tables that a view depends on within its database, once for each path to them, with how far they were read on that path. */
+/**
+ * Returns the source tables that a materialized view depends on within its database, each with the position up to which it was read. A
+ * table that is reached by several chains of views is listed once per chain.
+ */
 function tablesOf(
   { name, inputs }: ViewTree,
   position: FeedPosition[number] | undefined,

@@ -18,7 +18,10 @@ const OF_CLUSTER = [
   'stream.merging',
   'stream.joined',
 ] as const;
-/** The events that the check reads. The queue's watermarks serve as its clock, because they arrive whatever the meta node does. */
+/**
+ * The trace events that this check reads. It uses the message queue's watermarks as its clock, because they keep arriving even if the meta
+ * node is stuck.
+ */
 const KINDS = [
   ...OF_CLUSTER,
   'process.crashed',
@@ -63,8 +66,8 @@ class Cluster {
   }
 
   /**
-   * With isolation on, checks that the meta node keeps injecting and committing barriers for running tables while other views restart.
-   * Nothing is checked during a commit or while a view is merging.
+   * With failure isolation on, checks that the meta node keeps injecting and committing barriers for running tables while other views
+   * restart. Nothing is checked during a commit, or while a view is merging.
    */
   judgeProgress(demand: CheckAssertion, at: number): void {
     const { stream, intervalUs, isolation } = this.params;

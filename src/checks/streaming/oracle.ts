@@ -47,8 +47,8 @@ export class UpstreamRowHistory {
   }
 
   /**
-   * Returns a source table at `ts`: for each primary key, the newest change that was committed under this table name. No schema change
-   * removes a row from it.
+   * Returns the rows of a streaming source table at `ts`: for each primary key, the newest change that was committed under this table name.
+   * Schema changes never remove rows from it.
    */
   private tableAt(name: string, ts: number): Relation {
     const amount = name === ACCOUNTS_TABLE.name ? 'balance' : 'amount';

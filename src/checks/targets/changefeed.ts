@@ -14,13 +14,16 @@ export interface WatchedChangefeed {
   readonly id: ChangefeedId;
   readonly sink: string;
   readonly server: ProcessId;
-  /** The target's server and its topic or prefix. The target's contents are stored under this key. */
+  /**
+   * Identifies the changefeed's destination by its server and its topic or prefix. The check stores the destination's contents under this
+   * key.
+   */
   readonly place: string;
   readonly isDatabase: boolean;
   readonly tablesOnly: boolean;
   readonly scopes: ChangefeedScopes;
   checkpoint: Ts;
-  /** The number of the last upstream version that was queued in `due` to be compared with the target. */
+  /** The number of the last upstream version that was added to `due`, the versions waiting to be compared with the sink's destination. */
   seen: number;
   readonly due: Set<number>;
   /** How many changes that the changefeed must replicate are later than its checkpoint. */
@@ -28,19 +31,19 @@ export interface WatchedChangefeed {
   /** How many changes of raw keys in the changefeed's range were dropped because its format cannot carry them. */
   dropped: number;
   /**
-   * The mismatches caused by another changefeed to which the scenario gave the same target: their number and the first. Null if there are
-   * none.
+   * The mismatches caused by another changefeed that the scenario lets write to the same destination: how many, and the first one. Null if
+   * there are none.
    */
   shared: { readonly count: number; readonly first: ViolationStatement } | null;
   /** By span, the process that replicates that span. */
   readonly holders: Map<string, ProcessId>;
   /** The keys of rows that are older than the changefeed, and that nobody had copied into the target database. */
   readonly neverCopied: Set<string>;
-  /** The cached example keys that the warning about never-copied rows lists; null after `neverCopied` has changed. */
+  /** A few keys of `neverCopied`, cached as examples for the warning about them; null after that set has changed. */
   neverCopiedNamed: readonly string[] | null;
   /** The keys that differed from upstream when they were last judged, or when their judgement was postponed. */
   readonly wrong: Set<number>;
-  /** True once the writes have ended and the changefeed has passed them. */
+  /** True once the upstream writes have ended and the changefeed has caught up with them. */
   isComplete: boolean;
 }
 

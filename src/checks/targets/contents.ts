@@ -58,7 +58,7 @@ interface Durable {
   readonly places: ReadonlyMap<string, TargetState>;
 }
 
-/** A key that the target does not hold as upstream wrote it, and the last write to it in the target. */
+/** A key whose value in a sink's destination differs from upstream, and the last write of that key to the destination. */
 interface Wrong {
   readonly key: string;
   readonly last: LastTargetWrite | undefined;
@@ -73,7 +73,10 @@ class TargetContents extends CheckBase {
   private changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
   private places = new Map<string, TargetState>();
   private lyingDisks = new Map<ProcessId, Durable>();
-  /** By target, the warning about what a removed changefeed left unfinished. Dropped when another changefeed writes there. */
+  /**
+   * For each sink destination, the warning about what a removed changefeed left undelivered there. Dropped when another changefeed writes
+   * to it.
+   */
   private abandoned = new Map<string, Caveat>();
   private drained = false;
 
@@ -247,8 +250,8 @@ class TargetContents extends CheckBase {
   }
 
   /**
-   * Applies a TRUNCATE to a target database. It goes by table name, so when it is executed again it deletes the rows of the table that it
-   * created.
+   * Applies a TRUNCATE to a sink's database. The statement finds its table by name, so executing it twice also deletes the rows written in
+   * between.
    */
   private onDdl({ version }: EventOf<'ddl.applied'>, { id: changefeed, place }: WatchedChangefeed): void {
     const { keys, writes } = this.basis;
@@ -262,7 +265,7 @@ class TargetContents extends CheckBase {
     }
   }
 
-  /** Counts a change as present in the target, and returns the number of its upstream version; 0 if there is none. */
+  /** Records that a decoded change is present in the sink's destination, and returns the number of its upstream version; 0 if there is none. */
   private take(
     change: DecodedChange,
     by: WatchedChangefeed | undefined,
@@ -317,7 +320,10 @@ class TargetContents extends CheckBase {
     return last.changefeed === id ? null : (choices.newest('second-writer', id)?.cause ?? null);
   }
 
-  /** Compares the pending upstream versions with the target where that is possible now, removes them from `due`, and returns the mismatches. */
+  /**
+   * Compares the upstream versions waiting in `due` with the sink's destination, as far as that is possible now. Removes those from `due`,
+   * and returns the mismatches.
+   */
   private settleDue(
     changefeed: WatchedChangefeed,
     scope: ChangefeedScope,
@@ -376,7 +382,8 @@ class TargetContents extends CheckBase {
       if (changefeed.neverCopied.delete(key)) changefeed.neverCopiedNamed = null;
       return false;
     }
-    // While a filter excluded the table, a deleted row may also have been inserted again upstream.
+    // If a filter excluded the table for a while, a row that is deleted downstream may have been inserted again upstream meanwhile, so it
+    // counts as absent too.
     const takenIn = this.basis.owed.takenInAt(changefeed.id, key) as Ts;
     const isAbsent = row === undefined || (takenIn > 0 && row.value === null);
     const neverCopied = isAbsent && history.get(history.asOf(keyId, maxTs(startTs, takenIn)), 'digest') > 0;
@@ -387,8 +394,8 @@ class TargetContents extends CheckBase {
   }
 
   /**
-   * True if a row is to be judged later, because another changefeed has yet to catch up on it or a former writer left it. A difference is a
-   * violation only once the writes have ended, since a later update repairs it. Until then the row counts as wrong.
+   * True if checking a downstream row is postponed, because another changefeed has yet to catch up on it or a former writer left it. A
+   * later update would repair the row, so a difference is a violation only once the writes have ended. Until then the row counts as wrong.
    */
   private isPutOff(
     { changefeed: by, culprit, value }: LastRow,
@@ -406,8 +413,8 @@ class TargetContents extends CheckBase {
   }
 
   /**
-   * Compares the database's rows that the checkpoint has passed. Returns how many differ, how many there are, and the sums of their
-   * balances in the database and upstream.
+   * Compares a sink database's rows with upstream, as far as the checkpoint has passed them. Returns the number that differ, their total
+   * number, and the sums of their balances in the database and upstream.
    */
   private compareRows(changefeed: WatchedChangefeed): [number, number, number, number] {
     const { history } = this;
@@ -464,8 +471,8 @@ class TargetContents extends CheckBase {
 }
 
 /**
- * Records whether a key is wrong. Only in a database can it become right again: in a topic or a folder a later version does not replace a
- * missing one.
+ * Records whether a key is wrong in a sink's destination. Only in a database can it become right again: in a topic or a folder, a later
+ * version does not replace a missing one.
  */
 function noteJudged({ wrong, isDatabase }: WatchedChangefeed, key: number, isWrong: boolean): void {
   if (isWrong || isDatabase) mark(wrong, key, isWrong);

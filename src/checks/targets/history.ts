@@ -28,8 +28,8 @@ export class VersionHistory {
   private rows = new CopyOnWriteList<string | null>();
 
   /**
-   * By version, the row's value; kept only in runs with schema changes. How a consumer gets the row depends on DDL jobs that may take
-   * effect after it.
+   * The value of each row version; kept only in runs with schema changes. There, the row that a consumer receives depends on DDL jobs that
+   * may take effect after the write.
    */
   private values = new CopyOnWriteList<string | null>();
 
@@ -38,7 +38,10 @@ export class VersionHistory {
     private readonly schemas: { readonly catalogue: Catalogue } = { catalogue: ACCOUNTS_ONLY_HISTORY },
   ) {}
 
-  /** Returns the digest of a version's value as a consumer gets it in a change committed at `ts`. */
+  /**
+   * Returns the hash of a row version as a consumer would receive it in a change committed at `ts`, that is, with the table's schema at
+   * `ts`.
+   */
   digest(version: number, ts = this.get(version, 'ts')): number {
     const value = this.values.get(version) ?? null;
     if (value === null) return this.get(version, 'digest');
@@ -92,8 +95,8 @@ export class VersionHistory {
   }
 
   /**
-   * Returns the version with the value and commit ts of a change, or 0 if there is none. It is nearly always the one that follows `last`.
-   * `isOwed` says whether the consumer should get the version at a commit ts at all.
+   * Finds the upstream version that has a decoded change's value and commit ts; 0 if there is none. It is nearly always the version after
+   * `last`. `isOwed` says whether the consumer should receive the version with a given commit ts at all.
    */
   find(change: DecodedChange, last: number, isOwed: (ts: Ts) => boolean = () => true): number {
     const { key, value, ts, expireS, old } = change;
@@ -114,8 +117,8 @@ export class VersionHistory {
   }
 
   /**
-   * Returns a version of the key that fits, or 0. Without a commit ts several may fit: the one after `last` is preferred, then a repeat of
-   * an earlier one, then the oldest of the later ones.
+   * Returns a version of the key for which `fits` is true, or 0. If several fit, as they may without a commit ts, it prefers the version
+   * after `last`, then an earlier one (a repeat), then the oldest later one.
    */
   private search(key: string, last: number, fits: (version: number) => boolean): number {
     const next = this.get(last, 'after');

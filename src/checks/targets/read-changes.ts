@@ -17,7 +17,7 @@ export type ChangeType = 'INSERT' | 'UPDATE' | 'DELETE' | 'PUT';
 export interface DecodedChange {
   readonly type: ChangeType;
   readonly key: string;
-  /** The new value; null for a delete. */
+  /** The value that was written; null for a delete. */
   readonly value: string | null;
   /** The row's old value; null if there was no row. Absent if the format does not include it. */
   readonly old?: string | null;
@@ -36,8 +36,8 @@ export const lookUpAccountsTable: TableLookup = (name) =>
   must(name === ACCOUNTS_TABLE.name ? ACCOUNTS_TABLE : null, 'table');
 
 /**
- * Converts a row's cells to the key and value that the trace uses. A cell that the table has no column for comes last, and makes the row
- * differ from upstream's.
+ * Converts a row's cells to the key and value as the trace writes them. A cell of a column that the table lacks is appended, so that the
+ * row then differs from upstream's.
  */
 export function toTraceRow(table: Table, cells: RowCells): { readonly key: string; readonly value: string } {
   const names = new Set([...table.columns.map(({ name }) => name), ...Object.keys(cells)]);
@@ -57,7 +57,7 @@ export function decodeQueueMessage(
 ): readonly DecodedChange[] {
   if (key === '') return readCanalJson(value, named);
   const values = framed(value);
-  // The first eight bytes are the version of the protocol.
+  // The first eight bytes hold the protocol's version number.
   return framed(key.slice(8)).flatMap((each, i) => readOpenEvent(each, values[i] ?? '', named));
 }
 

@@ -32,8 +32,8 @@ export function rowWithSchemaAt(
 }
 
 /**
- * Returns a lookup of tables by name, among those that the changes of one write belong to. A global lookup would not do, because names
- * change and are reused.
+ * Returns a function that looks up a table by name, among only the tables of the changes in one sink write. A global lookup would be
+ * ambiguous, because tables are renamed and names are reused.
  */
 export function tableLookupFor(
   catalogue: Catalogue,

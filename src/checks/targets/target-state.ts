@@ -10,13 +10,13 @@ export interface LastTargetWrite {
 
 /** What one topic, one prefix of a bucket or one database holds, whichever changefeed wrote it. Versions are numbered as in `history.ts`. */
 export class TargetState {
-  /** By version, how many messages or file lines contain that version. */
+  /** For each row version, how many queue messages or file lines contain it. */
   copies = new CopyOnWriteNumbers();
   /** By key, the version that was last decoded from the target. */
   lastRead = new CopyOnWriteNumbers();
-  /** By path, the versions that each file contains. */
+  /** For each file path, the row versions that the file contains. */
   files = new Map<string, readonly number[]>();
-  /** By version, the write that overwrote a file which contained that version. */
+  /** For each row version that was in a sink's file: the write that overwrote that file. */
   overwritten = new CopyOnWriteList<LastTargetWrite>();
   /** By key, the row in a database; its value is null after a delete. */
   rows = new CopyOnWriteList<LastTargetWrite & { readonly value: string | null }>();

@@ -80,7 +80,7 @@ class Causality extends CheckBase {
   private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: ReportViolation): void {
     const begun = this.begun.get(event.request);
     if (begun === undefined) return;
-    // The write was checked when it took effect; this checks the timestamp in the answer to the client.
+    // The write's timestamp was checked when it took effect. Now check the timestamp that the client was given in the response.
     this.compare(begun, event, record, 0, 0, report);
     this.begun.delete(event.request);
     if (event.ts > this.acked.get(begun.key)) this.acked.set(begun.key, event.ts);

@@ -16,7 +16,7 @@ const INFO = {
   kinds: ['process.started', 'tso.granted', 'ts.flushed', 'ts.flush-failed', 'raw.locked', 'raw.stamped'],
 } as const satisfies CheckInfo;
 
-/** What a store's next timestamp must be above, and why. */
+/** A lower bound that a store's next timestamp must exceed, and the reason for that bound. */
 interface Floor {
   readonly ts: number;
   readonly why: TsFloorStatement;

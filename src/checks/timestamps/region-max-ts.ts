@@ -35,8 +35,8 @@ class RegionMaxTs extends CheckBase {
   /** By Region: the leader with the highest term. An earlier leader that has not stepped down yet cannot commit a write. */
   private leaders = new Map<RegionId, { readonly store: StoreId; readonly term: number }>();
   /**
-   * The trace record of a new leader's clock. It is checked when its simulation step is over: only then is it known which writes took
-   * effect before it.
+   * The trace record that shows a new leader's clock, waiting to be checked. Only at the end of its simulation step is it known which
+   * writes took effect before it.
    */
   private waiting: TraceRecord | null = null;
 

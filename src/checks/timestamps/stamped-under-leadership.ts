@@ -44,14 +44,17 @@ interface Stamp {
   readonly term: number;
 }
 
-/** How many attempts of one request are tracked at once. More in flight would mean that a client never waits. */
+/** The most attempts of one request that are tracked at once. A client would have more in flight only if it retried without waiting. */
 const ATTEMPTS_KEPT = 16;
 
 const NOBODY: Standing = { leads: false, term: 0, synced: false };
 
 class StampedUnderLeadership extends CheckBase {
   private readonly standings: PeerColumn<Standing>;
-  /** By request: the timestamps of its attempts that have not entered a log, each with the store's role at that time. */
+  /**
+   * For each write request: the timestamps given to its attempts that have not entered a Raft log, each with the store's Raft role at that
+   * time.
+   */
   private stamps = new InFlightMap<number, readonly Stamp[]>();
   /** The proposal that was checked last, so that the other keys of the same batch are skipped. */
   private judged: EventOf<'raw.proposed'> | null = null;
@@ -83,7 +86,7 @@ class StampedUnderLeadership extends CheckBase {
         return;
       case 'raw.stamped':
       case 'raw.locked': {
-        // A write with a memory lock took its first timestamp for that lock, so it is recorded at `raw.locked`.
+        // Skip `raw.stamped` for a write with a memory lock: it took its first timestamp for that lock, which was recorded at `raw.locked`.
         if (event.kind === 'raw.stamped' && event.lockFree !== true) return;
         const { leads, synced, term } = this.standing(event.region, event.store);
         const stamp: Stamp = { store: event.store, ts: event.ts, leads, synced, term };
@@ -113,8 +116,8 @@ class StampedUnderLeadership extends CheckBase {
     const { judged } = this;
     if (judged?.request === event.request && judged.store === event.store && judged.ts === event.ts) return;
     const stamps = this.stamps.get(event.request) ?? [];
-    // Find this attempt's stamp: its memory lock's timestamp is at or just below the data's, and another attempt's is further away or
-    // above.
+    // Find the timestamp that belongs to this attempt of the write: the closest one at or below the data's timestamp. That of another
+    // attempt is further below, or above.
     let found: Stamp | null = null;
     for (const stamp of stamps)
       if (stamp.store === event.store && stamp.ts <= event.ts && (found === null || stamp.ts > found.ts))

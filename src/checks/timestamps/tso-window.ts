@@ -43,8 +43,8 @@ class TsoWindow extends CheckBase {
   }
 
   /**
-   * Checks that the saved bound never decreases. A member may learn of its save after another member's later one, so saves are ordered by
-   * revision, not by time.
+   * Checks that the TSO window's upper bound in etcd never decreases. A PD member may learn that its save succeeded only after another
+   * member's later save, so saves are ordered by etcd revision, not by time.
    */
   private onSaved(event: EventOf<'tso.window-saved'>, record: TraceRecord, report: ReportViolation): void {
     const bounds = this.bounds.get(event.cluster) ?? [];
@@ -75,7 +75,10 @@ class TsoWindow extends CheckBase {
   }
 }
 
-/** How many saved bounds are kept per cluster. A save is traced at most a few saves late. */
+/**
+ * How many of the TSO window's last saved upper bounds are kept per cluster. A few are enough, since a save appears in the trace at most a
+ * few saves late.
+ */
 const KEPT = 16;
 
 export const tsoWindow: CheckSpec = { ...INFO, create: () => new TsoWindow() };

@@ -28,13 +28,13 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /**
- * How much of a PD outage is checked. Less than what stores cache ahead: 300 ms with fast timers, 3 s in production. A run with a smaller
- * cache is not checked.
+ * For how long into a PD outage writes must keep succeeding. It is less than the time for which stores cache timestamps ahead: 300 ms with
+ * fast timers, 3 s in production. A run with a smaller cache is not checked.
  */
 const BOUND_US = 250 * US_PER_MS;
 /**
- * A store passes if its timestamp cache lasts this long into the outage. PD may stop just before a renewal, when a third of the cache is
- * used, and the load varies.
+ * How long a store's cached timestamps must last into a PD outage for the store to pass. PD may stop just before a cache renewal, when a
+ * third of the cache is used, and the load varies.
  */
 const ENOUGH_US = 150 * US_PER_MS;
 

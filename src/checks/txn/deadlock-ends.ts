@@ -60,7 +60,10 @@ class DeadlockEnds extends CheckBase {
   private troubles: readonly string[] = [];
   private recoveredAt: SimTime = 0;
 
-  /** `boundUs` is the longest that a deadlock may last. It is Infinity if two round trips may outlast a lock wait at the store. */
+  /**
+   * `boundUs` is the longest that a deadlock may last. It is Infinity, which disables the limit, if a store's lock wait may time out within
+   * two round trips.
+   */
   constructor(
     private readonly boundUs: number,
     private readonly electionUs: number,

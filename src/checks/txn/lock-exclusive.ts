@@ -37,11 +37,11 @@ const INFO = {
 /** A pessimistic lock, tracked until a command begins to remove or replace it. Immutable. */
 interface Held {
   readonly startTs: Ts;
-  /** The store that must currently know of the lock. */
+  /** The store that is currently responsible for remembering this pessimistic lock. */
   readonly store: StoreId;
   readonly region: RegionId;
   readonly kept: 'memory' | 'proposed' | 'committed';
-  /** The store to which the lock's leader is transferring leadership; 0 for none. */
+  /** The store to which the leader that holds this lock is transferring its leadership; 0 for none. */
   readonly heir: StoreId;
 }
 

@@ -31,7 +31,7 @@ type Sent = Pick<EventOf<'cdc.sent-txn'>, 'store' | 'region' | 'key' | 'oldValue
 interface Key {
   /** The key's newest committed versions, oldest first. */
   readonly versions: readonly Version[];
-  /** The rows sent for the key's prewrite lock. Their old values are checked when that lock commits. */
+  /** The row changes that CDC sent for the key's prewrite. Their old values are checked when that prewrite commits. */
   readonly prewritten: readonly (Sent & { readonly startTs: Ts })[];
 }
 
@@ -45,8 +45,8 @@ class OldValue extends CheckBase {
   /** The upstream Regions in which a transaction has done anything. The set is replaced when it grows, so clones can share it. */
   private regions: ReadonlySet<RegionId> = new Set();
   /**
-   * The highest safe point up to which GC has run. The predecessor of a version at or below it may be gone; `gc-safe-point` checks whether
-   * a capture needed it.
+   * The highest safe point up to which GC has run. For a version at or below it, the previous version (its old value) may be gone. The
+   * check `gc-safe-point` tests whether a capture still needed that.
    */
   private collectedTo = 0;
 

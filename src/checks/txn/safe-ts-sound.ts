@@ -37,7 +37,7 @@ interface Replica extends KeyRange {
   readonly applied: number;
 }
 
-/** A replica as it was when it took its newest safe ts. */
+/** A replica's newest safe ts, with the replica's state at the moment when it adopted that safe ts. */
 interface Claim extends Replica {
   readonly ts: Ts;
 }
@@ -137,7 +137,8 @@ class SafeTsSound extends CheckBase {
     report: ReportViolation,
   ): void {
     this.evaluations++;
-    // A key passes from one Region to another only at a higher version, and with all that was written before.
+    // Decide whether the replica has the commit. If another Region committed it, compare epoch versions: a key moves to a new Region only
+    // at a higher version, together with all its earlier writes.
     const hasIt =
       commit.region === claim.region ? commit.index <= claim.applied : commit.version < claim.version;
     if (hasIt || commit.ts > claim.ts) return;

@@ -32,13 +32,13 @@ interface Version {
 }
 
 /**
- * How many versions are kept per key; in a run with read clients, also all that those can still ask for. A read older than all kept
- * versions is not checked.
+ * How many versions are kept per key. A run with read-only clients also keeps all versions that those clients can still ask for. A read
+ * older than all kept versions is not checked.
  */
 const VERSIONS_MAX = 64;
 /**
- * How long a read client's read may wait before it is given up. This margin also covers a `setReads` action with a somewhat greater
- * staleness.
+ * The longest that a read-only client's read is assumed to wait before it gives up. The margin also covers a `setReads` action that raises
+ * the staleness somewhat.
  */
 const READ_LASTS_US = 20 * US_PER_S;
 
@@ -55,8 +55,8 @@ interface Key {
 }
 
 /**
- * How many pessimistic lockers are remembered per key. A transaction that this many later ones have followed has lost its lock, and may
- * then commit only if the key is unchanged since its start ts.
+ * How many of the last transactions that took a key's pessimistic lock are remembered. An older one has lost its lock, and may then commit
+ * only if the key is unchanged since its start ts.
  */
 const LOCKERS_MAX = 8;
 

@@ -56,7 +56,10 @@ class TxnAtomicity extends CheckBase {
   private txns = new Map<string, Txn>();
   /** The start ts of each commit, by cluster, commit ts and key. The key is needed because async commits can share a commit ts. */
   private byCommit = new Map<string, Ts>();
-  /** True during a flashback, whose rollbacks are ignored: it rolls locks back even if their primaries committed, and undoes those too. */
+  /**
+   * True during a flashback. Its rollbacks are ignored, because it rolls back locks even if their primary keys have committed, and then
+   * undoes those commits too.
+   */
   private inFlashback = false;
 
   /** `cuts` has the encoded keys at which a changefeed's span begins or ends inside a table. */
@@ -88,7 +91,10 @@ class TxnAtomicity extends CheckBase {
     return copy;
   }
 
-  /** Adds a span's bounds to `cuts`, because an operator can create a changefeed for a part of a table. A span is named `[start, end)`. */
+  /**
+   * Adds the bounds of a changefeed's key span, named `[start, end)`, to `cuts`. They matter because an operator can create a changefeed
+   * for only a part of a table.
+   */
   private onSpan(span: string): void {
     const bounds = span.slice(1, -1).split(', ').filter(isRecordKey).map(encodeRawKey);
     if (bounds.some((bound) => !this.cuts.includes(bound))) this.cuts = [...this.cuts, ...bounds];
@@ -117,7 +123,7 @@ class TxnAtomicity extends CheckBase {
   ): void {
     this.evaluations++;
     if (before.commitTs > 0 && before.commitTs !== step.ts) {
-      // It is possible that no key is committed yet: with async commit the client learns the commit ts first.
+      // The transaction may have no committed key yet: with async commit, the client learns the commit ts first.
       const [first] = before.committed;
       const says: ViolationStatement =
         first === undefined
@@ -145,7 +151,7 @@ class TxnAtomicity extends CheckBase {
     const undone = txn.rolledBack[0];
     this.evaluations++;
     if (done === undefined || undone === undefined) return;
-    // Report only once, at the step that broke atomicity.
+    // Report the violation only once, at the commit or rollback that broke atomicity.
     if (before.committed.length > 0 && before.rolledBack.length > 0) return;
     const says = ['txn-atomicity.half', txn.cluster, txn.startTs, done, txn.commitTs, undone] as const;
     report(this.violation(applied, step.region, step.store, says));

@@ -3,8 +3,8 @@ import type { TraceRecord } from '../../model/trace.ts';
 /** The mean duration of each stage of a view's checkpoints, in µs. */
 export interface BarrierStageTimes {
   /**
-   * The time from injecting the barrier that ends an epoch until the last actor has passed it. The other fields are the further times until
-   * the epoch is collected, durable and visible.
+   * The time from injecting the barrier that ends an epoch until the last streaming actor has passed it. The fields below are the further
+   * times until the epoch is collected, durable and visible.
    */
   readonly pathUs: number;
   readonly uploadUs: number;

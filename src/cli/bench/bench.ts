@@ -71,7 +71,10 @@ const STUDIES: Readonly<Record<string, Study>> = {
 /** The name of the benchmark of importing a large cluster. It reports the memory of the whole process, so it runs only when named. */
 const INSPECT = 'inspect';
 const PLANS = 'plans';
-/** The name of the benchmark of which switched-off rules a hunt finds. It takes rules and flags of its own, and runs only when named. */
+/**
+ * The name of the benchmark that measures for which switched-off protocol rules a hunt finds a failure. It takes rule ids and flags of its
+ * own, and runs only when named.
+ */
 const HUNT = 'hunt';
 
 /** The help text of every benchmark, by name. */
@@ -132,8 +135,8 @@ function onlyForHunt(flag: Flag): Flag {
 }
 
 /**
- * Measures how fast this machine runs Raftide. The calibration is a fixed loop of integer work, so that figures from
- * different machines can be compared: each rate is also given per unit of it.
+ * Runs `raftide bench`, which measures how fast this machine runs Raftide. Each rate is also given relative to a fixed loop of integer
+ * work, so that results from different machines can be compared.
  */
 async function benchCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const chosen = args.positional[0];

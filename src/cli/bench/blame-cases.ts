@@ -1,6 +1,6 @@
 /**
- * What a test action costs, which is known by construction (model-labelled). A `reroll` is a placebo: it changes only the random draws. An
- * action that costs `delivery` leaves writes alone; for one that costs `writes`, nothing is claimed about delivery.
+ * What a test action is known to disrupt, by construction (model-labelled): `nothing`, as with the placebo `reroll`, which only changes the
+ * random draws; `delivery` but not writes; or `writes`, with no claim about delivery.
  */
 export type ActionCost = 'nothing' | 'delivery' | 'writes';
 
@@ -8,8 +8,8 @@ export type ActionCost = 'nothing' | 'delivery' | 'writes';
 export type BlameCases = Readonly<Record<ActionCost, Readonly<Record<string, readonly string[]>>>>;
 
 /**
- * Actions that `bench blame` judges as the page judges a user's click: by comparing the runs with and without it until they have settled,
- * for 8 s at most. They fall in calm periods, in elections, and in lock conflicts.
+ * Test actions that `bench blame` evaluates as the page evaluates a user's click: it compares the runs with and without the action until
+ * they have settled, for at most 8 s. The actions occur in calm periods, during elections, and during lock conflicts.
  */
 export const SHORT_WINDOW_CASES: BlameCases = {
   nothing: {

@@ -23,7 +23,10 @@ interface BlameCase {
   readonly story: string;
   readonly do: string;
   readonly costs: ActionCost;
-  /** For how many seconds the runs with and without the action are compared. Null to compare them as the page does after a click. */
+  /**
+   * For how many seconds the runs with and without the action are compared. Null means as after a click on the page: until both runs have
+   * settled.
+   */
   readonly windowS: number | null;
 }
 

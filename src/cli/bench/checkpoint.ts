@@ -53,8 +53,8 @@ function run(
 }
 
 /**
- * Measures, for each scope, the age of the views and the log kept while one view is overloaded. A second run measures the restart after
- * that view's actor fails.
+ * For each checkpoint scope, measures how stale the materialized views get and how much log is kept while one view is overloaded. A second
+ * run measures the restart after that view's actor fails.
  */
 export function compareScopes(parts: Engines) {
   const failed = run(parts, OVERLOADED_US, FAILS_AT_US + US_PER_S, {}, [
@@ -81,8 +81,8 @@ export function compareScopes(parts: Engines) {
 }
 
 /**
- * Predicts a view's mean age at other barrier intervals and checkpoint frequencies from the stage times of a run with one checkpoint a
- * second, and measures it too.
+ * Predicts a materialized view's mean staleness at other barrier intervals and checkpoint frequencies, and measures it for comparison. The
+ * prediction uses the stage durations of a run with one checkpoint per second.
  */
 export function predictViewAges(parts: Engines, seconds = PREDICTED_S) {
   const base = run(parts, BUSY_US, seconds * US_PER_S).times;

@@ -12,9 +12,15 @@ import { retainedHeapBytes } from '../memory.ts';
 import { formatTable } from '../table.ts';
 
 const SEEDS = 70;
-/** The memory budget of each searched run, in bytes. It is small so that the search is quick; a run's memory grows evenly. */
+/**
+ * The memory budget of each run of `bench memory`, in bytes. It is small to keep the benchmark quick, which is valid because a run's memory
+ * grows evenly.
+ */
 export const SEARCH_BUDGET_BYTES = 40_000_000;
-/** The most queue items that each searched run executes. A run that is still below its memory budget by then is not among the worst. */
+/**
+ * The most simulation events that each run of `bench memory` executes. A run that is still below its memory budget by then is not among the
+ * worst.
+ */
 const ITEMS_MAX = 60_000;
 
 const SINKS = [

@@ -25,12 +25,15 @@ import type { CliDependencies } from '../dependencies.ts';
 const THREAD_STEPS = [16, 64, 256, LIMITS.threads];
 /** The values tried for each modelled cost, as multiples of its default. */
 const COST_STEPS = [1, 4, 16, 64, 256, 1_024];
-/** How often the interval in which the overhead crosses the goal is bisected. Steps are a factor of four apart; this leaves a factor of 1.4. */
+/**
+ * How many times to bisect the interval in which the overhead crosses its goal. The measured values are a factor of four apart; this
+ * narrows that to 1.4.
+ */
 const BISECTIONS = 2;
 
 /**
- * The simulated time of a sample, summed over all threads: about 10,000 operations. With more threads the sample is shorter, down to a few
- * round trips.
+ * The simulated duration of one sample times its number of client threads, which gives about 10,000 operations. With more threads a sample
+ * is shorter, down to a few round trips.
  */
 const THREAD_TIME_US = 20 * US_PER_S;
 const WINDOW_MIN_US = 50 * US_PER_MS;
@@ -41,8 +44,8 @@ export interface OverheadCurve {
   /** The measured points, by ascending value of the swept parameter. */
   readonly points: readonly SweepPoint[];
   /**
-   * The last value at which the overhead is within the goal (null if none is) and the first beyond it. Null if all values are within the
-   * goal.
+   * Where the overhead crosses its goal: the last value of the swept parameter that is within the goal (null if none is), and the first
+   * beyond it. Null if all values are within the goal.
    */
   readonly crossing: { readonly within: number | null; readonly beyond: number } | null;
 }

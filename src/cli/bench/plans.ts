@@ -13,14 +13,14 @@ import type { Io } from '../io.ts';
 import type { BenchFigure } from '../dependencies.ts';
 
 /**
- * The number of Regions for each seed. The seed chooses one of nine kinds of change; each kind is tried at every small size, and at one
- * large size.
+ * The number of Regions in the cluster of each seed. The seed also chooses one of nine kinds of cluster change; each kind is tried at every
+ * small size, and at one large size.
  */
 const SIZES = [10, 20, 50, 100, 200]
   .flatMap((size) => Array.from({ length: 9 }, () => size))
   .concat(1_000, 700, 1_000, 400, 400, 400, 700, 1_000, 400);
 
-/** The number of Regions for each further seed, with which each kind of change is tried on unhealthy and unequal clusters. */
+/** The number of Regions for each of the later seeds, which try each kind of cluster change on unhealthy clusters with unequal stores. */
 const UNEVEN_SIZES = [30, 100, 200].flatMap((size) => Array.from({ length: 9 }, () => size));
 
 /**

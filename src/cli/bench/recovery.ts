@@ -74,7 +74,7 @@ export interface RecoveryRow {
   readonly rtoMs: Spread | null;
   readonly lostTxns: Spread | null;
   readonly tornTxns: Spread | null;
-  /** After how many of the disasters the clusters were found equal. `violated` counts those in which any check was violated. */
+  /** The number of simulated disasters after which both clusters held equal data. `violated` counts those in which any check was violated. */
   readonly equal: number;
   readonly violated: number;
 }

@@ -91,7 +91,7 @@ interface Row {
   readonly mode: string;
   readonly placement: string;
   readonly valueBytes: number;
-  /** The mean number of copies of an entry that cross zones. */
+  /** The mean number of copies of a Raft log entry that are sent between zones. */
   readonly copies: number;
   readonly copiesBefore: number;
   readonly saved: number;

@@ -151,8 +151,8 @@ export function tablesBenchScenario(count: number): ScenarioDoc {
 export const KEYS_LOADED_US = 15 * US_PER_S;
 
 /**
- * A scenario that loads this many records, and then writes 20 times a second. Kafka gets every key, and the downstream cluster a range
- * without the records.
+ * Returns a scenario that loads this many records, and then writes 20 times a second. One changefeed sends every key to Kafka; another
+ * sends the downstream cluster a key range that excludes the loaded records.
  */
 export function keysBenchScenario(records: number): ScenarioDoc {
   const load = { threads: 100, records, fields: 1, fieldBytes: 8, startAtUs: seconds(3), operations: 1 };

@@ -16,10 +16,10 @@ const SEEKS = 1_000;
 const PORTION_US = 10 * US_PER_S;
 
 /**
- * `bench seek`: measures how much more memory a run takes per simulated second when it keeps its history, and how long a seek to a random
- * moment takes. The extra memory is less than the sum of its parts, because such a run packs values that one without history leaves
- * unpacked. Each seek replays and compares, so the measured run is proven to be the same. Each is also a task of its own, as in the page's
- * worker: the JavaScript engine can clean up between two.
+ * `bench seek`: measures the extra memory per simulated second that a run's history takes, and the time of a seek to a random moment. The
+ * extra memory is less than the sum of its parts, because a run with history also packs values that otherwise stay unpacked. Each seek
+ * replays and compares, which proves that the run is the same. Each is a separate task, as in the page's worker, so that the JavaScript
+ * engine can clean up in between.
  */
 export async function benchSeek(
   now: () => number,

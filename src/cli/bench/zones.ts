@@ -70,8 +70,8 @@ function zonesScenario(home: Home, regions: number): ScenarioDoc {
 }
 
 /**
- * Returns one write a second to each of `places`, so that the Regions there do not hibernate. A place is counted in Regions: a whole number
- * is where one begins.
+ * Returns commands that write once a second at each of `places`, so that the Regions there do not hibernate. A place is a position in the
+ * key space, measured in Regions: a whole number is the start of one.
  */
 function writes(
   fromUs: number,
@@ -89,8 +89,8 @@ function writes(
 }
 
 /**
- * Advances to `untilUs`, and returns the time from now to the last sample in which a leader of these Regions served a peer itself because
- * the peer's zone was unknown.
+ * Advances the run to `untilUs`, and returns how long the leaders of these Regions lacked some peer's zone. That is the time to the last
+ * sample in which one of them replicated to a peer directly for that reason.
  */
 function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: number): number {
   const from = engine.at;

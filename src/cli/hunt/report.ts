@@ -45,8 +45,8 @@ interface FailureSummary extends Pick<FailingTrial, 'trial' | 'base' | 'control'
 interface Curves {
   readonly each: number;
   /**
-   * For each moment, how many of the runs that branch off the failing run there fail too: with its later commands dropped, and with them
-   * kept. `kept` is null if those were not run.
+   * For each time from which the failing run was rerun with new random draws: how many reruns fail too, with the later commands `dropped`,
+   * and with them `kept` (null if not tried).
    */
   readonly moments: readonly {
     readonly atMs: number;
@@ -58,7 +58,7 @@ interface Curves {
 
 /** What `hunt --json` prints. */
 export interface HuntReport extends Pick<HuntPlan, 'off' | 'goal' | 'seed' | 'from'> {
-  /** The hunt's budget in simulated events. Null if the hunt was limited by CPU seconds (`cpu`) instead; `cpu` is null otherwise. */
+  /** The hunt's budget in simulated events, or null if it was limited by CPU seconds (`cpu`) instead. Exactly one of the two is null. */
   readonly budget: number | null;
   readonly cpu: number | null;
   readonly scenario: string | null;
@@ -250,7 +250,7 @@ function curvesText({ moments, each }: Curves): string {
   );
 }
 
-/** How many kinds of command the text lists; `--json` has all of them. */
+/** The most kinds of command that the text output lists; `--json` has all of them. */
 const ACTIONS_SHOWN = 8;
 
 function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {

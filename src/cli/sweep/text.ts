@@ -13,7 +13,7 @@ export function failureText(failed: FailedSeed, withSteps: boolean): string {
   return `seed ${seed}: ${failure} at ${formatTimeToMs(Math.round(atMs * US_PER_MS))}: ${words}\n${lines.join('')}`;
 }
 
-/** The most seeds whose warnings the text lists. `--json` has all. */
+/** The most seeds whose warnings the text output lists. `--json` has all. */
 const WARNED_SHOWN_MAX = 10;
 
 /** Formats the summary that a sweep prints after its failures. */

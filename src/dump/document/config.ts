@@ -26,7 +26,7 @@ export function systemConfigOfCluster(imported: ImportedCluster, regions: number
   const isReduced = regions < imported.regions.length;
   const { settings } = imported;
   const { pd, store, raft } = FAST_TIMERS_CONFIG;
-  // Without sizes every Region would look empty.
+  // Check whether the Regions' sizes were pasted: without them, every Region would look empty.
   const hasSizes = imported.regions.some(({ mib }) => mib > 0);
   // With halt-scheduling, PD starts no operator of any kind.
   const limit = (value: number): number => (settings.isHalted ? 0 : Math.min(Math.floor(value), 1_000_000));

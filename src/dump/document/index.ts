@@ -68,8 +68,8 @@ export function scenarioOfImportedCluster(
   const splitKeys = spelled ?? anonymizedKeys(starts);
   const zones = zonesOf(imported, keepNames);
   const { idOf, nameOf } = zones;
-  // Clients are placed outside the failing zone, so that they can observe the outage. So is PD's first member, unless the real zones of
-  // PD's members are used.
+  // Put the clients outside the failing zone, so that they can observe the outage. Put PD's first member there too, unless the real zones
+  // of PD's members are used.
   const homes = zones.names
     .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
     .map(idOf);
@@ -83,7 +83,8 @@ export function scenarioOfImportedCluster(
     splitKeys,
     zones.areOwn ? idOf : null,
   );
-  // A planned change includes repairing the replicas on Down stores, so its simulation does not wait for max-store-down-time again.
+  // When a planned change is simulated, Down stores count as down from the start. The plan includes repairing their replicas, so PD must
+  // not wait for max-store-down-time again.
   const down = plan === undefined ? [] : idsOf(listed.filter((store) => isStoreDown(store, imported)));
   const disks = simulatedDisksOf(imported, groups);
   const usual = systemConfigOfCluster(imported, groups.length);
@@ -215,8 +216,8 @@ function renamedZones({ names, nameOf }: Zones, keepNames: boolean): Sentence | 
 }
 
 /**
- * Places PD's members in their real zones if all of those are known and a scenario can have that many members. Otherwise an odd number of
- * members is spread over `homes`.
+ * Places PD's members in their real zones, if all of those are known and a scenario can have that many members. Otherwise spreads an odd
+ * number of members over the zones `homes`.
  */
 function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly string[]) {
   const real = imported.members.map((member) => zoneOfPdMember(member, imported));

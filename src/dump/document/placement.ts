@@ -15,16 +15,16 @@ interface Placement {
   /** The scenario's placement rules; absent if PD's default rule, with isolation by zone, describes the placement fully. */
   readonly placement?: PlacementSpec;
   /**
-   * Returns a store's labels that the rules refer to or that make the store exclusive, except its zone. Adds `specialUse` if the store is
-   * reserved.
+   * Returns the labels to give a store in the scenario: those that placement rules refer to or that make it exclusive, except its zone. A
+   * reserved store also gets `specialUse`.
    */
   labelsOf(store: number): Labels;
 }
 
 /**
- * Converts the placement rules in force to rules over the scenario's boundaries. A rule is written once for each run of consecutive Regions
- * that it applies to, so rule groups and overrides are resolved. Label names and values that could reveal the cluster's owner are replaced
- * by numbers. `zoneOf` is null if the scenario's zones are not those of the zone label.
+ * Converts an imported cluster's placement rules to rules over the scenario's Region boundaries. Each rule is written once per range of
+ * consecutive Regions that it applies to, which resolves rule groups and overrides. Label names and values that could reveal the cluster's
+ * owner are replaced by numbers. `zoneOf` is null if the scenario's zones do not come from the zone label.
  */
 export function scenarioPlacementRules(
   imported: ImportedCluster,

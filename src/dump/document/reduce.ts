@@ -8,7 +8,7 @@ import { hasMajority } from '../voting.ts';
 /** Adjacent real Regions that one simulated Region represents. */
 export interface RegionGroup {
   readonly members: readonly [Region, ...Region[]];
-  /** The member whose replicas and leader the simulated Region takes. */
+  /** The real Region of this group whose replica placement and leader the simulated Region copies. */
   readonly representative: Region;
 }
 
@@ -34,8 +34,8 @@ export function sumRegionGroupsByStore(
 const flowOf = ({ written, read }: Region): number => written + read;
 
 /**
- * Combines the Regions into at most `limit` groups, in key order. `alone` counts the Regions that were kept apart on purpose; the other
- * groups have up to `groupSize` members.
+ * Combines a real cluster's Regions into at most `limit` groups, in key order, each simulated as one Region. `alone` counts the Regions
+ * that were left ungrouped on purpose; the other groups have up to `groupSize` members.
  */
 export function groupRegions(
   imported: ImportedCluster,
@@ -50,7 +50,7 @@ export function groupRegions(
       groupSize: 1,
     };
   const alone = standingOut(imported, limit, dying);
-  // Each Region that is kept apart may also split one group in two.
+  // Reserve two simulated Regions for each real Region that stays ungrouped: one for itself, and one because it may split a group in two.
   const groupSize = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
   const runs: [Region, ...Region[]][] = [];
   for (const region of regions) {
@@ -63,8 +63,9 @@ export function groupRegions(
 }
 
 /**
- * Returns the Regions to keep apart: those that lose their majority with `dying`, are already unavailable, depend on one zone, or have more
- * traffic than an average group. Each kind gets at most a twentieth of `limit`.
+ * Returns the real Regions that are simulated singly instead of in a group: those that lose their majority without the stores `dying`, are
+ * already unavailable, depend on one zone, or have more traffic than an average group. Each of these kinds gets at most a twentieth of
+ * `limit`.
  */
 function standingOut(imported: ImportedCluster, limit: number, dying: readonly number[]): Set<Region> {
   const { regions } = imported;
@@ -83,14 +84,14 @@ function standingOut(imported: ImportedCluster, limit: number, dying: readonly n
 }
 
 /**
- * Picks each group's representative by error diffusion: the member that best corrects the stores' shares so far, so that rounding errors do
- * not add up.
+ * Picks the real Region whose placement represents each group, by error diffusion: the member that best corrects the stores' shares of the
+ * load so far. Rounding errors then do not add up.
  */
 function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[]): RegionGroup[] {
   const meanWritten = sum(all, ({ written }) => written) / all.length || 1;
   const meanRead = sum(all, ({ read }) => read) / all.length || 1;
   const meanMib = sum(all, ({ mib }) => mib) / all.length || 1;
-  /** Returns what each store gets if this Region's placement represents `count` Regions with the given traffic and size. */
+  /** Returns the load that each store would get if `count` Regions with the given traffic and size were all placed like this Region. */
   const shares = (
     { leader, voters, learners }: Region,
     count: number,
@@ -119,7 +120,7 @@ function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[
       sum(members, ({ read }) => read),
       sum(members, ({ mib }) => mib),
     ] as const;
-    // How much the sum of the squared errors falls if this member is the representative.
+    // How much the squared error of the stores' load shares falls if this Region represents the group.
     const gain = (member: Region): number =>
       sum(shares(member, ...totals), ([what, share]) => share * (2 * (owed.get(what) ?? 0) - share));
     const representative = maxBy(members, gain) ?? members[0];

@@ -15,8 +15,8 @@ import { scaledStoreLimits } from './store-limits.ts';
 import type { RunStoreLimits } from './store-limits.ts';
 
 /**
- * The simulation of replica moves is sped up only so far that their predicted minimum time still takes this many seconds, or more if
- * balancing needs many rounds.
+ * The target duration of simulated replica moves, in seconds. The simulation is sped up only until their predicted minimum time has shrunk
+ * to this, or stays longer if balancing needs many rounds.
  */
 const AIM_S = 12;
 /**
@@ -26,8 +26,8 @@ const AIM_S = 12;
 const ROUND_MS = 25;
 const ROUNDS_PER_MOVE = 2;
 /**
- * A rolling restart is sped up by the same factor as elections and heartbeats, or by more if it would otherwise take over half of the
- * longest run.
+ * The speedup of a simulated rolling restart: the same as that of elections and heartbeats. It is raised if the restart would otherwise
+ * last more than half of the longest allowed run.
  */
 const RESTART_SPEEDUP = 10;
 const RESTART_AIM_S = 1_800;
@@ -63,19 +63,21 @@ export function planSimulationSettings(
     change.restartMs === null
       ? (SPEEDUPS.findLast((each) => each <= leastS / aimS) ?? 1)
       : (SPEEDUPS.find((each) => each >= Math.max(RESTART_SPEEDUP, leastS / RESTART_AIM_S)) ?? 1);
-  // A simulated snapshot has the size that PD counts, and a real one is compressed.
+  // Divide snapshot rates by the compression ratio: a simulated snapshot has the uncompressed size that PD counts, while a real one is
+  // compressed.
   const faster = (rate: number): number => Math.floor(Math.min(RATE_MAX, (rate * speedup) / inSnapshot));
   const limits = scaledStoreLimits(changed, groups, speedup);
   const downUs = change.restartMs === null ? null : Math.ceil((change.restartMs * US_PER_MS) / speedup);
-  // The simulated PD has no switch for each kind of repair. Its repairs are all off if the real switches leave nothing to move.
+  // Unlike the real PD, the simulated one cannot disable single kinds of replica repair. So disable them all if the real cluster's settings
+  // leave nothing to move.
   const repairs = downUs === null && (moves > 0 || changed.settings.repairsOff.length === 0);
   const kept =
     downUs === null
       ? ['balance-leader', 'rule-checker', 'joint-state-checker']
       : ['balance-leader', 'joint-state-checker'];
 
-  // PD's first round comes after one second, which is as long as a store limit accumulates tokens. So no run is quicker than the predicted
-  // minimum time.
+  // Issue the commands just before PD's first scheduling round, at one second. A store limit saves up tokens for no longer than that, so no
+  // run beats the predicted minimum time.
   const at = 0.9 * FIRST_PD_ROUND_US;
   const commands = withoutFalse<ScenarioCommand>([
     {
@@ -116,8 +118,8 @@ export function planSimulationSettings(
 }
 
 /**
- * Returns when PD's first round should come. A store limit lets its first Region pass at once, but a grouped Region represents many, so PD
- * waits until the bottleneck limit has accumulated tokens for them.
+ * Returns the time for PD's first scheduling round. A store limit lets the first Region move at once, but a simulated Region represents
+ * many real ones, so PD waits until the tightest limit has saved up tokens for them.
  */
 function firstRoundUs({ limit, stores }: ClusterChangePlan['least'], limits: RunStoreLimits): number {
   if (limit !== 'add-peer' && limit !== 'remove-peer') return FIRST_PD_ROUND_US;

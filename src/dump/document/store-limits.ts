@@ -20,8 +20,8 @@ const STEPS = 1 / LIMITS.storeLimit.min;
 const CLOSE = 1.02;
 
 /**
- * Returns the real store limits, `speedup` times higher. A simulated Region that represents several real ones is charged only once, so the
- * limits are lowered to match.
+ * Returns the store limits for a simulation: the real ones times `speedup`. They are then lowered to make up for grouping, since a
+ * simulated Region that represents several real ones counts against a limit only once.
  */
 export function scaledStoreLimits(
   imported: ImportedCluster,
@@ -36,7 +36,8 @@ export function scaledStoreLimits(
     settings.usesStoreLimits && real < LIMIT_MAX
       ? Math.min(LIMIT_MAX, Math.max(1, Math.floor(real * speedup * by * STEPS)) / STEPS)
       : LIMIT_MAX;
-  // A store that is being emptied loses all its replicas, so its own ratio of grouped to real cost is known.
+  // A draining store loses all its replicas, so the ratio of the simulated (grouped) cost of removing them to the real cost can be computed
+  // for that store.
   const costThere = (mib: number, id: number): number => {
     const store = stores.get(id);
     return storeLimitCostOfRemoval(mib, store !== undefined && isStoreDown(store, imported));

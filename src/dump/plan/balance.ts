@@ -94,7 +94,7 @@ function pick(
   rng: Rng,
 ) {
   let leader: { placed: PlannedRegion; copy: PlannedReplica; index: number } | null = null;
-  // If the store has few Regions, all of them are tried.
+  // Sample the store's Regions at random to find one to move; if it has few, try them all.
   const first = own.length === 0 ? 0 : rng.below(own.length);
   for (let i = 0; i < Math.min(TRIES, own.length); i++) {
     const index = own.length > TRIES ? rng.below(own.length) : (first + i) % own.length;

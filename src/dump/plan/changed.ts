@@ -67,7 +67,7 @@ export function clusterAfterCommands(imported: ImportedCluster, change: ClusterC
   };
 }
 
-/** Returns the `silentMs` for a store that becomes Offline, after which only that value shows whether the store is dead. */
+/** Returns the `silentMs` to give a store that becomes Offline. Its state then no longer says whether it is dead, so this value must. */
 function silenceOf({ state, silentMs }: Store): number {
   if (state === 'Down') return Infinity;
   return state === 'Disconnected' ? Math.max(silentMs, 2 * MINUTE) : 0;
@@ -85,8 +85,8 @@ export function defaultRegionMib({ regions, tikv, settings }: ImportedCluster): 
 }
 
 /**
- * Builds an added store. Its location labels above the zone are copied from another store in that zone. Below the zone, it has its own rack
- * and host.
+ * Builds a store that a plan adds. Its location labels above the zone are copied from another store in that zone. For those below the zone,
+ * it gets a rack and a host of its own.
  */
 function newStore(
   { labels: given, capacityMib }: NewStore,

@@ -9,7 +9,10 @@ import type { PlannedStore } from './planned-store.ts';
  */
 const MOVING_WEIGHT = 5;
 
-/** The smallest step of the balancing clock: a quarter of a second, in minutes. Events that are closer together count as simultaneous. */
+/**
+ * The smallest time step in the prediction of PD's balancing: a quarter of a second, in minutes. Events that are closer together count as
+ * simultaneous.
+ */
 const ROUND = 0.25 / 60;
 
 /** Tracks each store's limits and snapshots in flight while PD balances. Times are in minutes. */
@@ -27,7 +30,7 @@ export class BalancingRateTracker {
   /** For each store, the MiB in flight to the store minus the MiB in flight from it. */
   private readonly under = new Map<PlannedStore, number>();
 
-  /** The rule checker runs before balancing, so each store starts with its limits used up by the checker's moves. */
+  /** PD's rule checker runs before balancing, so each store can start balancing only once its store limit has allowed the checker's moves. */
   constructor(sites: readonly PlannedStore[]) {
     this.addsAt = new Map(sites.map((site) => [site, site.addsUntil]));
     this.removesAt = new Map(sites.map((site) => [site, site.removesUntil]));
@@ -41,7 +44,10 @@ export class BalancingRateTracker {
     return (this.removesAt.get(site) ?? 0) <= this.now;
   }
 
-  /** Returns by how much the size that PD assumes for a source (−1) or a target (1) differs from its size once all moves have arrived. */
+  /**
+   * Returns the size that PD assumes for a store while moves are in flight, minus its size once they have all arrived. `side` is −1 if the
+   * store is scored as a source, and 1 as a target.
+   */
   influenceOn(site: PlannedStore, side: 1 | -1): number {
     const under = this.under.get(site) ?? 0;
     return side * MOVING_WEIGHT * Math.abs(under) - under;

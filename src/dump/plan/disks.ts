@@ -20,7 +20,7 @@ export interface ClusterUsage {
   readonly inSnapshot: number;
 }
 
-/** What to assume without `used_size`: that the files on a disk are all the store's own, or that almost none are. */
+/** What to assume if a store reports no `used_size`: that `all` files on its disk are its own, or almost `none`. */
 export type DiskUsageGuess = 'all' | 'none';
 
 /** A store with less than this share of the average data has mostly logs on its disk, so its disk usage says nothing about compression. */

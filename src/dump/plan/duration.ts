@@ -10,7 +10,10 @@ import type { PlannedStore } from './planned-store.ts';
 export interface MinDuration {
   readonly ms: number;
   readonly limit: 'add-peer' | 'remove-peer' | 'snapshot-rate' | 'schedule-limit' | 'restart' | 'none';
-  /** The stores that are at the deciding limit. For a store limit, `perMinute` is how many replicas per minute they allow together. */
+  /**
+   * The stores whose limit determines the minimum duration. If that is a store limit, `perMinute` is how many replicas per minute they
+   * allow together.
+   */
   readonly stores: readonly number[];
   readonly perMinute: number;
 }
@@ -42,7 +45,7 @@ export function minMoveDuration(layout: ReplicaLayout, inSnapshot: number, atOnc
   const demands = [...layout.demands.values()];
   const allMib = sum(sites, ({ gets }) => gets.mib);
   const bounds: MinDuration[] = [
-    // Replicas that can go only to certain stores are bound by the limits of those stores.
+    // Replicas that can move only to certain stores move no faster than the store limits of those stores allow.
     ...[
       ...demands.map((demand) => demand.sites),
       new Set(demands.flatMap((demand) => [...demand.sites])),
@@ -54,12 +57,13 @@ export function minMoveDuration(layout: ReplicaLayout, inSnapshot: number, atOnc
         sum(within, ({ mib }) => mib),
       );
     }),
-    // Balancing ends only when each store has its share.
+    // Rebalancing ends only when each store has its share of the replicas, so every store's own limits bound the duration.
     ...(reasons.has('balance') ? staying : []).flatMap((site) => [
       ...receiving([site], site.gets.cost - site.gives.cost, site.gets.mib - site.gives.mib),
       byStoreLimit('remove-peer', [site], site.gives.cost - site.gets.cost),
     ]),
-    // A store that is being emptied must give up all its replicas within its own limit. Among the other stores, PD has a choice.
+    // A store that is being emptied must remove all its replicas at the rate of its own store limit. For the other stores, PD can choose
+    // among several.
     ...sites
       .filter(({ isLost }) => isLost)
       .map((site) => byStoreLimit('remove-peer', [site], site.gives.cost)),

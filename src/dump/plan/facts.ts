@@ -61,7 +61,7 @@ function unfinished(
   { stuck, obstacle, stores, otherwise }: ClusterChangePlan,
   figures: PlanReport,
 ): ClusterFact | false {
-  // If the change cannot finish only when the disks are assumed fullest, the finding about disk space reports that instead.
+  // If the cluster change gets stuck only under the worst guess of disk usage, leave that to the finding about disk space.
   const sure = figures.stuck === null ? otherwise : { stuck, obstacle, stores };
   if (sure === null || sure.obstacle === null) return false;
   const holders = idsOf(sure.stores.filter(({ is, after }) => is === 'leaving' && after.replicas > 0));
@@ -156,8 +156,8 @@ function awaited({ stores, imported }: ClusterChangePlan): ClusterFact | false {
 }
 
 /**
- * Warns if balancing may not settle. Between two stores scored by free space alone, a move that levels their free space in PD's estimate
- * may overshoot on the disks.
+ * Warns if PD's balancing may never settle. That can happen between two stores that are scored by free space alone: a move that evens out
+ * their free space in PD's estimate may overshoot on the real disks.
  */
 function unsettled({ stores, isBalanced }: ClusterChangePlan): ClusterFact | false {
   const ids = idsOf(stores.filter(({ is, isScarce }) => is !== 'leaving' && isScarce));

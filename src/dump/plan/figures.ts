@@ -39,7 +39,7 @@ export interface StorePlanFigures {
   readonly gets: number;
   /** True if PD considers the store low on space at some point, and stops sending it replicas. */
   readonly fills: boolean;
-  /** True if, after the change, the store's score still depends on its free space alone. */
+  /** True if, after the cluster change, the store is still so short of space that PD's balance score for it depends on its free space alone. */
   readonly isScarce: boolean;
 }
 
@@ -50,7 +50,10 @@ export interface StoreContents {
   readonly used: number | null;
 }
 
-/** How many of the Regions that have a majority today the loss of a zone would stop: before the change, at any of its steps, and after it. */
+/**
+ * How many Regions the loss of one zone would stop: before a planned cluster change, at any of its steps, and after it. Only Regions that
+ * have a majority today count.
+ */
 export interface ZoneLossFigures {
   readonly zone: string;
   readonly before: number;
@@ -123,7 +126,8 @@ function usedShare(disk: Disk | null): number | null {
 }
 
 function zonesOf({ regions }: ReplicaLayout, { zones }: ImportedCluster): readonly ZoneLossFigures[] {
-  // A zone whose loss stops a Region after the change also did so at its last step, so `stoppedEver` includes that zone.
+  // Only Regions with an entry in `stoppedEver` matter: a zone whose loss stops a Region after the change already did so at the change's
+  // last step, and is listed there.
   const exposed = regions.filter(({ works, stoppedEver }) => works && stoppedEver.length > 0);
   const afterwards = exposed.map(({ copies }) => zonesNeededForMajority(copies, 'staysSilent'));
   return [...zones.keys()].filter(Boolean).map((zone) => {

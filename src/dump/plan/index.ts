@@ -32,11 +32,14 @@ export interface ClusterChangePlan extends PlanFigures, PlanInputs {
    * disks.
    */
   readonly otherwise: PlanFigures | null;
-  /** The plan's minimum time with the largest snapshots that the texts allow. */
+  /** The minimum duration of the planned change if snapshots are as large as the pasted texts allow. */
   readonly leastIfLarge: MinDuration;
 }
 
-/** Balancing is repeated with as many seeds as keep all tries together within this many Regions: at least one, and at most `TRIES_MAX`. */
+/**
+ * The work budget for predicting PD's balancing, in Regions summed over all seeds tried. At least one seed is tried, and at most
+ * `TRIES_MAX`.
+ */
 const TRIED_REGIONS = 20_000;
 const TRIES_MAX = 41;
 
@@ -68,7 +71,7 @@ export function planClusterChange(
   const guessed = [...fullest.byStore].flatMap(([id, { isGuessed }]) => (isGuessed ? [id] : []));
   const emptiest = guessed.length === 0 ? fullest : clusterUsageOf(setup.changed, 'none');
   const { leastIfLarge, ...worst } = tried(setup, isBalanced, fullest, emptiest.inSnapshot);
-  // The unknown disk usage affects the plan only if it includes balancing, or if a store fills up during repair.
+  // Not knowing the disk usage affects the plan only if the plan includes balancing, or if a store fills up during repair.
   const matters = fullest !== emptiest && (isBalanced || storesThatFillUp(worst).length > 0);
   const best = matters ? tried(setup, isBalanced, emptiest, emptiest.inSnapshot) : worst;
   return ok({
@@ -88,8 +91,8 @@ function whyNoPlan(imported: ImportedCluster): Sentence | null {
 }
 
 /**
- * Computes the plan, with several seeds if it includes balancing, and returns the median try. `inSnapshot` is the smallest ratio of
- * snapshot size to Region size that the pasted texts allow.
+ * Computes the plan of a cluster change. If it includes balancing, which is random, tries several seeds and returns the median result.
+ * `inSnapshot` is the smallest ratio of snapshot size to Region size that the pasted texts allow.
  */
 function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, inSnapshot: number) {
   const { imported, changed, change } = setup;
@@ -108,7 +111,10 @@ function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, i
   return widened(must(tries[count >> 1], 'the median try'), tries);
 }
 
-/** Returns a plan's results with their bounds on moves, traffic and time widened to hold for all `tries`. */
+/**
+ * Returns a plan's results with the bounds on moves, traffic and time widened to cover all `tries`, which are the same plan with other
+ * seeds.
+ */
 function widened<F extends PlanFigures>(figures: F, tries: readonly PlanFigures[]): F {
   return {
     ...figures,

@@ -23,7 +23,10 @@ export interface PlannedRegion {
   readonly rules: readonly PlacementRule[];
   copies: readonly PlannedReplica[];
   fit: RegionFit<PlannedReplica> | null;
-  /** The zones whose loss would stop the Region before the change. `stoppedEver` has those of every step so far. */
+  /**
+   * The zones whose loss would stop this Region before the cluster change. `stoppedEver` lists those whose loss would have stopped it at
+   * any step so far.
+   */
   readonly stoppedAtFirst: readonly string[];
   stoppedEver: readonly string[];
 }
@@ -43,7 +46,7 @@ export class ReplicaLayout {
   readonly reasons = new Map<MoveReason, number>();
   /** The replicas that must be placed, keyed by the zones of the stores that could take them. */
   readonly demands = new Map<string, PlacementDemand>();
-  /** The data that crosses zones if no leader moves. `crossZoneMib` assumes instead that each snapshot comes from the worst place. */
+  /** The MiB of snapshots that cross zones if no leader moves. `crossZoneMib` is the worst case, whichever replica sends each snapshot. */
   likelyCrossZoneMib = 0;
   crossZoneMib = 0;
   largestMib = 0;
@@ -74,8 +77,8 @@ export class ReplicaLayout {
   }
 
   /**
-   * Copies a replica to the store in `choices` whose store limit allows it first, or among equals to the one with the lowest score. If
-   * `old` is given, the new replica replaces it in one joint change.
+   * Plans a new replica on the store in `choices` whose store limit allows one soonest; ties go to the lowest score. If `old` is given, the
+   * new replica replaces it in one joint change.
    */
   copy(
     placed: PlannedRegion,
@@ -109,7 +112,7 @@ export class ReplicaLayout {
       staysSilent: false,
     };
     const others = placed.copies.filter((each) => each !== old);
-    // PD may just as well pick an equally good store in another zone, so record the risk of those choices too.
+    // PD could just as well move the replica to an equally good store in another zone, so record the zone-loss risk of those choices too.
     for (const other of zones)
       if (other.zone !== site.zone) recordZoneLossRisks(placed, [...others, { ...copy, site: other }]);
     this.set(placed, [...others, copy]);
@@ -177,14 +180,14 @@ export function zonesNeededForMajority(
   return voters.some(stops) ? unique(voters.filter(stops).map(({ site }) => site.zone)) : NONE;
 }
 
-/** Returns one of `sites` for each zone among them. */
+/** Returns one of the given stores for each distinct zone among them. */
 function zonesAmong(sites: readonly PlannedStore[]): PlannedStore[] {
   const found: PlannedStore[] = [];
   for (const site of sites) if (!found.some(({ zone }) => zone === site.zone)) found.push(site);
   return found;
 }
 
-/** Records which zones' loss would stop the Region if it passed through the placement `copies`. */
+/** Records the zones whose loss would stop the Region while it has the replicas `copies`, as it may during a planned change. */
 export function recordZoneLossRisks(placed: PlannedRegion, copies: readonly PlannedReplica[]): void {
   const more = zonesNeededForMajority(copies, 'isSilent').filter(
     (zone) => !placed.stoppedEver.includes(zone),

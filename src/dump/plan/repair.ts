@@ -55,9 +55,9 @@ function step(
 }
 
 /**
- * Returns the replicas on stores that are being emptied that PD tries to replace, in its order. The rule checker tries only one, and
- * prefers a replica that responds (pd: pkg/schedule/placement/fit.go). The replica checker begins with replicas that are down, and moves on
- * if it finds no target.
+ * Returns which of a Region's replicas on draining stores PD tries to replace, in PD's order. The rule checker tries only one, and prefers
+ * a replica that responds (pd: pkg/schedule/placement/fit.go). The replica checker begins with replicas that are down, and moves on if it
+ * finds no target.
  */
 export function replicasToReplace(
   { replicas }: RuleFit<PlannedReplica>,
@@ -157,7 +157,10 @@ function isolate(
   return false;
 }
 
-/** Returns a cache key for the locations of the replicas. The values of the lowest label matter only if two of them are equal. */
+/**
+ * Returns a cache key for the location labels of a Region's replicas. The last label, such as the host, is left out if the replicas'
+ * locations all differ, because then its values do not matter.
+ */
 function arrangementOf({ rule: { locationLabels = [] }, replicas }: RuleFit<PlannedReplica>): string {
   const paths = replicas.map((copy) => locationLabels.map((label) => labelOf(copy, label).toLowerCase()));
   const areApart =

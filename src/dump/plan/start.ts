@@ -9,8 +9,8 @@ import { type PlannedReplica, recordZoneLossRisks, ReplicaLayout, type PlannedRe
 import { PlannedStore } from './planned-store.ts';
 
 /**
- * Returns the layout before any move, with the replicas where the imported cluster has them. `changed` must have the Regions of `today`, in
- * the same order.
+ * Returns the replica layout from which a plan starts, with the replicas where the imported cluster has them. `changed`, the cluster after
+ * the plan's commands, must list the same Regions as `today`, in the same order.
  */
 export function initialLayout(
   today: ImportedCluster,

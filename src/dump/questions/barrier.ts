@@ -13,8 +13,8 @@ const STATE_STORE = /store|hummock/;
 const TIE = 0.02;
 
 /**
- * Finds the actor that holds up the barrier: of the actors that are busy themselves, the one in the oldest epoch. In an await-tree, a line
- * waits for the lines below it.
+ * Finds the RisingWave actor that holds up a barrier: among the actors that are working and not just waiting for others, the one in the
+ * oldest epoch. In an await-tree, each line waits for the lines below it.
  */
 export function stuckBarrierFacts({ actors }: ImportedCluster): ClusterFact[] {
   if (actors.length === 0) return [];
@@ -49,7 +49,7 @@ export function stuckBarrierFacts({ actors }: ImportedCluster): ClusterFact[] {
 
 function workOf({ id, spans }: StreamActor) {
   const epoch = spans.find(({ name }) => name.startsWith('Epoch'));
-  // Take the last leaf of the tree, because a subtask is printed below the executor that waits for it.
+  // Take the last leaf of the await-tree, because a subtask is printed below the executor that waits for it.
   const at = spans.findLastIndex(
     ({ name, indent }, i) => (spans[i + 1]?.indent ?? 0) <= indent && !WAITS_FOR_OTHERS.test(name),
   );

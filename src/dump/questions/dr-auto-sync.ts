@@ -34,8 +34,8 @@ export function adjustForDrAutoSync(
   const mode = imported.replicationMode;
   if (mode === null || mode.state === 'async') return losses;
   const sites = sitesOf(mode, imported);
-  // The sets of stores of which one must survive: for each placement of Regions, its live voters in one site. Without all Regions, the
-  // stores of a site.
+  // Find the sets of stores in each of which one store must survive: a Region's live voters in one DR site. If not all Regions were pasted,
+  // each site's stores form one set.
   const needed = sites.flatMap((site) =>
     imported.whole.has('region')
       ? unique(imported.regions.map(({ voters }) => voters.filter((id) => site.includes(id)).join()))

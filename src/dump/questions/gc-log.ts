@@ -13,7 +13,7 @@ import type { ClusterFact, ListWithFalse } from './fact.ts';
 export const TIDB_GC_SERVICE = 'gc_worker';
 /** Two GC rounds at the default tidb_gc_run_interval, plus a minute. */
 const ROUNDS_MS = 21 * MINUTE;
-/** A safe point older than this is unusual: the default GC life time and interval put it 20 minutes back. */
+/** The age above which a GC safe point is unusually old. With the default GC life time and interval, it is about 20 minutes old. */
 export const OLD_SAFE_POINT_MS = 60 * MINUTE;
 
 /** Returns facts from the log lines of TiDB's GC worker about its rounds, and from those of TiCDC about data lost to GC. */
@@ -38,7 +38,7 @@ export function gcLogFacts(imported: ImportedCluster): ListWithFalse<ClusterFact
   const untilRound = ({ atMs }: LogLine): NewerEvidence =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
   const ofBlocker = (heldMs: number, isSession: boolean): NewerEvidence => {
-    // A session holds back TiDB's own safe point; a service holds back only the GC safe point.
+    // A SQL session holds back TiDB's own service safe point, whereas another service holds back only the GC safe point.
     const ownMs = isSession
       ? (imported.safePoints.find(({ service }) => service === TIDB_GC_SERVICE)?.atMs ?? 0)
       : 0;
@@ -64,7 +64,7 @@ export function gcLogFacts(imported: ImportedCluster): ListWithFalse<ClusterFact
   });
   const troubles = [
     ...blocked,
-    // TiDB also logs a skipped round when a session or a service blocks GC, so report it only if nothing blocks.
+    // TiDB also logs a skipped GC round when a session or a service blocks GC, so report a skipped round only if nothing blocks GC.
     ...(blocked.length > 0 ? [] : last('gc-skipped')).map((line) => {
       const ms = parseTimeMs(line.fields['lastsafepoint'] ?? '');
       return tell(line, ['gc.skipped'], [ms !== null && ['gc.stays', ms]], untilRound(line), 'note');

@@ -94,7 +94,8 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Clus
   const collectedMs = tsoPhysicalMs(imported.gcSafePoint);
   if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error))
     return changefeedLostToGcFact(id, error, checkpointMs);
-  // A running changefeed behind the GC safe point is not reported as lost: its status may simply be the older paste.
+  // Only a changefeed that is not running is reported as lost to GC. A running one may seem to be behind the GC safe point just because its
+  // status was pasted earlier.
   if (!runs && (collectedMs ?? 0) > checkpointMs) return changefeedLostToGcFact(id, '', checkpointMs);
   const holds = runs
     ? nowMs - checkpointMs > LIFE_TIME_MS
@@ -110,7 +111,10 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Clus
   });
 }
 
-/** Returns the fact on a service's safe point and its lapses, from the lines in which PD logs each renewal. */
+/**
+ * Returns the finding about a service's GC safe point and the periods in which it had expired, from the log lines in which PD records each
+ * renewal.
+ */
 function renewals(service: string, lines: readonly LogLine[]): ClusterFact | false {
   const endOf = (line?: LogLine): number | null =>
     plausibleTimeOrNull(Number(line?.fields['expireat']) * SECOND);

@@ -161,7 +161,7 @@ const OF_CLUSTER: readonly PastedContentKind[] = ['store', 'region', 'servers'];
 function missing(imported: ImportedCluster, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = imported;
   if (imported.isInvented) return withoutFalse([missingZonesNote(imported)]);
-  // Ask for a missing list only if it would improve the answers about a text that was pasted.
+  // Ask the user for a missing list, such as the stores, only if it would improve the analysis of something that was pasted.
   const lacks = (kind: PastedContentKind, wantedBy: readonly PastedContentKind[]): boolean =>
     !whole.has(kind) && wantedBy.some((each) => kinds.has(each));
   return withoutFalse<Sentence>([

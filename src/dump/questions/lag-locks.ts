@@ -5,8 +5,8 @@ import type { Sentence } from '../words/index.ts';
 import type { ListWithFalse } from './fact.ts';
 
 /**
- * Describes the locks in a leader's log line `the max gap of`. A follower's line has none (tikv: components/resolved_ts/src/endpoint.rs,
- * resolver.rs).
+ * Describes the locks named in a leader's resolved-ts log line, the one with `the max gap of`. A follower's line names none (tikv:
+ * components/resolved_ts/src/endpoint.rs, resolver.rs).
  */
 export function describeResolvedTsLocks({ fields }: LogLine): ListWithFalse<Sentence> {
   const { lastresolveattempt: attempt = '', minlock = '', minmemorylock = '', locknum } = fields;
@@ -20,11 +20,13 @@ export function describeResolvedTsLocks({ fields }: LogLine): ListWithFalse<Sent
     return [
       ['lag.lock', stopped.key],
       startOf(stopped),
-      // TiKV reads the Region's locks after the resolve attempt, and by then they may belong to another transaction.
+      // TiKV reads the Region's locks for the log line only after trying to advance the resolved ts, and by then they may belong to another
+      // transaction.
       oldest.ts === stopped.ts && holds,
       locknum === '0' && ['lag.lock-gone'],
     ];
-  // A busy store always has some lock. If the resolve attempt gives no lock as its reason, the oldest locks are listed but not blamed.
+  // A busy store always holds some lock. So if the log does not give a lock as the reason for the stalled resolved ts, list the oldest
+  // locks without blaming them.
   const inMemory = lockIn(minmemorylock);
   const ofRegion: ListWithFalse<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
   const ofStore: ListWithFalse<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
@@ -37,7 +39,10 @@ interface Lock {
   readonly ts: string | undefined;
 }
 
-/** Reads `ts=1, …, key=Some(74…)`, `(TimeStamp(1), 74…)` and `(TimeStamp(1), TxnLocks { …, sample_lock: Some(74…) })`. */
+/**
+ * Parses a lock as TiKV logs it: `ts=1, …, key=Some(74…)`, `(TimeStamp(1), 74…)` or `(TimeStamp(1), TxnLocks { …, sample_lock: Some(74…)
+ * })`.
+ */
 function lockIn(text: string): Lock {
   const hex = /(?:Some\(|\), )([\da-f]+)\)/i.exec(text)?.[1];
   return {

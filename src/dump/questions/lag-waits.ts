@@ -120,7 +120,10 @@ function dispatcher(line: LogLine): ClusterFact | false {
   );
 }
 
-/** Returns the fact on a pending DDL or syncpoint. One dispatcher writes it, once all affected dispatchers have reached it. */
+/**
+ * Returns the finding about a DDL job or syncpoint that TiCDC is waiting for. One dispatcher writes it, once all affected dispatchers have
+ * reached it.
+ */
 function barrier(line: LogLine): ClusterFact | false {
   const { fields, atMs } = line;
   const ms = tsoAgeMs(fields['committs'], atMs);

@@ -75,8 +75,8 @@ function byRules(imported: ImportedCluster): ListWithFalse<ClusterFact> {
 }
 
 /**
- * Returns a warning if placement rules that were not pasted may explain a store's few leaders. A whole zone without leaders suggests a
- * rule, unless the zone is one store whose leaders a scheduler may be evicting.
+ * Returns a warning if placement rules that were not pasted may explain why a store has few leaders. A whole zone without leaders suggests
+ * such a rule, unless the zone has only one store and a scheduler may be evicting its leaders.
  */
 function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false {
   const zone = zoneOfStore(id, imported);

@@ -6,7 +6,7 @@ import type { Sentence } from '../words/index.ts';
 import { makeFact, withoutFalse } from './fact.ts';
 import type { ClusterFact, ListWithFalse } from './fact.ts';
 
-/** If at most this many Regions were pasted, the operator is taken to have asked for each, and each gets its own facts. */
+/** If at most this many Regions were pasted, the user is assumed to be asking about each one, so each gets its own findings. */
 export const DESCRIBED_REGIONS_MAX = 3;
 
 /** Returns facts on Regions that were pasted without the rest of the cluster: single Regions, and Regions without their replicas. */

@@ -9,7 +9,7 @@ import type { ClusterFact } from './fact.ts';
  */
 const REPEAT_MS = 11 * MINUTE;
 
-/** What newer data says about the problem in a log line; null if it says nothing. */
+/** Whether newer pasted data shows the problem in a log line to be `over`, or shows that it `lasts`; null if neither. */
 export type NewerEvidence = 'over' | 'lasts' | null;
 
 /** Adjusts a finding for the age of its log line. A finding from an old line becomes a mere note, unless newer data confirms the problem. */
@@ -30,8 +30,8 @@ export function adjustFactForLogAge(
 }
 
 /**
- * Like `adjustFactForLogAge`, for a log line on what holds a checkpoint back. If the line names no changefeed, its problem is over once all running
- * changefeeds have passed its time.
+ * Adjusts a finding about a stuck checkpoint for the age of its log line, like `adjustFactForLogAge`. If the line names no changefeed, the
+ * problem counts as over once all running changefeeds have passed the line's time.
  */
 export function adjustFactForCheckpoints(
   found: ClusterFact | false,

@@ -9,8 +9,8 @@ import { makeFact } from './fact.ts';
 import type { ClusterFact } from './fact.ts';
 
 /**
- * How many of `all` Regions a loss stops, at least and at most. If the stores have no replica counts, `all` is 1, and the bounds mean none,
- * perhaps some, or all.
+ * The lower and upper bound on how many of `all` Regions a failure stops. If the stores' replica counts are unknown, `all` is 1, and the
+ * bounds only say whether none, perhaps some, or all stop.
  */
 export interface StoppedRegionBounds {
   readonly least: number;
@@ -102,7 +102,7 @@ export function estimatedStoreLossFacts(imported: ImportedCluster): ClusterFact[
         estimate([store], (...figures) => ['loss.store-bounds', store.id, ...figures]),
       ),
     ];
-  // The loss of the fullest stores stops the most Regions.
+  // Estimate the worst case from the one or two fullest stores, since their loss stops the most Regions.
   const fullest = [1, 2]
     .filter((count) => count <= living.length)
     .map((count): ClusterFact => {

@@ -37,7 +37,10 @@ export function adjustForLaggingPeers(
     : [...corrected, makeFact('risk', ['loss.lagging', regions, stores], [], { regions, stores })];
 }
 
-/** Returns the sets of failing stores that a finding is about, as far as they concern this Region. */
+/**
+ * Returns the sets of failing stores that a finding is about, such as a zone's stores. For "any pair" or "any machine", these are the sets
+ * that contain this Region's voters.
+ */
 function outagesOf(
   { says: [id], stores }: ClusterFact,
   region: Region,

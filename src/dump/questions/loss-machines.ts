@@ -13,7 +13,7 @@ export function machineLossFacts(
   working: readonly Region[],
   imported: ImportedCluster,
 ): ListWithFalse<ClusterFact> {
-  // Skip masked addresses. Two stores with the same host and port are one sign of masking.
+  // Skip addresses that the user has masked before pasting. Two stores with the same host and port are one sign of that.
   const shared = [...groupBy(imported.tikv, hostOfAddress)].filter(
     ([machine, stores]) =>
       stores.length > 1 &&

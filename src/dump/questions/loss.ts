@@ -30,7 +30,7 @@ export function storeAndZoneLossFacts(
     ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, imported),
   );
   const machines = withoutFalse(machineLossFacts(working, imported));
-  // Do not report that any one store may fail if the loss of a machine with several stores is a risk.
+  // Do not report that the cluster survives the loss of any one store if losing a machine with several stores is a risk.
   const anyStore = machines.every(({ state }) => state === 'fine') && makeFact('fine', ['all.any-store']);
   const few = imported.regions.length <= DESCRIBED_REGIONS_MAX ? working : [];
   const facts = isWhole
@@ -87,8 +87,8 @@ function zoneLoss(
 }
 
 /**
- * Finds the pairs of stores whose loss stops the most Regions, in one pass over the Regions. A pair stops what either store stops alone,
- * corrected for the Regions that are on both.
+ * Finds the pairs of stores whose loss stops the most Regions, in one pass over the Regions. A pair's count is the sum of its two stores'
+ * counts, corrected for the Regions that are on both.
  */
 function pairLoss(working: readonly Region[], imported: ImportedCluster): ClusterFact | false {
   const alone = new Map<number, number>(imported.tikv.map(({ id }) => [id, 0]));

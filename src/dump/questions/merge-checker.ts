@@ -12,8 +12,8 @@ import type { ImportedSettings } from '../settings.ts';
 import { unresponsiveStoresOf } from '../voting.ts';
 
 /**
- * Why PD does not merge a Region. The simulated PD has similar reasons, except the last three, since it always knows the neighbours and the
- * rules.
+ * The reasons why PD does not merge a Region. The simulated PD has similar ones, but not the last three, since it always knows a
+ * Region's neighbours and placement rules.
  */
 type Reason =
   | 'no-leader'

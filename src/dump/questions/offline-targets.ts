@@ -67,7 +67,7 @@ function ruleSetsFor(store: Store, imported: ImportedCluster): (readonly Placeme
   return sets.filter((rules) => rules.some(({ constraints }) => meetsConstraints(own, constraints)));
 }
 
-/** Returns a placement rule that this store serves and that the other stores cannot satisfy, with the number of replicas that they can take. */
+/** Returns a placement rule that cannot be satisfied without this store, and how many of the rule's replicas the other stores can take. */
 export function ruleThatNeedsStore(
   store: Store,
   imported: ImportedCluster,

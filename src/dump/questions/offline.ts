@@ -44,7 +44,10 @@ interface Departure {
   readonly moves: ReturnType<typeof replicaMovesOffStore>;
   /** Regions whose replica no store can take. */
   readonly stuck: readonly number[];
-  /** True for a TiFlash store if no rules were pasted: a learner that was just added then looks like one more that TiDB has asked for. */
+  /**
+   * True if the result is a guess: for a TiFlash store without pasted placement rules, a learner that was just added as a replacement looks
+   * like an extra one that TiDB has asked for.
+   */
   readonly isGuessed: boolean;
   /** A warning about placement rules that the texts leave unknown; false if there is none. */
   readonly open: Sentence | false;
@@ -138,7 +141,7 @@ function progress(
   );
 }
 
-/** Describes the first replica that can move, and a target for it, in the same zone if possible. */
+/** Describes an example move off an Offline store: its first replica that can move, and a target store for it, in the same zone if possible. */
 function exampleMove(from: number, moves: Departure['moves'], imported: ImportedCluster): Sentence | false {
   const first = moves.find(({ targets }) => targets.length > 0);
   if (first === undefined) return false;
@@ -157,7 +160,7 @@ function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
     return ['offline.rule', id, ruleName(rule), rule.count, room];
   const up = imported.tikv.filter((each) => mayReceiveReplicas(each, imported)).length;
   if (up < rule.count) return ['offline.few-stores', id, up, rule.count];
-  // If the store's Regions were pasted, they give a more exact reason.
+  // Skip this general explanation if the store's Regions were pasted, since they give a more exact one.
   const isListed = imported.regions.some((region) => replicaStoresOf(region).includes(id));
   return !isListed && ['offline.isolation', id, rule.isolationLevel ?? ''];
 }

@@ -49,14 +49,14 @@ export function pdOperatorFacts(imported: ImportedCluster): ListWithFalse<Cluste
 function lastAttempts(lines: readonly PdOperator[]): PdOperator[] {
   const newest = (some: readonly PdOperator[]) =>
     maxByPerKey(some, ({ region, steps }) => `${region} ${steps.join()}`, timeOf);
-  // PD retries at once after a timeout, which must not hide that the operator keeps failing.
+  // Keep the timed-out attempts too: PD retries at once, and the new attempt must not hide that the operator keeps failing.
   const timeouts = newest(lines.filter(({ end }) => end !== 'running')).filter(
     ({ end }) => end === 'timeout',
   );
   return unique([...newest(lines), ...timeouts]);
 }
 
-/** The sort key of an operator's line. Without times, an operator's end is assumed to follow its start. */
+/** The sort key of a log line about a PD operator. If lines have no times, an operator's end sorts after its start. */
 const timeOf = ({ end, atMs }: PdOperator): number => atMs ?? Number(end !== 'running');
 
 const isMerge = (operator: PdOperator): boolean => stepOf(operator, -1).startsWith('merge region');

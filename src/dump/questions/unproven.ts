@@ -21,7 +21,10 @@ const RESTS_ON: Readonly<Record<string, RegExp>> = {
 /** Matches the message ids of findings that do not depend on the states of stores or on unread fields. */
 const STANDS_ALONE = /^(?:pd\.|region\.check$|all\.healthy$|leaders\.schedulers$|policy\.)/;
 
-/** Returns the stores that count as alive although no text says so. An unlisted store is left out if its Regions report their own health. */
+/**
+ * Returns the stores that are assumed to be alive although no pasted text says so. A store that is missing from the store list is left out
+ * if the data of its Regions includes their replicas' health.
+ */
 function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedCluster): number[] {
   if (isInvented) return [];
   const unlisted = whole.has('store')
@@ -30,7 +33,10 @@ function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedClu
   return sortedUnique([...idsOf(tikv.filter(({ lacks }) => lacks?.state)), ...unlisted]);
 }
 
-/** Returns the findings of one topic, with each `fine` one that the pasted texts do not prove changed to `unknown`. */
+/**
+ * Returns one topic's findings about an imported cluster, with the state `fine` changed to `unknown` wherever the pasted texts do not prove
+ * it.
+ */
 export function downgradeUnprovenFacts(
   facts: ClusterFact[],
   topic: string,

@@ -68,7 +68,7 @@ export function readCells(
       if (expected !== undefined) reportBadCell(into, placeOf(row, i), name, expected, given);
       if (value !== given) changes.push([row, name, value]);
     }
-  // Apply the changes last, because the notation is inferred from all cells as they were written.
+  // Write the parsed values back last, because the number notation is inferred from the original text of all cells.
   for (const [row, name, value] of changes) row[name] = value;
 }
 

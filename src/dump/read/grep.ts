@@ -16,7 +16,7 @@ const LOOK_AHEAD = 40;
 class Brackets {
   isBroken = false;
   private hasBraces = false;
-  /** The objects and lists that were opened since the last closing bracket. */
+  /** The JSON objects and lists that were opened since the last closing bracket in grep's output. */
   private readonly opened = new Set<string>();
   private beginsList = false;
 
@@ -41,8 +41,8 @@ class Brackets {
 }
 
 /**
- * Parses grep's output from `at` into records, and returns where it ends. Null if the text could also be JSON whose beginning is missing,
- * unless `isSaid` declares it to be grep's output.
+ * Parses the output of grep over JSON, from offset `at`, into records, and returns where it ends. Null if the text could also be JSON whose
+ * beginning is missing, unless `isSaid` is true (the text is known to come from grep).
  */
 export function parseGrepOutput(
   text: string,

@@ -70,12 +70,15 @@ export function readYaml(
     const topologies = values.filter((each) => readTopology(each, isWhole, into));
     return { isRead: readKubernetes(values, isWhole, into) || topologies.length > 0, mistake };
   } catch {
-    // Only a faulty alias or excessively deep nesting throws here.
+    // Converting the YAML to values throws only for a faulty alias or excessively deep nesting.
     return { isRead: false, mistake: mistake ?? 0, alias: aliasFault(documents) };
   }
 }
 
-/** Returns the first alias without an anchor. If every alias has one, they expand too far, and the last alias is reported. */
+/**
+ * Returns the YAML alias to blame for a failure: the first without an anchor, or else, since the aliases must have expanded too far, the
+ * last one.
+ */
 function aliasFault(documents: readonly Document[]): AliasFault | undefined {
   let found: AliasFault | undefined;
   for (const document of documents) {
@@ -125,7 +128,7 @@ function readTopology(document: JsonFields, isWhole: boolean, into: ParsedText):
   );
   const config = settingsOf([common['pd'], ...of('pd').map((server) => server['config'])]);
   if (servers.length === 0) return false;
-  // A file without PD, or without TiKV, is one for `scale-out`.
+  // A topology file without PD, or without TiKV, is not a whole cluster but an input for tiup's `scale-out`.
   const isCluster = isWhole && of('pd').length > 0 && of('tikv').length > 0;
   into.serverLists.push({
     servers,

@@ -42,8 +42,8 @@ const isRule = (fields: JsonFields): boolean =>
   'group_id' in fields && ('role' in fields || 'count' in fields);
 const isBundle = (fields: JsonFields): boolean => 'group_id' in fields && 'rules' in fields;
 /**
- * True if a JSON object is a rule group. PD omits an index of 0 and a false override, so only the command distinguishes `{"id": "pd"}` from
- * other output.
+ * True if a JSON object is a placement rule group. PD omits an `index` of 0 and a false `override`, so a bare `{"id": "pd"}` is recognised
+ * only by the command line that printed it.
  */
 const isGroup = (fields: JsonFields, command: string): boolean =>
   typeof fields['id'] === 'string' &&
@@ -155,7 +155,7 @@ const POLICY_ROW =
 const POLICY_FIELD = /^Target: ((?:POLICY|DATABASE|TABLE|RANGE) .+)/;
 const POLICY_STATEMENT = /\b(?:CREATE|ALTER) PLACEMENT POLICY (?:IF NOT EXISTS )?`?([\w-]+)/i;
 
-/** A row of `SHOW PLACEMENT` in any of its layouts, or the statement of a policy. False for other lines. */
+/** Parses a row of `SHOW PLACEMENT` in any output format, or a CREATE or ALTER PLACEMENT POLICY statement. Returns false for other lines. */
 export function readPlacementPolicyLine(line: string, into: ParsedText): boolean {
   const { policies } = into.placement;
   const state = /\b(SCHEDULED|INPROGRESS|PENDING)[\s|"]*$/.exec(line)?.[1] ?? '';

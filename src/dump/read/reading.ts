@@ -99,8 +99,8 @@ export interface Region {
   /** The Region's table as `database.table`, if TiDB has named it. */
   readonly table?: string;
   /**
-   * Which fields a SQL table or an excerpt lacks. An arbitrary voter is then assumed to be the leader, and each replica to be a healthy
-   * voter.
+   * What the pasted SQL table or excerpt does not say about this Region. Without the leader, an arbitrary voter is assumed to lead; without
+   * roles or health, each replica is assumed to be a healthy voter.
    */
   readonly lacks?: { readonly leader?: boolean; readonly roles?: boolean; readonly health?: boolean };
 }
@@ -187,9 +187,9 @@ export interface ParsedText {
   readonly name: string;
   /** The kinds of content that were recognised in the text. */
   readonly kinds: Set<PastedContentKind>;
-  /** The kinds for which the text is known to have the complete list. */
+  /** The kinds of content, such as stores or Regions, of which the pasted text is known to have the complete list. */
   readonly whole: Set<PastedContentKind>;
-  /** The kinds for which the text probably has the complete list. */
+  /** The kinds of content, such as stores or Regions, of which the pasted text probably has the complete list. */
   readonly likelyWhole: Set<PastedContentKind>;
   readonly problems: Sentence[];
   /** Sentences on what had to be assumed to read the text. */
@@ -253,7 +253,10 @@ export function reportBadEntry(into: ParsedText, path: string, expected: string,
   return null;
 }
 
-/** The format that a cell should have. `one-mark` and `all-digits` are reported for a number that is ambiguous or rounded. */
+/**
+ * The expected format of a table cell, as named in error messages. `one-mark` is reported for a number with an ambiguous decimal mark, and
+ * `all-digits` for a rounded one.
+ */
 export type CellFormat =
   | 'id'
   | 'count'

@@ -62,7 +62,7 @@ export function recordKindOf(row: JsonFields): RecordKind | null {
   const has = (...names: string[]): boolean => names.some((name) => name in row);
   const hasId = asNonNegativeNumber(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
   if (hasId && storesIn(row).length > 0) return 'regions';
-  // Rule out hot peers and TiCDC's captures, which have ids and addresses too.
+  // Exclude rows that describe hot peers or TiCDC captures. Like those of stores and peers, they have ids and addresses.
   if (has('hot_degree', 'flow_bytes', 'is_owner')) return null;
   if (has('region_id') && has('store_id')) return 'peers';
   if (has('region_id')) return has(...OF_REGIONS) ? 'details' : null;

@@ -54,7 +54,7 @@ export class TiupDisplayReader {
   private rows: Row[] = [];
   private hasHeader = false;
   private hasGap = false;
-  /** The current machine in the table of `display --labels`; null outside that table. */
+  /** The machine whose rows are being read in the output of `tiup cluster display --labels`; null outside that table. */
   private machine: string | null = null;
   private readonly into: ParsedText;
   private readonly onGap: (at: number) => void;
@@ -97,7 +97,7 @@ export class TiupDisplayReader {
       key,
       value,
     }));
-    // Ignore this table's status: it is Up even for a store that is down, and stores that are leaving are not listed.
+    // Ignore the status in this tiup table: it shows Up even for a store that is down, and omits stores that are being removed.
     const address = `${this.machine}:${port}`;
     readStores(
       [storeJsonOfRow({ id, address, leader_count, region_count, capacity, available, labels })],
@@ -122,7 +122,7 @@ export class TiupDisplayReader {
     const isAll = total === rows.length;
     const isLikely =
       hasHeader || command.includes('grep') || rows.filter(({ role }) => role === 'tikv').length >= 3;
-    // Rows are sorted by role, so if other roles come before and after, all PD members are listed.
+    // tiup sorts its rows by role, so if rows of other roles come before and after PD's, all PD members are listed.
     const isFramed = (hasHeader || rows[0]?.role !== 'pd') && rows.at(-1)?.role !== 'pd';
     const hasAllMembers = keeps('pd') && !isCut && (isAll || isFramed || command.includes('grep'));
     const extent = keeps('tikv') && !isCut ? extentOf(isAll, isLikely) : 'part';

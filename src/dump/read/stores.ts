@@ -31,8 +31,8 @@ export function readStores(elements: readonly Json[], into: ParsedText): readonl
   });
   const newest = maxBy(read, ({ ms }) => ms ?? 0)?.ms ?? 0;
   for (const { store, ms } of read) {
-    // After a restart, an older PD prints no heartbeat for a store that has sent none since (pd#712). Only Offline needs this: the other
-    // states show the silence themselves.
+    // After PD restarts, older versions print no heartbeat time for a store that has sent none since (pd#712). Treat such a store as silent
+    // only if it is Offline: every other state already shows whether it is.
     const isUnheard = ms === null && newest > 0 && store.state === 'Offline';
     into.stores.push({ ...store, silentMs: isUnheard ? Infinity : newest - (ms ?? newest) });
   }
@@ -63,7 +63,7 @@ export function storeJsonOfRow(row: JsonFields): JsonFields {
 }
 
 function stateOf({ state_name: name, state }: JsonFields): Store['state'] | undefined {
-  // The numeric state 0 covers Up, Disconnected and Down, so it gives no state.
+  // PD's numeric store state 0 can mean Up, Disconnected or Down, so it is treated as unknown.
   const numbered = ['', 'Offline', 'Tombstone'][asNonNegativeNumber(state) ?? -1];
   const named = asJsonText(name) || (numbered ?? asJsonText(state));
   return STORE_STATES.find((each) => each.toLowerCase() === named.toLowerCase());

@@ -13,12 +13,12 @@ export interface Table {
   isClosed: boolean;
   /** The offset of the first truncated or omitted row; −1 if there is none. */
   gap: number;
-  /** Set if the row at `gap` has a different number of cells than the header. */
+  /** Set if the table's first bad row (at `gap`) has a different number of cells than the header. */
   uneven?: { readonly cells: number; readonly columns: number };
   readonly columns: readonly string[];
 }
 
-/** A header without bars must have one of these columns, which distinguishes it from prose. */
+/** A table header without `|` separators must have one of these columns, which distinguishes it from prose. */
 const KEY_COLUMNS = ['store_id', 'region_id', 'address', 'instance', 'store_state_name'];
 const BORDER = /^(?:\+[-=+]+|[┌├└╞╒╘][^\p{L}\d]+)$/u;
 const UNDERLINE = /^[-=|:+\s]{3,}$/;
@@ -151,7 +151,8 @@ export class TableReader {
     const words = line.trim();
     const cells = split(line);
     const isData = split === byBars ? /^[|│]/.test(words) : /^["\s]*\d/.test(words) || cells.length > 1;
-    // A line without a digit begins the next table, except right below the header, where it holds units or remarks.
+    // A line without a digit is taken as the header of the next table, unless it is directly below this table's header, where it holds
+    // units or remarks.
     const isRemark =
       table.rows.length === 0 && cells.length === columns.length && !isHeader(namesOf(cells), split);
     if (!isData || (!/\d/.test(words) && !isRemark && (table.isClosed || split !== byBars))) return false;

@@ -115,7 +115,7 @@ class Scanner {
     const blanks = JSON_BEGINS.exec(line)?.[0].length;
     const picked = this.grep(words, at);
     if (picked !== null) return picked;
-    // The elements of a list in TOML only look like JSON.
+    // Parse the line as JSON, unless it is an element of a TOML list, which only looks like JSON.
     if (blanks !== undefined && !(this.inUnread && this.unread.has('toml') && /^\s+|^\{.*=/.test(line))) {
       this.tables.end();
       return Math.max(at + blanks + 1, this.json(at + blanks));
@@ -146,7 +146,7 @@ class Scanner {
     else {
       const isCommand = isCommandLine(words);
       into.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? into.version;
-      // tiup echoes the command without the pipe after it, so its echo must not replace the command.
+      // tiup echoes a command without the pipe that follows it, so do not let the echo replace the remembered command line.
       const isEcho = words.startsWith('Starting component') && this.command.includes('tiup');
       if ((COMMAND.test(words) || /\b(?:display|jq|grep)\b/.test(words)) && !isEcho) {
         this.endLists();
@@ -211,7 +211,8 @@ class Scanner {
   private grep(words: string, at: number): number | null {
     const isMember = JSON_MEMBER_LINE.test(words);
     if (!isMember && !JSON_OPENING_LINE.test(words)) return null;
-    // Text that begins with an opening bracket may be valid JSON even below a grep command, if grep has kept the context lines.
+    // Only a line with a JSON member is known to be grep's output. Text that begins with a bracket may be valid JSON even below a grep
+    // command, if grep kept the context lines.
     const found = parseGrepOutput(this.text, at, isMember && this.command.includes('grep'));
     if (found === null) return null;
     const kind = recordKindOf(found.rows.find((row) => recordKindOf(row) !== null) ?? {});
@@ -310,7 +311,7 @@ class Scanner {
     return true;
   }
 
-  /** Calls `read`, and returns true if it recognises anything, even of a kind that was already seen in the text. */
+  /** Runs the parser `read`, and returns true if it recognises any content, even of a kind that occurred earlier in the pasted text. */
   private recognises(read: () => void): boolean {
     const { kinds } = this.into;
     const before = [...kinds];
@@ -321,7 +322,7 @@ class Scanner {
     return isRead;
   }
 
-  /** Finishes the open lists that have no brackets, which end at the next command or output. */
+  /** Finishes any list in the pasted text that has no closing bracket, and so ends where the next command or output begins. */
   private endLists(): void {
     const { run, query } = this;
     this.display.end(this.command);

@@ -10,8 +10,8 @@ import type { RandomScenarioOutline } from './plots.ts';
 type Rarity = (cluster: ClusterSpec, plot: RandomScenarioOutline, rng: Rng) => Partial<ClusterSpec>;
 
 /**
- * Returns a rare variation that alters a random scenario's changefeeds. It skips scenarios with a recovery, views or two-way replication,
- * which need their changefeed from start to end.
+ * Builds a rare variation of random scenarios that changes their changefeeds. It leaves alone scenarios with a recovery, materialized views
+ * or two-way replication, which need their changefeed from start to end.
  */
 function ofChangefeed(draw: (rng: Rng) => Partial<ChangefeedSpec>): Rarity {
   return ({ changefeeds }, { ending, target }, rng) =>

@@ -58,7 +58,8 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
         gcRunIntervalUs: pick([250, 500], rng) * US_PER_MS,
       },
       store: { gcPollUs: 250 * US_PER_MS },
-      // Update the service safe point often, or a changefeed would hold it at its start for a minute, which is longer than a trial.
+      // Update TiCDC's service safe point often. Otherwise it would stay at the changefeed's start for a minute, which is longer than a
+      // trial.
       ticdc: { gcUpdateUs: 250 * US_PER_MS },
     }),
   ],
@@ -88,7 +89,7 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
   ],
   // Small batches, so that a store's cache holds few timestamps.
   [8, (rng) => ({ causalTs: { batchMin: pick([1, 7], rng), batchMax: pick([7, 100], rng) } })],
-  // A tiny backlog, so that even a short network cut breaks its connections.
+  // A tiny limit on the messages queued per connection, so that even a short network cut breaks connections.
   [2, (rng) => ({ net: { backlogMessages: pick([0, 0, 2], rng) } })],
 ];
 

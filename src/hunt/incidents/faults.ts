@@ -83,7 +83,10 @@ const slowPeer: Draw = ({ victim, stores, rng }) => {
   return faults('slow-link', [{ from: from ?? '', to: to ?? '', ways, addUs: logUniformUs(125, 5, rng) }]);
 };
 
-/** Stalls a worker on the victim store or on all other stores, for the Region, its neighbour, or all Regions. */
+/**
+ * Stalls one worker thread, either on the chosen (victim) store or on all other stores. The stall affects the chosen Region, its neighbour,
+ * or all Regions.
+ */
 const stalledWorker: Draw = (place) => {
   const { region, victim, stores, rng } = place;
   const ofCaptures = capturesOf(place).length === 0 ? [] : ['cdc', 'scan'];

@@ -12,7 +12,7 @@ import { drawIncidentSite, type IncidentSite } from './site.ts';
 /** Draws the commands of an incident (an operation, a fault, or both), with times relative to the first command. */
 type Incident = (place: IncidentSite) => readonly ScenarioCommand[];
 
-/** The duration of a long fault that is drawn without an operation. A liveness check reports only after several timeouts. */
+/** The duration of a long random fault that is injected on its own. It is long because a liveness check reports only after several timeouts. */
 const LONGEST_US = 20 * US_PER_S;
 
 /** Turns actions into commands: the first at `from`, and the others `gapUs` apart. */

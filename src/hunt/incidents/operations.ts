@@ -6,7 +6,7 @@ import { firstBank, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { logUniformUs, pick } from '../chance.ts';
 import type { IncidentSite } from './site.ts';
 
-/** The steps of one thing that an operator or a client does, in their order. */
+/** The actions, in order, that make up one operation of an operator or a client. */
 type Operation = readonly Action[];
 
 const KEYS = ['b', 'g', 'p', 'w'];
@@ -92,7 +92,10 @@ function ofChangefeeds({ scenario: { cluster }, rng }: IncidentSite): Operation[
   ];
 }
 
-/** Returns operations that make a schema change, followed by another one or by something that makes the owner take the change up again. */
+/**
+ * Returns random operations that run a DDL job, followed by another job or by something that makes the TiCDC owner process the first one
+ * again.
+ */
 function ofTables(place: IncidentSite): Operation[] {
   const { scenario, rng } = place;
   const { tables = [] } = scenario.cluster;
@@ -117,8 +120,8 @@ function ofReaders({ scenario, rng }: IncidentSite): Operation[] {
 }
 
 /**
- * Returns operations in which one transaction holds locks on rows, perhaps across a change of Regions, while another transaction wants the
- * first of those rows.
+ * Returns random operations in which one transaction holds row locks, perhaps across a split, merge or other Region change, while another
+ * transaction wants the first of those rows.
  */
 function ofTransactions(place: IncidentSite): Operation[] {
   const { scenario, rng } = place;

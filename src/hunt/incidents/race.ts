@@ -9,8 +9,8 @@ import { regionOperations } from './operations.ts';
 import { drawIncidentSite, type IncidentSite } from './site.ts';
 
 /**
- * Draws operations on neighbouring Regions while up to three faults overlap. Times count from the first command, and after the last one
- * everything is healed. The script is drawn without running it, so some of its commands will be impossible.
+ * Generates random operations on neighbouring Regions, during up to three overlapping faults that are all healed at the end. Times count
+ * from the first command. The commands are not tried out, so some will be impossible.
  */
 export function drawRaceCommands(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   const lastsUs = logUniformUs(500, 2, rng);

@@ -142,8 +142,8 @@ const tsoText = scalarSchema(
 );
 
 /**
- * Extends a schema to accept a TSO too. An invalid value gets the error of `plain`. JSON Schema is generated without a value, and lists
- * both forms.
+ * Extends the schema `plain` to accept a TSO (a PD timestamp) too. An invalid value gets the error message of `plain`. The JSON Schema
+ * generator calls this without a value, and so lists both forms.
  */
 function orTso(plain: v.GenericSchema): v.GenericSchema {
   const either = v.union([tsoText, plain]);

@@ -93,7 +93,7 @@ export function addCityFailure(scenario: ScenarioDoc, city: string, at: SimTime)
   const added = failureActionsOf(scenario, failure, { stores: [] }).map((action) => ({ at, ...action }));
   const commands = sortCommands([...scenario.commands, ...added]);
   if (commands.length > LIMITS.commands) return 'limit';
-  // A disaster does not stop the clients, so they stay where they are.
+  // If losing the city is simulated as a disaster, the clients keep running, so they stay in their zone.
   return withClusterChanges(
     { ...scenario, commands },
     losesUpstreamCluster(scenario, failure) ? {} : { clientAz: failure.from },

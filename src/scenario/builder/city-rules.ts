@@ -62,8 +62,8 @@ export function setLeaderCity(scenario: ScenarioDoc, leaders: string | null): Ed
 }
 
 /**
- * Updates the placement rules by city after an edit of cities, zones or stores. Replicas for which a city has no stores left go first to a
- * city that has gained some. The rules are added with the second city, and removed with it.
+ * Updates the per-city placement rules after an edit of cities, zones or stores. If a city has too few stores left for its replicas, they
+ * go first to a city that has gained stores. The rules are created when a second city is added, and removed when one city remains.
  */
 export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResult {
   const { cluster } = before;
@@ -72,7 +72,7 @@ export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResu
   const plan = cluster.placement === undefined ? null : cityPlacementOf(before);
   if (plan === null) {
     const isFirst = cluster.placement === undefined && upstreamCities(before).length < 2;
-    // Only cities with stores count: clients that move to the downstream cluster's city add none.
+    // Only cities with stores count as a second city, so moving the clients to the downstream cluster's city creates no placement rules.
     const first =
       isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? cityPlacementOf(after) : null;
     return first === null ? after : withPlan(after, first);
@@ -102,7 +102,7 @@ export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResu
 
 function withPlan(scenario: ScenarioDoc, wanted: CityPlacement): ScenarioDoc {
   const plan = { ...wanted, leaders: countIn(wanted, wanted.leaders) > 0 ? wanted.leaders : null };
-  // An imported cluster also has the number of replicas in PD's `maxReplicas`, so that is reset.
+  // Reset PD's `maxReplicas`, in which an imported cluster also has its number of replicas.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
   return withClusterChanges(withCityNames({ ...scenario, config }), {
     placement: { rules: rulesOf(scenario, plan) },
@@ -114,8 +114,8 @@ function withPlan(scenario: ScenarioDoc, wanted: CityPlacement): ScenarioDoc {
 }
 
 /**
- * Returns the placement rules for replica counts by city, as in the preset layouts. If the leaders' city has a majority, only it may lead,
- * since nothing runs without it. Otherwise the nearest city may lead too.
+ * Returns the placement rules for given replica counts per city, as in the preset layouts. If the city chosen for the leaders has a
+ * majority, only it may lead, since nothing runs without it anyway. Otherwise the nearest city may lead too.
  */
 function rulesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly PlacementRule[] {
   const { leaders } = plan;

@@ -22,7 +22,10 @@ const THINK_US = 200 * US_PER_MS;
 const OPS_PER_THREAD = 5;
 /** The bank's number of accounts: far more than threads, since otherwise most transfers conflict. */
 const ACCOUNTS = 60;
-/** The tables that the `tables` workload adds besides the accounts. Each has its own thread, whose pause is this multiple of `THINK_US`. */
+/**
+ * The tables that the `tables` workload has besides the accounts. Each table has its own thread, and the number is that thread's pause as a
+ * multiple of `THINK_US`.
+ */
 const TABLES = { journal: 1, audit: 3 } as const;
 /** When the workload starts. The first elections are over by then, at any distance that the presets have. */
 const START_US = 600 * US_PER_MS;

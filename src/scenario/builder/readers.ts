@@ -68,7 +68,10 @@ function freeId({ workload, commands }: ScenarioDoc, prefix = ''): string {
   }
 }
 
-/** Gives reads fast timers too, if a saved document on fast timers sets none for them. Its safe ts would otherwise advance only every 20 s. */
+/**
+ * Sets the fast timers for reads in a document that is on fast timers but has none for reads. Its safe ts would otherwise advance only
+ * every 20 s.
+ */
 function withTimersOfReads(scenario: ScenarioDoc): ScenarioDoc {
   const { config } = scenario;
   const areUnset = TIMER_SETTINGS.filter(({ group }) => group === 'reads').every(

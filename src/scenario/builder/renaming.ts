@@ -5,7 +5,10 @@ import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 /** Maps processes and zones (`az:az-2`) to their new names, or to null if removed. Unlisted ones keep their names. */
 export type Renaming = ReadonlyMap<string, string | null>;
 
-/** Returns the renaming after processes are removed. Processes are named by their list index, so those after a removed one move up. */
+/**
+ * Returns the new names of processes after some are removed. A process is named by its index in a list, so those after a removed one are
+ * renumbered.
+ */
 export function renamingAfterRemoval(
   count: number,
   isRemoved: (index: number) => boolean,

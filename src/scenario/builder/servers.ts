@@ -131,7 +131,7 @@ export function setReplicas(scenario: ScenarioDoc, replicas: number): EditResult
   if (scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (replicas < 1 || replicas > LIMITS.replicas) return 'limit';
   if (replicas > votingStores(scenario.cluster.stores).length) return 'too-few-stores';
-  // An imported cluster has the number of replicas in PD's settings too, so that is reset.
+  // Reset PD's `maxReplicas`, in which an imported cluster also has its number of replicas.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
   return withClusterChanges({ ...scenario, config }, { replicas, regions: undefined });
 }

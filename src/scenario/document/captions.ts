@@ -7,8 +7,8 @@ import type { CaptionSpec, ScenarioDoc } from './document.ts';
 
 const ADDED = 'caption-';
 /**
- * For how many `settleTimeUs` periods the page waits for the event that triggers a caption. That is 64 s on fast timers, or five minutes of
- * watching at the default speed.
+ * How long the page waits for the event that triggers a caption, as a multiple of `settleTimeUs`. That is 64 s on fast timers, or five
+ * minutes of watching at the default speed.
  */
 const AWAITED_AFTERMATHS = 8;
 
@@ -49,8 +49,8 @@ export function captionTimeOf({ id, on }: CaptionSpec, marks: readonly TimeAxisM
 }
 
 /**
- * Returns the latest time at which the event that triggers a caption still pauses a lesson, given the captions' times so far. A run with
- * `continueRun` lasts an hour, so an event is awaited only for a while after the last command or caption. Infinity for any other run.
+ * Returns the time until which a lesson still waits for an event that triggers a caption, given the captions' times so far. Normally
+ * Infinity. A run with `continueRun` lasts an hour, so there the wait ends a while after the last command or caption.
  */
 export function latestCaptionTime(
   { commands, beats, config }: ScenarioDoc,
@@ -65,8 +65,8 @@ export function latestCaptionTime(
 }
 
 /**
- * Discards the caption times after `latestCaptionTime` once the search has reached it, so that where a lesson pauses depends on the scenario
- * alone.
+ * Discards the caption times later than `latestCaptionTime`, once the search for the captions' events has got that far. Where a lesson
+ * pauses then depends only on the scenario.
  */
 export function clipCaptionTimes(run: ScenarioDoc, times: CaptionTimes): CaptionTimes {
   const horizon = latestCaptionTime(run, times.at);

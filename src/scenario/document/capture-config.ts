@@ -8,7 +8,10 @@ import { timersInUseOf } from './timers.ts';
 /** TiCDC's minimum wait after a capture's lease has ended (tiflow: pkg/orchestrator/reactor_state.go, defaultCaptureRemoveTTL). */
 const REMOVE_TTL_MIN_US = 5 * US_PER_S;
 
-/** The settings of a document's captures. Those that replicate tables are TiCDC, which waits beyond the lease of a lost capture. */
+/**
+ * Returns the settings for a scenario's captures. Captures that replicate tables model TiCDC, which waits some extra time after a lost
+ * capture's lease has expired.
+ */
 export function captureConfig(scenario: ScenarioDoc): SystemConfig {
   const { config } = scenario;
   const { ticdc } = config;

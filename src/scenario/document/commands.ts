@@ -35,7 +35,10 @@ export function commandAbsentFrom(
 
 /** The scenario before a user's changes, for which its captions were written. */
 export interface OriginalScenario extends ScenarioDoc {
-  /** The commands that no user added; by default the scenario's own. A link from an earlier release has that release's commands here. */
+  /**
+   * The scenario's built-in commands, as opposed to those that a user added; by default its `commands`. For a link from an earlier release,
+   * these are that release's commands.
+   */
   readonly script?: readonly ScenarioCommand[];
 }
 

@@ -22,8 +22,8 @@ export function continuedAt(commands: readonly ScenarioCommand[]): SimTime {
 }
 
 /**
- * True if the run must not count as finished (drained) while this command is pending. A run finishes before a plain `continueRun` just as
- * it did without one, so that its past stays the same.
+ * True if the run must not count as finished (drained) while this command is pending. False only for a `continueRun` without a script,
+ * since adding one must not change when the run first finished.
  */
 export function keepsRunFromFinishing(command: ScenarioCommand): boolean {
   return command.do !== 'continueRun' || command.script !== undefined;
@@ -38,8 +38,8 @@ export function interactiveEndTime({
 }
 
 /**
- * Returns the end time of a run on the command line. A run with `continueRun` ends soon after its last command or `moment`, whichever is
- * later.
+ * Returns the simulated time at which a command-line run ends: normally `untilUs`. With a `continueRun` command, it ends soon after its
+ * last command or `moment`, whichever is later.
  */
 export function headlessEndTime({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
   if (!commands.some(isContinueRun)) return untilUs;

@@ -3,8 +3,8 @@ import { DEFAULT_CLUSTER } from './defaults.ts';
 import type { ClusterSpec } from './document.ts';
 
 /**
- * Assigns zones to the servers that a document does not place itself. If the document lacks a default zone, its own zone at the same
- * position is used, wrapping around.
+ * Assigns zones to the servers that a document does not place itself. If a server's default zone does not exist in the document, it gets
+ * the document's zone at the same list position, wrapping around.
  */
 export function placeDefaultsInZones(cluster: ClusterSpec, written: unknown): ClusterSpec {
   const { azs: zones, stores, pd, etcd, clientAz: clientZone } = cluster;

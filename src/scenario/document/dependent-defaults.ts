@@ -2,8 +2,8 @@ import type { NetConfig, PdConfig, SystemConfig } from '../../model/config.ts';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 
 /*
- * Some timers default to their fast value if a related timer is fast, and otherwise to that of production. Documents on fast timers
- * that were saved before these settings existed name none of them, and must stay on fast timers.
+ * Some timers default to a shortened ("fast") value if a related timer is shortened, and otherwise to the production value. This keeps old
+ * documents on fast timers, since they were saved before these settings existed.
  */
 
 /** Returns the default handshake timers: the fast ones if the keepalive is fast, otherwise those of production. */

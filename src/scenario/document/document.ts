@@ -54,7 +54,7 @@ export interface ScenarioDoc {
   readonly beats: readonly CaptionSpec[];
   /** Marks the run as the rehearsal of a plan for a real cluster: it counts PD's moves, and ends when they are done. */
   readonly rehearsal?: RehearsalSpec;
-  /** A write that takes longer counts as a time without service. Absent: 50 ms more than the distances explain. */
+  /** A write that takes longer counts as an outage. Absent: 50 ms more than the distances explain. */
   readonly waitsUs?: number;
   /** The run ends at this time at the latest. */
   readonly untilUs: number;
@@ -85,9 +85,9 @@ export interface ClusterSpec {
   readonly placement?: PlacementSpec;
   /** Where PD's members run. Several members elect a leader through etcd. */
   readonly pd: {
-    /** The zone of the first member. */
+    /** The first PD member's zone. */
     readonly az: string;
-    /** The zone of each further member. */
+    /** Each further PD member's zone. */
     readonly otherAzs: readonly string[];
     /**
      * A priority for each member. Once a minute, a member with a higher one than the leader's takes over. It needs etcd inside
@@ -111,8 +111,8 @@ export interface ClusterSpec {
   /** The zone in which the clients run. */
   readonly clientAz: string;
   /**
-   * Client processes, each with its own cache of routes. Workloads are dealt to them in turn. Workloads of different clients
-   * may share keys, but a lock never shares a key with plain puts.
+   * Client processes, each with its own route cache. Workloads go to them round-robin. Workloads of different clients may share
+   * keys, but a lock never shares a key with plain puts.
    */
   readonly clients: number;
   /** The downstream cluster, or `null` for none. The ids of its stores start at 101, and those of its Regions at 1001. */
@@ -133,8 +133,8 @@ export interface ClusterSpec {
   /** Streaming databases that read the topics of changefeeds (docs/protocols/streaming.md). */
   readonly streaming?: readonly StreamingSpec[];
   /**
-   * Tables beside `accounts`. Only a document with this field has a job table and takes schema changes, and its changefeeds
-   * have a span per table. The commands cannot imply it, since an action added later would then change the past.
+   * Tables besides `accounts`. Only a document with this field has a DDL job table, accepts schema changes, and gives changefeeds a
+   * span per table. It is not inferred from commands, or an action added later would change the past.
    */
   readonly tables?: readonly TableSpec[];
 }

@@ -26,7 +26,10 @@ const BARE_VALUE = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/
 /** Matches a run of plain characters in a JSON string, or one escape. Matching a whole string at once could overflow the stack. */
 const STRING_PART = /[ !#-[\]-\uffff]+|\\["\\/bfnrt]|\\u[\da-fA-F]{4}/y;
 
-/** Finds where a text that `JSON.parse` refused leaves JSON's grammar. It keeps its own stack, since the text may be nested deeply. */
+/**
+ * Finds the first syntax error in a text that `JSON.parse` rejected. It uses its own stack instead of recursion, since the text may be
+ * deeply nested.
+ */
 function firstMistake(json: string): Mistake {
   let at = 0;
   const take = (pattern: RegExp) => {

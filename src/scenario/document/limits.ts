@@ -20,8 +20,8 @@ export const LIMITS = {
   /** The largest disk, 1 PiB: more than any store has, and its bytes stay a safe integer. */
   diskMib: DISK_GIB_MAX * 1_024,
   /**
-   * The range of a store limit, in replicas a minute. Below it, not one would pass in many runs' time; above it, the limit holds nothing
-   * back.
+   * The range of a store limit, in replicas per minute. Below it, no replica would move in many runs' time; above it, the limit has no
+   * effect.
    */
   storeLimit: { min: 0.001, max: 1_000_000 },
   /** The most replicas of a Region. Raft groups have at most seven in practice; more only slow every commit. */

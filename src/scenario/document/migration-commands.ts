@@ -1,8 +1,8 @@
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
 /**
- * Returns the scenario's commands that move the data to the downstream cluster, each of which depends on the one before. A recovery without
- * a preceding disaster is not included, nor is a disaster without a recovery.
+ * Returns the scenario's commands that move service to the downstream cluster; each depends on the one before. A recovery with no disaster
+ * before it is left out, and so is a disaster with no recovery.
  */
 export function migrationCommandsOf({ commands, untilUs }: ScenarioDoc): readonly ScenarioCommand[] {
   const disaster = commands.find((command) => command.do === 'disaster')?.at ?? Infinity;

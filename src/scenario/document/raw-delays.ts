@@ -15,14 +15,17 @@ export function rawDelaysOf(scenario: ScenarioDoc): RawKvDelays {
   const wantsCache =
     hasRawKeys ||
     Object.entries(causalTs).some(([name, value]) => isOwn(value, CAUSAL_TS[name as keyof typeof CAUSAL_TS]));
-  // `beforeMinTs` needs the cache, since only a cache has a timestamp ready when the quorum answers.
+  // `checkLeader: 'beforeMinTs'` needs the timestamp cache, since only a cache has a timestamp ready when the quorum answers.
   const cachesTimestamps =
     causalTs.generation === 'hlc' || (causalTs.cache && (wantsCache || cdc.checkLeader === 'beforeMinTs'));
   if (isOwn(ticdc.safeIntervalUs, TICDC.safeIntervalUs)) return { cachesTimestamps, safeIntervalFor: 'all' };
   return { cachesTimestamps, safeIntervalFor: hasRawKeys ? 'raw' : 'none' };
 }
 
-/** How much older than PD's clock a store's next timestamp may be, and by how much a capture may lower a resolved ts. */
+/**
+ * Returns RawKV's two extra sources of changefeed lag: how much older than PD's clock a store's cached timestamps may be, and the safe
+ * interval by which a capture lowers a resolved ts.
+ */
 export function rawDelaysUs(scenario: ScenarioDoc): { cachedUs: number; safeIntervalUs: number } {
   const { cachesTimestamps, safeIntervalFor } = rawDelaysOf(scenario);
   const { causalTs, ticdc } = scenario.config;

@@ -121,7 +121,7 @@ function entryShape(shape: Shape | undefined, name: string): Shape | undefined {
   return /^[a-z]\w*$/.test(name) && !(name in Object.prototype) ? inner(shape)?.value : undefined;
 }
 
-/** The fields that the validator allows in `value`, whether it has them or not. */
+/** Returns the fields that the schema allows in the object `value`, whether it has them or not. */
 function fieldsIn(wrapped: Shape | undefined, value: MutableObject): ReadonlyMap<string, Shape> {
   const shape = inner(wrapped);
   const tag = shape?.type === 'variant' ? String(shape.key) : null;

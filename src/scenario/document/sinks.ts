@@ -93,7 +93,7 @@ function whyNotCarried(
   const advice = 'raw keys need tikv:// or kafka:// with protocol=open-protocol';
   if (!workload.some(writesRows) || !rangesOverlap(table, encoded(startKey, endKey)))
     return `this format carries only tables, and the changefeed has none; ${advice}`;
-  // All raw keys sort before all tables.
+  // All raw keys sort before all table keys.
   return workload.some(writesRawKeys) && !isRecordKey(startKey)
     ? `this format carries only tables, and the changefeed's range has raw keys too; startKey=${first} leaves them out, and ${advice}`
     : null;

@@ -1,8 +1,11 @@
 import type { ScenarioDoc } from './document.ts';
 
-/** The number of election timeouts within which leases expire, operators time out and changefeeds back off. */
+/**
+ * A run counts as stuck only after this many election timeouts. By then leases have expired, operators have timed out and changefeeds have
+ * finished backing off.
+ */
 const ELECTIONS = 30;
-/** The number of RPC timeouts within which a lost request is given up and retried. */
+/** A run counts as stuck only after this many RPC timeouts. By then a lost request has been given up and retried. */
 const TIMEOUTS = 4;
 
 /** Returns how long a run whose faults are all healed may make no progress before it counts as stuck. */

@@ -6,14 +6,13 @@ import type { ScenarioCommand } from './document.ts';
 import { LIMITS } from './limits.ts';
 
 /**
- * A split, a merge or a leader transfer stops writes for a few milliseconds, so under a light load hardly any write is affected. A test
- * write is an ordinary `put` that is timed to fall into that window. Its time and its value link it to the operation, so documents and
- * links need no field for it.
+ * A test write is an ordinary `put` that is timed to hit the few milliseconds in which a split, merge or leader transfer blocks writes; a
+ * light workload would rarely hit them. Its time and value identify its operation, so documents and links need no extra field.
  */
 
 /**
- * The delay from a split or leader transfer to the put that probes it (test write), by which PD's request has reached the leader. That
- * depends on the network, so it is the same on all timers. A merge begins later, so its write is sent when the Region freezes.
+ * The delay from a split or leader transfer to the put that tests it. By then PD's request has reached the leader; that depends only on the
+ * network, so the delay does not scale with the timers. A merge begins later, so its put is sent when the Region freezes.
  */
 export const TEST_WRITE_DELAY_US = 2_000;
 
@@ -28,8 +27,8 @@ export function isSplitMergeOrTransfer(command: ScenarioCommand | undefined): co
 }
 
 /**
- * Returns the put that probes a split, merge or transfer. It goes to an unused key at the start of the Region, the half that a split gives
- * to the new Region. Undefined if the range has no such key.
+ * Returns a put that tests a split, merge or leader transfer. It writes an unused key at the start of the Region, which is the half that a
+ * split gives to the new Region. Undefined if the range has no unused key.
  */
 export function newTestWrite(
   operation: Operation,
@@ -58,7 +57,7 @@ export function unusedTestKey(
 
 export function testWriteOf(operation: ScenarioCommand | undefined, commands: Commands): Put | undefined {
   if (!isSplitMergeOrTransfer(operation)) return undefined;
-  // After a failed merge, a matching write may belong to a second attempt.
+  // Make sure that the put tests this very operation: after a failed merge, a matching put may belong to a second attempt.
   return commands.find(
     (each): each is Put =>
       isSentInto(operation, each) && operationOfTestWrite(each, commands)?.at === operation.at,

@@ -31,7 +31,8 @@ export interface TimersInUse {
 
 /** Returns whether a scenario is on production or fast timers: whichever set fewer of its settings differ from. */
 export function timersInUseOf(scenario: ScenarioDoc): TimersInUse {
-  // The settings of reads and pessimistic transactions count only if used, because an older document has none of them, whatever its timers.
+  // Ignore the timers of reads and of pessimistic transactions unless the scenario uses those features: an older document sets none of
+  // them, even if it is on fast timers.
   const used = TIMER_SETTINGS.filter(
     ({ group }) =>
       (group !== 'reads' || hasReadWorkloads(scenario)) && (group !== 'txn' || hasPessimisticTxns(scenario)),

@@ -102,7 +102,7 @@ function validateRanges(cluster: ClusterSpec): string | null {
           rule.role,
         );
     }
-    // Regions that the document lists may break the placement rules, as those of a real cluster do.
+    // Skip this check if the document lists its Regions: like those of a real cluster, they may violate the placement rules.
     if (cluster.regions !== undefined) continue;
     const placed = placeRegion(rules, stores);
     const short = placed.find(({ store }) => store === null)?.rule;

@@ -39,13 +39,13 @@ export function withTimers(scenario: ScenarioDoc, timers: TimerPreset): Scenario
     })),
     beats: scenario.beats.map((beat) => ({ ...beat, on: withScaled(beat.on, ['at'], timers) })),
     untilUs: scaled(scenario.untilUs, timers),
-    // Twelve digits drop the error of binary fractions: 0.07 × 10 is not 0.7.
+    // Round to twelve digits to remove floating-point error: 0.07 × 10 is not exactly 0.7.
     rate: Math.min(LIMITS.rate, Number(times(scenario.rate, timers).toPrecision(12))),
   };
   return timers === 'watchable' ? restored(switched, scenario) : switched;
 }
 
-/** Converts a time in `scenario`, such as the playhead, to the matching time in `withTimers(scenario, timers)`. */
+/** Converts a simulated time in `scenario`, such as the time shown, to the matching time in `withTimers(scenario, timers)`. */
 export function scaleTimeToTimers(scenario: ScenarioDoc, timers: TimerPreset, at: SimTime): SimTime {
   return switches(scenario, timers) ? scaled(at, timers) : at;
 }
@@ -95,7 +95,7 @@ function configOn(config: SystemConfig, timers: TimerPreset): SystemConfig {
     const value = settingOn(setting, timerValueIn(config, setting), timers);
     next = { ...next, [setting.group]: { ...next[setting.group], [setting.name]: value } };
   }
-  // Rounding, or scaling only one setting of a pair, must not break the inequalities that `validate.ts` requires.
+  // Clamp the settings that `validate.ts` requires to stay in order, since rounding, or scaling only one of a pair, could break that order.
   const { raft, client } = next;
   return {
     ...next,
@@ -105,8 +105,8 @@ function configOn(config: SystemConfig, timers: TimerPreset): SystemConfig {
 }
 
 /**
- * Returns a setting's value on the other timers. A custom value was chosen relative to the script and the remaining timers, so it is scaled
- * with them.
+ * Converts a setting's value to the timer preset `timers` (production or shortened). A custom value is scaled, because it was chosen
+ * relative to the script and the other timers.
  */
 function settingOn(setting: TimerSetting, value: unknown, timers: TimerPreset): unknown {
   const { kind, real, watchable } = setting;
@@ -153,7 +153,7 @@ function commandOn(command: ScenarioCommand, timers: TimerPreset): ScenarioComma
   const at = scaled(command.at, timers);
   if (command.do === 'fault') return { ...command, at, with: faultParamsOn(command.with, timers) };
   if (command.do === 'pdConfig') return { ...command, at, value: pdOptionOn(command, timers) };
-  // The cost of a row is not scaled, because it is relative to the rate of the load, which stays the same.
+  // Do not scale `slowView`'s time per row with the timers: it is relative to the workload's rate, which stays the same.
   if (command.do === 'slowView') return { ...command, at };
   let next = { ...command, at };
   for (const [field, param] of Object.entries<Param>(ACTION_DECLARATIONS[command.do].params)) {

@@ -22,15 +22,15 @@ export interface FailureCell {
   readonly violated: readonly string[];
   /** What an operator must do, in the first seed that needs one; null if no seed does. */
   readonly remedy: OperatorRemedy | null;
-  /** How many of the layout's `regions` stop. If any seed needs an operator, only such seeds count. */
+  /** How many of the layout's Regions stop serving in this failure. If recovery needs an operator in any seed, only those seeds count. */
   readonly stoppedRegions: SeedMinMax;
   readonly regions: number;
-  /** The time without write service, and the write latency afterwards. Both are null if any seed needs an operator. */
+  /** How long writes were not served, and the write latency afterwards. Both are null if recovery needs an operator in any seed. */
   readonly withoutServiceMs: SeedMinMax | null;
   readonly writeMsAfter: SeedMinMax | null;
   readonly slowestMsAfter: SeedMinMax | null;
   readonly lostWrites: SeedMinMax | null;
-  /** Which writes are clearly slower after the failure, in some seed: most, or only those of some Regions. */
+  /** Whether the failure makes writes clearly slower in any seed: `most` writes, or only those of `some` Regions; null if not. */
   readonly slower: 'most' | 'some' | null;
   /** True if a changefeed is stuck at the end of the run, in some seed. */
   readonly isStandbyStuck: boolean;
@@ -80,8 +80,8 @@ export function failureCellOf(failure: LayoutFailure, known: FinishedLayoutRuns)
 }
 
 /**
- * Returns which writes are slower after the failure. If the application ran outside its normal zone for the whole run, it was slow before
- * the failure too, so the latency is also compared with that of the normal zone, `homeMs`.
+ * Returns whether most or some writes are slower after the failure. The latency is also compared with `homeMs`, that from the application's
+ * normal zone, since an application that ran elsewhere throughout was already slow before the failure.
  */
 function slowerIn(runs: readonly FailureRun[], homeMs: number | null): FailureCell['slower'] {
   const isAbove = (after: number | null, before: number | null) =>
@@ -108,8 +108,8 @@ export function worstFailureCell(cells: readonly FailureCell[]): FailureCell | u
     cell.violated.length,
     Number(cell.remedy !== null),
     cell.lostWrites?.max ?? Number.MAX_SAFE_INTEGER,
-    // Outages are compared in steps of 10 s, because elections differ by seconds between seeds, which says nothing about the place that
-    // failed.
+    // Compare outage durations in steps of 10 s: elections differ by seconds between seeds, which says nothing about which failure is
+    // worse.
     Math.round((cell.withoutServiceMs?.max ?? 0) / 10_000),
     cell.stoppedRegions.max,
     cell.slower === null ? 0 : (cell.slowestMsAfter?.max ?? 0),

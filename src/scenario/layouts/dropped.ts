@@ -4,9 +4,9 @@ import { omitDefaults } from '../document/sparse.ts';
 import { isImportedLayout } from './layout.ts';
 
 /**
- * Returns the settings of a document that its layout does not use, as paths for `--set`. The two are compared in `cluster`, `rules`,
- * `limits` and two of PD's schedule limits. The workload, its split keys and the script are not listed, since a layout always brings its
- * own.
+ * Returns the settings of a document that are ignored when it is used as a deployment layout, as paths for `--set`. Only `cluster`,
+ * `rules`, `limits` and two of PD's schedule limits are compared. The workload, its split keys and the script are not listed, since a
+ * layout always has its own.
  */
 export function droppedSettings(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
   const [given, used] = [omitDefaults(scenario), omitDefaults(layout)];

@@ -29,9 +29,9 @@ export interface LayoutFailure {
   readonly kind: FailureKind;
   /** The zone or city that fails, or the two ends of the link that fails. */
   readonly places: readonly string[];
-  /** The zones of each of `places`. */
+  /** For each failing zone or city in `places`, the zones that it consists of. */
   readonly zones: readonly (readonly ZoneId[])[];
-  /** `home` is the zone in which the application normally runs, and `from` the one that it runs in throughout this failure's run. */
+  /** `home` is the zone in which the application normally runs, and `from` the zone in which it runs while this failure is simulated. */
   readonly home: ZoneId;
   readonly from: ZoneId;
 }

@@ -51,7 +51,7 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   });
 }
 
-/** True if the scenario was imported from a real cluster. It checks the stores' real ids, since a deployment layout's Regions have none. */
+/** True if a deployment layout was imported from a real cluster. This goes by the stores' real ids, because a layout's Regions keep none. */
 export function isImportedLayout({ cluster }: ScenarioDoc): boolean {
   return cluster.regions !== undefined && cluster.stores.some(({ realId }) => realId !== undefined);
 }
@@ -69,8 +69,9 @@ export function dataCopyCountOf({ cluster }: ScenarioDoc): number {
 }
 
 /**
- * Returns the settings for an imported cluster's layout. An import runs on fast timers, so values that differ from those are its own, and
- * the rest become production's. PD moves no replica, or it would repair a misplaced Region before the failure.
+ * Returns the settings for comparing an imported cluster's layout. An imported scenario uses fast timers, so values equal to those become
+ * production defaults, and the others are the cluster's own and stay. Replica moves are disabled, or PD would repair a misplaced Region
+ * before the failure.
  */
 function pastedConfig(config: SystemConfig): SystemConfig {
   const groups = Object.entries(config).map(([name, group]) => {
@@ -103,7 +104,10 @@ function overAllKeys({ id, spans, sink, redo, syncpointIntervalUs }: ChangefeedS
   };
 }
 
-/** Picks one Region for each distinct placement, and then more up to the default number, preferring Regions led from different stores. */
+/**
+ * Picks which of an imported cluster's Regions a layout keeps: one for each distinct placement, and then more up to the default number,
+ * preferring Regions with different leader stores.
+ */
 function regionsToKeep({ regions = [], stores }: ClusterSpec): RegionSpec[] {
   const zonesOf = (ids: readonly number[]) =>
     ids

@@ -19,7 +19,10 @@ import { regionCount } from './layout.ts';
 import type { Result } from '../../base/result.ts';
 import type { Outcome } from '../../model/outcome.ts';
 
-/** Specifies one run of a layout. `run` is the id of a failure, `rest:ZONE`, or `reads`. */
+/**
+ * Specifies one run of a deployment layout. `run` is the id of the failure to inject, `rest:ZONE` for a healthy run, or `reads` for the run
+ * that measures reads.
+ */
 export interface LayoutJob {
   readonly layout: ScenarioDoc;
   readonly load: LayoutWorkload;
@@ -27,7 +30,7 @@ export interface LayoutJob {
   readonly run: string;
 }
 
-/** The result of one run of a layout. `outcome` is as of the time at which an operator would act. */
+/** The result of one run of a deployment layout. `outcome` is taken at the time when an operator would intervene. */
 export type LayoutJobResult = Result<{ readonly run: LayoutRun; readonly outcome: Outcome }>;
 
 /** The seeds with which deployment layouts are run: always on the page, and by default on the command line. */
@@ -38,7 +41,10 @@ export const healthyRunId = (zone: ZoneId): string => `rest:${zone}`;
 
 const THINK_US = 300 * US_PER_MS;
 const ACCOUNTS_EACH = 10;
-/** The write latency that counts as an outage. It is the same for every deployment layout, or a slow link would look like an outage. */
+/**
+ * The write latency that counts as an outage. It is fixed for all deployment layouts, and high enough that a slow link does not look like
+ * an outage.
+ */
 const WAITS_US = 2 * US_PER_S;
 /** The staleness of a layout's stale reads. It exceeds two rounds of the safe ts, so that followers can answer. */
 export const STALENESS_US = 45 * US_PER_S;
@@ -92,7 +98,8 @@ export function scenarioWithLoad(
             readPercent: 0,
           } as const,
         ];
-  // Each thread of `mixed` has one key here, and those keys begin with every seventh letter.
+  // The first key of each thread. In the `mixed` workload each thread has one key here, and the keys' first letters are seven apart in the
+  // alphabet.
   const firstKeys =
     load === 'txn'
       ? threads.map((i) => `t1_r${i * ACCOUNTS_EACH}`)

@@ -5,7 +5,8 @@ import { story } from './story.ts';
 
 /**
  * The scenario that a first-time visitor sees: a store dies within seconds, leaders move, and nothing is lost. After its commands the
- * cluster stays undisturbed. Twelve threads with long pauses give the same load as four fast ones, but some continue while others wait.
+ * cluster stays undisturbed. It uses twelve slow threads instead of four fast ones for the same load, so that some keep writing while
+ * others wait.
  */
 export const aStoreDies = story({
   id: 'a-store-dies',

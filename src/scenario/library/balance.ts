@@ -1,7 +1,7 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
-/** The story in which PD moves replicas to empty stores. */
+/** The example scenario in which PD moves replicas to empty stores. */
 export const scaleOutBalanceStory = scriptedStory({
   id: 'balance',
   title: 'Scale-out: PD fills new stores',

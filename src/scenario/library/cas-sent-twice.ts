@@ -24,7 +24,7 @@ export const casSentTwice = scriptedStory({
     'taken. Nobody will ever release that lock.',
   config: {
     ...FAST_TIMERS_CONFIG,
-    // The client's timeout outlasts the cut link, and a short log makes the new leader send a snapshot.
+    // The client's timeout is longer than the network cut, and the Raft log is kept short so that the new leader must send a snapshot.
     client: { ...FAST_TIMERS_CONFIG.client, rpcTimeoutUs: at(10) },
     raft: { ...FAST_TIMERS_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: at(0.3) },
   },

@@ -16,7 +16,7 @@ export const truncatedTwice = story({
   workload: bankAndJournal(9),
   commands: [
     ...OWNER_WITHOUT_SPANS,
-    // Reports reach the owner late, so the checkpoint stays at the TRUNCATE while later rows are written downstream.
+    // Delay capture-b's reports to the owner, so that the checkpoint stays at the TRUNCATE while later rows are written downstream.
     {
       at: 3 * US_PER_S,
       do: 'fault',

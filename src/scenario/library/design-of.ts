@@ -59,8 +59,8 @@ export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedFigureId>> = {
 };
 
 /**
- * Returns the baseline for a design's headline metric. RawKV CDC gets a special one, since compared with no CDC at all it would differ only
- * by assumed costs.
+ * Returns the baseline scenario for a published design's headline metric. RawKV CDC is compared with a run without the timestamp cache,
+ * since a run without CDC would differ from it only by assumed costs.
  */
 export function cardBaselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   return design === 'rawkv-cdc' ? withoutTimestampCache(scenario) : baselineOf(design, scenario);

@@ -29,8 +29,8 @@ const CUT: ScenarioCommand = {
   with: { from: 'capture-b', to: 'r-store-101' },
 };
 /**
- * Heals the cut, too late to matter in the story. The Recovery tool replays the story without the disaster, and there replication
- * continues.
+ * Heals the network cut after the disaster, too late to matter in the story. It matters when the Recovery tool replays the story without
+ * the disaster, where replication then continues.
  */
 const MENDED = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
 const OWNER_DIES = { at: 3_150 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;

@@ -52,8 +52,8 @@ export const systemTourStory = story({
     },
     {
       id: 'first-leader',
-      // This caption is timed, because the first elections end within ten milliseconds, and the viewer needs a few seconds to read the
-      // welcome.
+      // Show this caption at a fixed time, not at its event: the first elections end within ten milliseconds, and the viewer needs a few
+      // seconds to read the welcome.
       on: { at: 800 * US_PER_MS },
       caption:
         'Every Region is a Raft group of its own. A replica asks for votes, and with a majority it becomes the leader and takes the writes.',

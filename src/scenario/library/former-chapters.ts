@@ -10,11 +10,11 @@ interface FormerChapter {
   readonly id: string;
   readonly design: LearningPathId;
   readonly watch: readonly [Place, ...Place[]];
-  /** The number of the lesson that now has the former chapter's quiz question. */
+  /** The number of the lesson that now contains the quiz question of this chapter of the old tutorial. */
   readonly predict: number;
   readonly do: Place;
   readonly break: Place;
-  /** The numbers of the lessons that count as finished if the former chapter was. */
+  /** The numbers of the lessons that count as finished if the user had finished this chapter of the old tutorial. */
   readonly covers: readonly number[];
 }
 

@@ -12,7 +12,7 @@ export const h9CasOrder = story({
     'latch, so timestamps follow the order of effects. Without R-TS-IN-LATCH, a swap that is overtaken on its way to the latch succeeds with the smaller ' +
     'timestamp. Its value is never seen, and a second thread takes the lock.',
   cluster: { ...THREE_STORES, captures: [], recovery: null, changefeeds: [] },
-  // The scheduler pool is busy: a command waits for a thread about as long as for the network.
+  // Simulate a busy scheduler pool: a command waits about as long for a thread as for the network.
   config: { ...RAWKV_CASE_CONFIG, store: { ...RAWKV_CASE_CONFIG.store, scheduleUs: 300 } },
   workload: [
     {

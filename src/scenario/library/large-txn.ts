@@ -11,7 +11,7 @@ import {
 } from './pessimistic-parts.ts';
 import { story } from './story.ts';
 
-/** A row size that fills one batch of a transaction. */
+/** A row size at which one row fills a whole batch of a transaction's commit. */
 const ROW_BYTES = 16_384;
 const THINK_US = 120_000;
 

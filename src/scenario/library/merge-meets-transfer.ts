@@ -8,7 +8,7 @@ export const mergeMeetsTransfer = scriptedStory({
     'Two splits of one Region at once, requests with a stale epoch, a transfer just before a merge, and a merge while a store is dead. Some of these ' +
     'are refused or retried, and nothing is lost.',
   commands: [
-    // Removing each operator by hand lets the next one start at once. PD would run them one after the other.
+    // Remove each PD operator explicitly, so that the next one starts at once. PD would otherwise run them one after the other.
     { at: at(1), do: 'splitRegion', region: 1, key: 'd' },
     { at: at(1.0003), do: 'removeOperator', region: 1 },
     { at: at(1.0006), do: 'splitRegion', region: 1, key: 'h' },

@@ -31,8 +31,8 @@ export const nemesisTikv = story({
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
   config: FAST_TIMERS_CONFIG,
-  // R-FENCE is on because only TiKV is under test here. A capture writing after its lease has ended is a known flaw, shown in
-  // `zombie-writer`.
+  // Switch on R-FENCE, since only TiKV is under test here. Without it a capture can write after its lease has ended, a known flaw that the
+  // story `zombie-writer` shows.
   rules: { off: [], on: ['R-FENCE'] },
   workload: [
     {

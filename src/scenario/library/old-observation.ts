@@ -15,7 +15,8 @@ export const staleObserveIdStory = story({
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES },
-  /** The zones are far enough apart that a quorum takes noticeable time, so the transactions end between the two observations. */
+  // The zones are far enough apart that a quorum takes noticeable time, so the transactions commit after the old CDC subscription has ended
+  // and before the new one begins.
   config: { ...NO_SAFE_INTERVAL_CONFIG, net: { ...NO_SAFE_INTERVAL_CONFIG.net, crossAzUs: 20 * US_PER_MS } },
   workload: [
     mixedTraffic({ threads: 2, startAtUs: 1 * US_PER_S, endAtUs: 12 * US_PER_S, thinkUs: 200 * US_PER_MS }),
@@ -26,8 +27,8 @@ export const staleObserveIdStory = story({
       threads: 16,
       accounts: 240,
       sumPercent: 0,
-      // The bank runs only for the moment in which its accounts are open: all threads begin together, each with a single transfer. These
-      // keys are hardly ever locked again, and only a new lock on the same key would push a stale one out of the lock tracker.
+      // Run the bank workload only briefly, just after its accounts are opened, so that each thread makes a single transfer. Its keys are
+      // then hardly ever locked again, which matters because a new lock on a key would replace the stale one in the lock tracker.
       startAtUs: 4_743 * US_PER_MS,
       endAtUs: 4_870 * US_PER_MS,
       thinkUs: 0,
@@ -43,7 +44,7 @@ export const staleObserveIdStory = story({
     },
     { at: 3_200 * US_PER_MS, do: 'pauseChangefeed', changefeed: 'cf-1' },
     { at: 4 * US_PER_S, do: 'resumeChangefeed', changefeed: 'cf-1' },
-    // The fault is healed midway between the transfers' locks and their commits, which are one quorum round trip apart.
+    // Heal the fault midway between the bank transfers' prewrites and their commits, which are one quorum round trip apart.
     { at: 4_897 * US_PER_MS, do: 'heal', id: 'behind' },
   ],
   beats: [

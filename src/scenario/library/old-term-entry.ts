@@ -24,8 +24,8 @@ export const oldTermEntry = scriptedStory({
   config: {
     ...FAST_TIMERS_CONFIG,
     raft: { ...FAST_TIMERS_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
-    // The keepalive is short so that a cut is noticed before it is healed. Otherwise the link would lose its next message, which may be a
-    // vote request.
+    // Use a short keepalive, so that a cut link is detected before it is healed. Otherwise the connection would lose its next message,
+    // which may be a vote request.
     net: { ...FAST_TIMERS_CONFIG.net, keepaliveTimeoutUs: 500_000 },
   },
   seed: 2,
@@ -34,7 +34,7 @@ export const oldTermEntry = scriptedStory({
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: 'first' },
     ...delayedTransferCommands,
-    // This read confirms the quorum. Without that, store 1 takes no write after an aborted transfer.
+    // This read makes store 1 confirm its quorum. Until it has, store 1 accepts no write after an aborted leader transfer.
     { at: at(2.73), do: 'get', key: 'a' },
     cutBetween(2.77, 'cut-12', 1, 2),
     ...WRITES,

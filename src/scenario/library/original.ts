@@ -9,8 +9,8 @@ import { wasInFirstReleaseScript } from './former-scripts.ts';
 import { libraryDoc } from './index.ts';
 
 /**
- * Returns the scenario that a document's captions were written for: the built-in one if they are its captions, otherwise the document
- * without the commands that a user added (`clicks`, by index). A file, or a link without a release, does not list those, so they are
+ * Returns the scenario that a document's captions were written for. That is the built-in story if the captions are its own, and otherwise
+ * the document without the user's commands, whose indexes are `clicks`. Files, and links that name no release, lack `clicks`, so it is then
  * inferred.
  */
 export function originalScenarioOf(scenario: ScenarioDoc, clicks?: readonly number[]): OriginalScenario {
@@ -18,7 +18,7 @@ export function originalScenarioOf(scenario: ScenarioDoc, clicks?: readonly numb
   const clicked = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
   const script = scenario.commands.filter((_, index) => !clicked.has(index));
   if (story === null) return clicked.size === 0 ? scenario : { ...scenario, commands: script };
-  // `script` also lists the built-in commands that a user's action has dropped, since undo can bring them back.
+  // `script` also lists the story's built-in commands that a user's action has removed, since undoing that action brings them back.
   const dropped = story.commands.filter(commandAbsentFrom(scenario.commands));
   return { ...story, script: [...script, ...dropped] };
 }
@@ -35,8 +35,8 @@ function storyOf(scenario: ScenarioDoc): ScenarioDoc | null {
   const { timers } = timersInUseOf(scenario);
   if (timers === timersInUseOf(story).timers) return hasCaptionsOf(story) ? story : null;
   const switched = withTimers(story, timers);
-  // The original scenario keeps its own timers, so that its captions are recognised as not fitting this run. It lists its commands under
-  // both sets of timers, so that none is mistaken for one that a user added.
+  // The run uses the other timer preset than the story. Keep the story's preset, so that its captions are recognised as not fitting this
+  // run. List its commands at their times under both presets, so that none is mistaken for a user's.
   return [story, switched].some(hasCaptionsOf)
     ? { ...story, commands: [...story.commands, ...switched.commands] }
     : null;

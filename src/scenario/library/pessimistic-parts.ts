@@ -38,7 +38,7 @@ export function transferWorkload(
   };
 }
 
-/** Returns a bank workload that only opens its accounts, and leaves them to the script. */
+/** Returns a bank workload that only creates its accounts, so that the scenario's commands alone use them. */
 export function idleBank(id: string, firstAccount: number, accounts: number): BankWorkload {
   return { ...transferWorkload(id, firstAccount, accounts, 0), thinkUs: 500 * US_PER_MS, endAtUs: 1 };
 }

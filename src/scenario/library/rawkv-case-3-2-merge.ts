@@ -17,7 +17,8 @@ export const rawkvCase32Merge = rawkvTestCaseStory({
   cluster: { ...THREE_STORES, splitKeys: EIGHT_REGION_SPLIT_KEYS },
   // With more keys, the workload lasts long enough for several merges even at the small default size.
   workload: [{ ...RAWKV_CASE_WORKLOAD, keys: 40 }],
-  // A Region must live longer than its resolved ts lags, or every new subscription scans from the same old checkpoint.
+  // Keep splits and merges infrequent enough that a Region outlives the lag of its resolved ts. Otherwise every new subscription would scan
+  // from the same old checkpoint.
   churn: [
     churnUntilDone('merge', 700 * US_PER_MS, 50 * US_PER_MS),
     churnUntilDone('split', 900 * US_PER_MS, 350 * US_PER_MS),

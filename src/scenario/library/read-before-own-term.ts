@@ -14,7 +14,8 @@ export const readBeforeOwnTerm = scriptedStory({
     { at: at(0.5), do: 'put', key: 'a', value: 'first' },
     // This read renews the lease, so the write need not wait for a quorum to confirm the leader first.
     { at: at(1.45), do: 'get', key: 'a' },
-    // Store 2 gets messages later than store 3, so store 3's reply commits the write, and the order to take over follows directly.
+    // Delay messages to store 2 more than those to store 3. Store 3's reply then commits the write, and the leader transfer to it follows
+    // at once.
     slowOneWay(1.5, 'late-12', 1, 2, 350_000),
     slowOneWay(1.5, 'late-13', 1, 3, 300_000),
     { at: at(1.55), do: 'transferLeader', region: 1, store: 3 },

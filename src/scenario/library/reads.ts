@@ -18,7 +18,7 @@ const FAR: Partial<ClusterSpec> = {
   ],
 };
 
-/** The size of an account's note. Rows are long, so that values make up most of the traffic bill. */
+/** The size of the note column in each bank account. Rows are long so that values make up most of the traffic cost. */
 const NOTE_BYTES = 16_000;
 
 function bank(changes: Partial<BankWorkload>): BankWorkload {
@@ -53,7 +53,10 @@ function during(
 
 const inOrder = (...commands: ScenarioCommand[]) => commands.sort((a, b) => a.at - b.at);
 
-/** A bank that only opens accounts 0 to 9. Then the second client moves money between accounts 0 and 1, in Regions 1 and 2. */
+/**
+ * A bank workload that only creates accounts 0 to 9. In `ONE_TRANSFER`, the second client then moves money between accounts 0 and 1, in
+ * Regions 1 and 2.
+ */
 const OPENED = bank({ endAtUs: 500 * US_PER_MS, noteBytes: NOTE_BYTES });
 const ONE_TRANSFER = twoAccountWorkload({
   id: 'transfer',
@@ -63,8 +66,8 @@ const ONE_TRANSFER = twoAccountWorkload({
 });
 
 /**
- * Returns commands that kill a client in mid-commit. Each step of its transfer takes 0.4 s in Region 2. It dies with the primary committed,
- * and resolves the other lock when it is back.
+ * Returns commands that kill a client in the middle of a commit, after the primary key is committed. Each step of its transaction takes 0.4
+ * s in Region 2. After its restart, the client resolves the remaining lock.
  */
 function diesHalfway(backAt: number): ScenarioCommand[] {
   const link = { from: 'client-2', to: 'store-2' };
@@ -134,7 +137,7 @@ const followerWaits = story({
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
   cluster: FAR,
-  // The safe ts advances rarely here, because each round raises the max ts too, and would do by chance what the reads must do.
+  // The safe ts is advanced rarely here. Each advance also raises the stores' max ts, which would hide a read that fails to raise it.
   config: {
     ...FAST_TIMERS_CONFIG,
     reads: { ...FAST_TIMERS_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S },

@@ -12,7 +12,7 @@ export const resolvedTs = story({
   cluster: { ...CDC_CLUSTER, splitKeys: ['h', 'q'] },
   config: NO_SAFE_INTERVAL_CONFIG,
   workload: [
-    // Many slow threads, so that while some wait for Region 2, the others keep writing.
+    // Use many slow threads, so that while some wait for Region 2, the others keep writing.
     mixedTraffic({ threads: 24, endAtUs: 11 * US_PER_S, thinkUs: 1_200 * US_PER_MS, deletePercent: 0 }),
   ],
   commands: [

@@ -15,8 +15,8 @@ export const scanMeetsSplit = story({
     changefeeds: [{ id: 'cf-1', atUs: 2 * US_PER_S, startKey: '', endKey: '', spans: 1 }],
   },
   config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 5_000 } },
-  // Nothing is written at the moment of the split, because a write that follows it in the log is refused, which would also end the
-  // subscription.
+  // Pause the writes around the split. A write that follows the split in the Raft log is refused, and that would end the subscription by
+  // itself.
   workload: [
     mixedTraffic({ id: 'before', endAtUs: 3_400 * US_PER_MS }),
     mixedTraffic({ id: 'after', startAtUs: 3_700 * US_PER_MS, endAtUs: 5 * US_PER_S }),

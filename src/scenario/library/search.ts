@@ -16,7 +16,7 @@ import type { Searchable } from './text-match.ts';
 
 export interface StoryMatch extends StoryListing {
   readonly story: ScenarioDoc;
-  /** The keyword, bug report or rule that matched; null if the story's own text or its topic did. */
+  /** The keyword, bug report or protocol rule through which the search found the story; null if its own text or its topic matched. */
   readonly by: string | null;
   /** True if no story has all words of the query, and this one has some of them. */
   readonly isPartial: boolean;
@@ -36,7 +36,7 @@ const ENGLISH: Translation = { story: (_, text) => text, rule: ({ words }) => wo
 
 interface Text extends Searchable {
   readonly by: string | null;
-  /** True for a story id or an issue number. A query that matches all of it ranks this story first. */
+  /** True if this searchable text is a story id or an issue number. A query that matches the whole text ranks the story first. */
   readonly isName: boolean;
 }
 
@@ -80,7 +80,10 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
   };
 }
 
-/** Returns the action whose id of several words the query spells, such as `rollingRestart`. Some operations have an action but no story. */
+/**
+ * Returns the action whose multi-word id the search query spells out, such as `rollingRestart`. This finds operations that have an action
+ * but no story.
+ */
 export function actionNamedBy(query: string): ActionSpec | undefined {
   const words = wordsOf(query).filter((word) => !FILLERS.has(word));
   return ACTIONS.find(({ id }) => /[A-Z]/.test(id) && id.toLowerCase() === words.join(''));
@@ -147,7 +150,8 @@ function matchOf(entry: Entry, words: readonly string[]): Match | null {
       const text = texts.find(fit);
       if (text !== undefined) return { entry, rank: tier + step / fits.length, by: text.by };
     }
-  // Words that occur in different texts, or in another form, rank below every match within one text.
+  // If the query's words are spread over several of the story's texts, or match only in another form, the story ranks below every match
+  // within one text.
   const places = words.map((word) => tierWith(entry, word));
   if (places.includes(-1)) return null;
   return { entry, rank: places.reduce((sum, tier) => sum + tier, tiers.length), by: null };
@@ -170,7 +174,7 @@ function partialMatches(entries: readonly Entry[], words: readonly string[]): re
     .filter(({ rank }) => rank < 0);
 }
 
-/** Returns the index of the most important tier of texts that has the word or a similar one; -1 if none has. */
+/** Returns the rank of the most important group of a story's texts that contains the word or a similar one; -1 if none does. */
 function tierWith({ tiers }: Entry, word: string): number {
   return tiers.findIndex((texts) => texts.some((text) => hasSimilarWord(text, word)));
 }

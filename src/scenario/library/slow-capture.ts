@@ -17,7 +17,7 @@ export const slowCapture = story({
     cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
     net: { ...NO_SAFE_INTERVAL_CONFIG.net, keepaliveTimeoutUs: 5 * US_PER_S },
   },
-  // In the two seconds of the pause, the threads write three times the quota.
+  // During the capture's two-second pause, the threads write three times as much as the memory quota holds.
   workload: [mixedTraffic({ threads: 6, endAtUs: 6 * US_PER_S })],
   commands: [
     { at: 2 * US_PER_S, do: 'pause', process: 'capture-a' },

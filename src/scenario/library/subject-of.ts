@@ -4,8 +4,8 @@ import { storyRowOf, type SubjectId } from './catalogue.ts';
 import { writesRows } from '../workloads/traits.ts';
 
 /**
- * Returns what a scenario is about, which chooses the picture that the page draws: as the catalogue declares it, or else guessed from its
- * contents.
+ * Returns a scenario's subject, which decides which diagram the page draws: as the catalogue declares it, or else guessed from the
+ * scenario's contents.
  */
 export function subjectIdOf(scenario: ScenarioDoc): SubjectId {
   return declaredSubjectOf(scenario) ?? guessed(scenario);
@@ -16,8 +16,8 @@ export function declaredSubjectOf({ id, basedOn = id }: ScenarioDoc): SubjectId 
 }
 
 /**
- * Lets an edited built-in scenario keep its picture, unless the edit removes what that picture draws, or makes a plain cluster call for a
- * special picture.
+ * Lets an edited built-in scenario keep its diagram, unless the edit removes what that diagram shows, or adds to a plain cluster something
+ * that has a special diagram.
  */
 export function withSubjectKept(before: ScenarioDoc, after: ScenarioDoc): ScenarioDoc {
   const is = subjectIdOf(before);

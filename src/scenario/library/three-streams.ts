@@ -12,7 +12,8 @@ export const threeStreams = story({
   seed: 5,
   untilUs: 12 * US_PER_S,
   stopWhenDrained: true,
-  // The story goes on after a violation, because its lesson switches a rule off, and the first violation tears no transaction yet.
+  // Keep running after a violation: the lesson on this story switches a rule off, and at the first violation no transaction is partly
+  // applied yet.
   stopOnViolation: false,
   rate: 0.2,
   cluster: {

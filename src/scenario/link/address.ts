@@ -88,7 +88,7 @@ export async function readAddress(text: string): Promise<Result<Link>> {
   if (!route.ok) return route;
   const link = await readLink(route.value);
   const release = releaseIn(route.value.params) ?? RELEASE_NAME;
-  // The error names the link's release, since a later one may have a story or a field that this one lacks.
+  // Add the release that made the link to the error, since a later release may have a story or a field that this one lacks.
   return link.ok || release === RELEASE_NAME
     ? link
     : fail(`${link.error}; it was made with Raftide ${release}, and this is ${RELEASE_NAME}`);

@@ -20,7 +20,7 @@ export interface DisplayChoices {
   readonly pinnedLog: RegionId | null;
   /** The read client whose zone the chart of resolved ts by key shows; null for the first that makes stale reads. */
   readonly reader: string | null;
-  /** The zone whose stores are listed, if there are too many stores to list all. */
+  /** The zone that is expanded to list its stores, when there are too many stores to list them all. */
   readonly openZone: string | null;
   /** The curves that were added to the chart. */
   readonly seriesOn: readonly ChartLineId[];
@@ -38,11 +38,11 @@ export type PartialDisplayChoices = { readonly [K in keyof DisplayChoices]?: Non
 
 interface Choice<T> {
   readonly usual: T;
-  /** The name of the choice's parameter in a link. */
+  /** The name of this display option's parameter in a link. */
   readonly param: string;
-  /** Formats the choice's value for a link; `String` by default. */
+  /** Formats this display option's value for a link's parameter; `String` by default. */
   write?(value: NonNullable<T>): string;
-  /** Parses the choice's value from a link; undefined if it is malformed. */
+  /** Parses this display option's value from a link's parameter; undefined if it is malformed. */
   readonly read: (text: string) => T | undefined;
 }
 
@@ -97,8 +97,8 @@ const pick = (
 export const DEFAULT_DISPLAY_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as DisplayChoices;
 
 /**
- * Returns the display choices that differ from the defaults. Unless `usualView` names the default view of the cluster drawing, every view
- * counts as chosen.
+ * Returns the display options that differ from their defaults. The default view of the cluster drawing is `usualView`; if that is not
+ * given, any view counts as differing.
  */
 export function nonDefaultChoices(
   source: Partial<DisplayChoices>,

@@ -51,7 +51,10 @@ export interface DecodedLink {
 }
 
 export interface LinkOptions {
-  /** True to name this release in the link. Such a link lists all commands that its sender added, so without `clicks` there are none. */
+  /**
+   * True to write Raftide's release into the link. Such a link lists all commands that its sender added in `clicks`, so a missing `clicks`
+   * means none.
+   */
   readonly release?: boolean;
   /**
    * True to put the parameters `clicks` and `r` inside a link's payload instead of its query. Scripts match the output of `raftide url`,
@@ -72,7 +75,8 @@ export async function encodeLink(
   print: LinkFingerprint | null = null,
   { release = false, packsOrigin = false }: LinkOptions = {},
 ): Promise<Result<string>> {
-  // The release parameter comes last, so that a truncated link does not claim to list all commands that its sender added.
+  // Put the release parameter last. A link that names a release claims to list all commands that its sender added, which a truncated link
+  // must not do.
   const named = release ? [`r=${RELEASE_NAME}`] : [];
   const story = libraryDoc(scenario.id);
   const fp = print === null || print.steps === 0 ? '' : formatLinkFingerprint(print, seededId(scenario));
@@ -134,7 +138,7 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
   const params = readParams(given);
   if (!params.ok) return params;
   const doc = { ...run.value.scenario, seed: params.value.seed ?? run.value.scenario.seed };
-  // The fingerprint in a payload is ignored if the link overrides the seed.
+  // Ignore the fingerprint in the link's payload if a parameter overrides the seed.
   const packedFp = doc.seed === run.value.scenario.seed ? run.value.fp : '';
   const { origin, ignored } = originOf(isStory ? params.value.fp : packedFp, doc, params.value.ignored);
   const { value: view, dropped } = dropSecrets(params.value.viewpoint);
@@ -173,8 +177,8 @@ function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSec
 }
 
 /**
- * Derives what a link says about its sender's run from its fingerprint `fp`, which is null for an edited run's link from before links had
- * fingerprints.
+ * Returns what a link's fingerprint `fp` says about the run that its sender saw. `fp` is null in a link to an edited run that was made
+ * before links had fingerprints.
  */
 function originOf(
   fp: string | null,
@@ -365,7 +369,7 @@ function readBack(viewpoint: Viewpoint): Viewpoint | null {
     const read = readParams(splitParams(viewpointParams(viewpoint).join('&')));
     return read.ok && read.value.ignored.length === 0 ? read.value.viewpoint : null;
   } catch {
-    // The functions that write parameters trust their types, and throw on a value of another type.
+    // Writing the link's parameters threw because a value has the wrong type, so the input is invalid.
     return null;
   }
 }

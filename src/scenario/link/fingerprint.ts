@@ -12,17 +12,23 @@ import { digitChar, digitOf } from './base64url.ts';
 export interface LinkFingerprint {
   /** The time of the link fingerprint's last digit, in steps of {@link FINGERPRINT_STEP_US}; 0 for a run that has hardly begun. */
   readonly steps: number;
-  /** The fingerprint digits, from 0 to 63, one for each of {@link fingerprintSteps}. */
+  /** Digits (0 to 63) of the run's trace hash, one for each time that {@link fingerprintSteps} returns. */
   readonly digits: readonly number[];
 }
 
-/** The time unit of a link's short fingerprint. Existing links depend on it and on the constants below, so they must not change. */
+/**
+ * The unit in which a link's fingerprint (a short hash of the run's trace) measures time. Existing links depend on this and the constants
+ * below, so they must not change.
+ */
 export const FINGERPRINT_STEP_US: SimTime = 100_000;
 const MOMENTS = 16;
 const STEPS_CHARS = 3;
 const SUM_CHARS = 2;
 
-/** Returns the steps at which a `LinkFingerprint` of this many steps has its digits, in order. */
+/**
+ * Returns the times at which a `LinkFingerprint` samples the run's hash, in ascending order. Like the length `steps`, they are in units of
+ * `FINGERPRINT_STEP_US`.
+ */
 export function fingerprintSteps(steps: number): readonly number[] {
   const places: number[] = [];
   for (let i = 1; i <= MOMENTS && steps > 0; i++) {

@@ -5,8 +5,8 @@ import { libraryDoc } from '../library/index.ts';
 import { checksum } from './checksum.ts';
 
 /**
- * The checksums of titles, descriptions and captions that stories had in earlier releases. A link carries these texts once anything in
- * them differs from the story's, such as a caption's time on other timers. Whoever rewords one adds its old checksum here.
+ * The checksums of the titles, descriptions and captions that stories had in earlier releases. Old links contain these texts if anything in
+ * them differed from the story's, even just a caption's time. When you reword one, add its old checksum here.
  */
 export const FORMER_TEXT_CHECKSUMS: Readonly<Record<string, readonly string[]>> = {
   'first-light': ['a01a739b', '70f4947f'],
@@ -86,8 +86,8 @@ export const FORMER_TEXT_CHECKSUMS: Readonly<Record<string, readonly string[]>> 
 };
 
 /**
- * The `captionTimingChecksum` values that built-in scenarios had in earlier releases, on both sets of timers. Whoever moves or adds a
- * caption adds the old checksums here.
+ * The `captionTimingChecksum` values that built-in scenarios had in earlier releases, on fast and on production timers. When you move or
+ * add a caption, add the old checksums here.
  */
 export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
   'rawkv-case-3-1-split': ['ab06211b'],

@@ -10,13 +10,16 @@ const MARKS = anyOf('“”‘’«»‹›…–—。．｡，、､；：！�
 /** Matches what mail and chat programs insert into a long URL: line breaks with the quote marks after them, and zero-width characters. */
 const BREAKS = new RegExp(` ?[\\r\\n][\\s>]*|${ZERO_WIDTH}`, 'gi');
 /**
- * Matches the indent or quote marks that a browser percent-encodes after dropping a line break. The group matches parameters with typed
- * text, in which they may be intended.
+ * Matches the percent-encoded indentation or `>` marks left in a pasted link after a browser has dropped a line break. The capture group
+ * matches parameters with free text, in which they may be intended.
  */
 const INDENTS = /([?&;](?:vs|vary|point)=[^&]*)|(?:%20|%3E){2,}/gi;
 /** Matches the punctuation that closes the sentence, the brackets or the Markdown around a link. */
 const CLOSING = new RegExp(`(?:[ \\t)\\].,;:!?'*]|${anyOf('">`')}|%20|${MARKS}){1,16}$`, 'i');
-/** Like `CLOSING`, for a link that ends with a comparison (`vs=`). That is typed text, which may end with an ASCII quote of its own. */
+/**
+ * Matches trailing punctuation after a link whose last parameter is `vs=`. Unlike `CLOSING`, it leaves ASCII quotes, because that parameter
+ * is typed text and may end with one.
+ */
 const CLOSING_COMPARISON = new RegExp(`(?:[ \\t)\\]>.,;*]|${MARKS}){1,16}$`, 'i');
 
 /**

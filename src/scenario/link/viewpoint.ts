@@ -46,12 +46,15 @@ export interface Viewpoint extends PartialDisplayChoices {
   readonly vary?: string;
   /** The point of the trade-off chart whose run is shown, such as `own:5ms`. */
   readonly point?: string;
-  /** The page mode. If absent, the panel of tools is closed unless `tool` or `versus` opens it. */
+  /** The page's display mode. If absent, the tool panel is closed unless the link's `tool` or `versus` opens it. */
   readonly look?: PageMode;
   readonly tool?: ToolId;
   /** The number of the caption at which the lesson pauses, from 1. */
   readonly stop?: number;
-  /** The rule with and without which the run is shown side by side. For {@link EXPLAIN_ANY_VIOLATION}, the run is shown with whatever broke it. */
+  /**
+   * The id of a protocol rule; the runs with and without it are shown side by side. The value {@link EXPLAIN_ANY_VIOLATION} instead shows
+   * the run as it is, with whatever caused its violation.
+   */
   readonly brokenRule?: string;
   /** Opens the run in the scenario editor (`edit`) or in the search for violations (`hunt`). */
   readonly opens?: 'edit' | 'hunt';

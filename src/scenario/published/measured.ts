@@ -29,8 +29,8 @@ export interface MeasuredRow extends ValidationExperiment {
 export const MEASURED_SEEDS = [1, 2, 3, 4, 5] as const;
 
 /**
- * Returns the time of the fault for a seed. All timers start at 0, so the seeds also spread the fault over a tick and over a lease's
- * renewal.
+ * Returns the time at which the fault is injected for a seed. All timers start at 0, so the seeds also spread this time over a Raft tick
+ * and over a lease renewal.
  */
 export const faultTimeForSeed = (seed: number): number => 16_037_000 + 800_000 * (seed - 1);
 
@@ -223,7 +223,10 @@ export function measuredDocumentOf(id: MeasuredId, seed: number): ScenarioDoc {
   };
 }
 
-/** True if the simulated values agree with the real median, by the criterion that was fixed together with the predictions. */
+/**
+ * True if the real cluster's median lies within the range of the simulated values, plus a tolerance that was fixed together with the
+ * predictions.
+ */
 export function agreesWithReal({ real, faults }: MeasuredRow, simulated: readonly number[]): boolean {
   const [margin, share] = TOLERANCES[faults.length === 0 ? 'steady' : 'event'];
   const tolerance = Math.max(margin, share * (medianOf(simulated) ?? NaN));

@@ -13,7 +13,7 @@ import type { ValidationExperiment } from './documents.ts';
 
 /** The metrics that validation experiments read from a run, each with its unit. */
 export const METRIC_UNITS = {
-  /** The time without service. */
+  /** How long the cluster did not serve requests. */
   outage: 's',
   /** The peak age of the checkpoint. */
   lag: 's',
@@ -21,9 +21,9 @@ export const METRIC_UNITS = {
   transfer: 'ms',
   /** The median read latency. */
   read: 'ms',
-  /** Copies of entries that cross zones, as a share of those that the leader alone would send. */
+  /** The copies of log entries sent between zones, as a share of those sent without follower replication. */
   copies: '%',
-  /** How many operations of each thread waited for a silent store. */
+  /** How many operations per client thread waited for an unresponsive store. */
   timeouts: '×',
   /** The time from the fault to the first read on the new replica. */
   return: 'min',
@@ -39,7 +39,7 @@ export const METRIC_UNITS = {
   newLeaders: 's',
   newOwner: 's',
   newPdLeader: 's',
-  /** The writes that store 1 acknowledges after the fault. */
+  /** The number of writes that store 1 acknowledges after the fault. */
   writes: 'writes',
 } as const;
 
@@ -48,7 +48,7 @@ export type ValidationMetric = keyof typeof METRIC_UNITS;
 export interface PublishedRow extends ValidationExperiment {
   readonly title: string;
   readonly sources: readonly (readonly [name: string, url: string])[];
-  /** The release that the source is about, or the year if it names none. */
+  /** The release of the real system that the cited publication is about, or the year if it names none. */
   readonly release: string;
   /**
    * The kind of evidence. `measurement`: somebody saw the value. `bound`: a test met it, or a vendor states it. `behaviour`: it follows
@@ -58,11 +58,11 @@ export interface PublishedRow extends ValidationExperiment {
   readonly published: string;
   readonly figure: ValidationMetric;
   /**
-   * The range of simulated values that agree with the source. A measurement needs the median seed within it, and other kinds need every
-   * seed.
+   * The range of simulated values that agree with the published source. For a `measurement`, the median over the seeds must lie within it;
+   * for the other kinds of evidence, every seed must.
    */
   readonly range: readonly [min: number, max: number];
-  /** Why the simulated values are outside `range`; absent if they are within. */
+  /** Why the simulated values are outside the published `range`; absent if they are within it. */
   readonly differs?: string;
 }
 

@@ -5,8 +5,8 @@ import type { StoryId } from '../library/catalogue.ts';
 export type Feature = 'hlc' | 'relay' | 'readers' | 'redo' | 'syncpoints';
 
 /**
- * A protocol rule that a scenario can switch. With one off, the checks named here must catch what the real systems
- * suffered. docs/protocols/README.md#sources explains the short names of sources.
+ * A protocol rule that a scenario can switch on or off. With the rule off, the checks in `guards` must catch the bug that the real system
+ * had. docs/protocols/README.md#sources explains the short names of sources.
  */
 export interface RuleSpec {
   readonly id: string;
@@ -20,8 +20,8 @@ export interface RuleSpec {
   /** Another story that fails without the rule, and shows a real bug that no other story shows. */
   readonly alsoIn?: StoryId;
   /**
-   * The settings that the rule's built-in scenario needs to demonstrate it, written as for `--set`. They model a flaw that exists whether
-   * the rule holds or not.
+   * The settings that the protocol rule's example scenario needs to demonstrate the rule, written as for `--set`. They apply with the rule
+   * on and off, and model a flaw that is independent of it.
    */
   readonly given?: readonly string[];
   /** The rule applies only in a scenario that has this feature. */
@@ -49,7 +49,7 @@ export const ruleWithSettings = (given: readonly string[], ...entry: Parameters<
   given,
 });
 
-/** Defines a protocol rule whose absence has no visible consequence in its scenario until the commands `provoke` are added. */
+/** Defines a protocol rule for which switching it off breaks its example scenario only if the commands `provoke` are added too. */
 export const ruleWithCommands = (
   provoke: readonly ScenarioCommand[],
   ...entry: Parameters<typeof rule>

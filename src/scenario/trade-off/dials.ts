@@ -17,7 +17,7 @@ export interface Dial {
   readonly values: readonly string[];
   /** The slider's labels, if they are more informative than the values. */
   readonly labels?: readonly string[];
-  /** Returns the text to assign to each path in `over` for a value; by default the value itself. */
+  /** Converts a slider value to the texts to assign, one for each path in `over`. By default, each path gets the value itself. */
   readonly textsOf?: (value: string) => readonly string[];
   readonly opensOn: string;
   /** A time in the run at which the cluster drawing shows the effect of the varied setting. */
@@ -25,7 +25,7 @@ export interface Dial {
   readonly figures: FigurePair;
   /** Adapts the scenario so that it is a fair experiment for all values of the varied setting. */
   readonly prepare: (story: ScenarioDoc) => ScenarioDoc;
-  /** The runs that a trade-off's own curve is compared with. If absent, the default baseline is used. */
+  /** The alternative configurations whose curves a trade-off chart shows beside the scenario's own. If absent, the default baseline is used. */
   readonly alternatives?: TradeOffBaselines;
 }
 
@@ -37,7 +37,10 @@ const ZONES = ['az-1', 'az-2', 'az-3'];
 
 export const ETCD_PAUSE_US = 1_200_000;
 
-/** How much later the commands of the undo scenario come in its trade-off: time for two syncpoints of the longest interval. */
+/**
+ * The delay added to the commands of the undo story in its trade-off chart. It leaves time for two syncpoints at the longest interval
+ * tried.
+ */
 const UNDO_DELAY_US = 20 * US_PER_S;
 
 const loadUntil = ({ workload }: ScenarioDoc, endAtUs: SimTime) =>
@@ -133,7 +136,7 @@ export const DIALS = {
     over: ['config.raft.tickUs', 'config.raft.leaderLeaseUs'],
     values: ['20ms', '50ms', '100ms', '200ms', '500ms'],
     labels: ['0.2s', '0.5s', '1s', '2s', '5s'],
-    // The timeout is ten ticks, and the lease must end before it.
+    // The election timeout is ten ticks, so set the leader lease to nine, to end before it.
     textsOf: (tick) => [tick, `${9 * Number.parseInt(tick, 10)}ms`],
     opensOn: '100ms',
     showsAt: 4_500_000,

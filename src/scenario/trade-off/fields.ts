@@ -117,7 +117,7 @@ export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: 
   const isValid = (each: unknown) => {
     const run = setPathsFittingLease(scenario, [`${path}=${fieldText(path, each)}`]);
     if (!run.ok || !path.includes('.sink.')) return run.ok;
-    // A sink accepts a value beyond its bounds and clamps it, so check that the value took effect.
+    // A sink silently clamps a URI parameter that is out of range, so check that the value really took effect.
     return variableFieldsOf(run.value).some((field) => field.path === path && field.value === each);
   };
   if (typeof value !== 'number')
@@ -152,13 +152,13 @@ export function searchFields(
 }
 
 /**
- * Matches a setting's real name in its description: a word with a hyphen, dot or underscore, or a single word after its product, as in "PD:
- * lease."
+ * Matches, in a setting's description, its name in the real system: a word with a hyphen, dot or underscore, or a single word after a
+ * product name, as in "PD: lease."
  */
 const REAL_NAMES =
   /\w[\w.]*[-_.][\w.-]*\w|(?<=(?:TiKV|PD|CDC|TiDB|client-go|RisingWave|YCSB): )\w+(?=[.,]| \()/g;
 
-/** Adds the right path to an error about a field that was given by its real name, or without the beginning of its path. */
+/** Adds the correct path to a "no such field" error, if the user gave the setting's name in the real system or only the end of its path. */
 export function withPathHint(scenario: ScenarioDoc, assignments: readonly string[], error: string): string {
   const [, before, field] = /^(|.*: )(\S+): there is no such field/s.exec(error) ?? [];
   if (field === undefined) return error;

@@ -32,14 +32,14 @@ export interface VaryPlan {
   readonly values: readonly string[];
   /** Warnings about value lists that may have been misread, and about the sinks and filters of the runs. */
   readonly warnings: readonly TradeOffRemark[];
-  /** Whether the leader lease of some run had to follow a shorter election timeout. */
+  /** True if the leader lease of some run was shortened to fit a shorter election timeout. */
   readonly shortensLease: boolean;
   readonly figures: FigurePair;
-  /** Where the `baseline` curve comes from. With `scopes`, it is another streaming cluster of the same run. */
+  /** What the chart's `baseline` curve is derived from. With `scopes`, it is another streaming cluster in the same run. */
   readonly against: 'flags' | 'dial' | 'design' | 'scopes' | 'clicks' | null;
   /** The points, ordered by value as given, then by curve. */
   readonly points: readonly PlannedPoint[];
-  /** The distinct runs. Points share a run if the value does not affect their curve. */
+  /** The distinct scenarios to run. Chart points of one curve share a run if the varied value does not affect that curve. */
   readonly runs: readonly ScenarioDoc[];
 }
 
@@ -48,7 +48,7 @@ export interface PlannedPoint {
   readonly line: CurveKind;
   /** The scenario that this point of the trade-off chart runs, one of the plan's `runs`. */
   readonly run: ScenarioDoc;
-  /** The index of the point's streaming cluster; 0 without any. */
+  /** The index of the streaming cluster that this chart point measures; 0 if there is none. */
   readonly stream: number;
   /** The indexes of the commands that the user added, in the run of this chart point. */
   readonly clicks: readonly number[];
@@ -61,7 +61,10 @@ interface Varied extends Pick<VaryPlan, 'warnings' | 'shortensLease'> {
   readonly runs: readonly ScenarioDoc[];
 }
 
-/** Plans the runs of a trade-off, or fails with one line that names the bad input. `clicks` are the indexes of the visitor's commands. */
+/**
+ * Plans the runs behind a trade-off chart, or fails with one line that names the bad input. `clicks` are the indexes of the commands that
+ * the user added.
+ */
 export function planVary(
   scenario: ScenarioDoc,
   clicks: readonly number[],
@@ -152,8 +155,8 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
 }
 
 /**
- * Builds the runs of a scenario's predefined trade-off. Commands that a user added keep their times, and do not count in the command
- * indexes of the varied paths.
+ * Builds the runs for a story's predefined trade-off chart. Commands that a user added keep their times, and are not counted when a varied
+ * path names a command by its index.
  */
 function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: Dial): Result<Varied> {
   const { commands } = must(libraryDoc(scenario.id), 'the story of a dial');
@@ -194,7 +197,7 @@ function withValues(
   return ok({ over, values, runs, shortensLease, warnings: lists.flatMap(({ warning }) => warning ?? []) });
 }
 
-/** Returns a test for whether a command is the visitor's. It still counts as the visitor's when the trade-off varies one of its fields. */
+/** Returns a predicate for whether the user added a command. It stays true for a command in which the trade-off varies a field. */
 function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: ScenarioDoc) {
   const clicked = commands.filter((_, i) => clicks.includes(i));
   const changed = clicked.some(commandAbsentFrom(own.commands))
@@ -230,7 +233,8 @@ function othersOf(
       return { baseline: designBaseline(own) };
     case 'scopes':
       return { baseline: own };
-    // The baseline drops the visitor's commands, but keeps `continueRun` and the test writes, so that its load is the same.
+    // The baseline drops the user's commands, but keeps `continueRun` and the puts that test splits, merges and transfers, so that its load
+    // is the same.
     case 'clicks':
       return {
         baseline: {
@@ -252,8 +256,8 @@ function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: Scenario
 }
 
 /**
- * Returns the baseline of the published design that a scenario is about. In a trade-off it is a whole run of its own, so it stops under the
- * same conditions as the scenario.
+ * Returns the baseline scenario of the published design that a scenario is about. A trade-off chart runs it independently, so it gets the
+ * scenario's own conditions for stopping.
  */
 function designBaseline(own: ScenarioDoc): ScenarioDoc | null {
   const design = designOf(own);
@@ -271,8 +275,8 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
 }
 
 /**
- * Returns the two metrics to plot by default: the worst lag and the write latency if the last failure stops a capture, or else those of the
- * run's design, or else those that its last failure affects.
+ * Returns the two metrics to plot by default. If the last failure stops a capture, they are the worst lag and the write latency. Otherwise
+ * they are those of the published design that the scenario is about, or else those that its last failure affects.
  */
 export function defaultFigures(scenario: ScenarioDoc): FigurePair {
   const design = designOf(scenario);

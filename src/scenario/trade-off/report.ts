@@ -26,7 +26,7 @@ export interface VaryPoint extends Omit<PointResult, 'why'> {
   readonly value: string;
   readonly line: CurveKind;
   readonly why: string | null;
-  /** The link to the point's run; null if the document is too large for a link. */
+  /** The link that opens the run behind this point of the chart; null if its document is too large for a link. */
   readonly link: string | null;
 }
 
@@ -42,8 +42,8 @@ export function resultOfPoint(plan: VaryPlan, answers: PlanResults, point: Plann
 }
 
 /**
- * True if RawKV's delays do not apply to a trade-off point while they do to others on its curve. Without raw keys the delays apply only to
- * non-default values, which puts a dent in the curve.
+ * True if RawKV's extra changefeed lag applies to other points of a trade-off curve but not to this one. In a scenario without raw keys it
+ * applies only to non-default values, so the curve dips at the default.
  */
 function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolean {
   const own = rawDelaysOf(run);

@@ -89,7 +89,10 @@ export function parseValueLists(over: readonly string[]): Result<readonly ValueL
   return ok(lists);
 }
 
-/** Returns a warning for a list that may be misread: `1,2,5ms` begins with microseconds, and `256, 16,384` has three values. */
+/**
+ * Returns a warning for a list of values that may not mean what the user intended: in `1,2,5ms` the first two are microseconds, and `256,
+ * 16,384` has three values.
+ */
 function warningAbout(path: string, typed: readonly string[]): TradeOffRemark | undefined {
   const lacksUnit = (value: string) => isTimeField(path) && Number(value) > 0;
   const about = typed

@@ -14,7 +14,7 @@ export interface CounterWorkload {
   readonly id: string;
   /** Threads that work at once, each on one operation at a time. */
   readonly threads: number;
-  /** Keys of each thread. */
+  /** Keys per thread. */
   readonly keys: number;
   /** When the workload begins. */
   readonly startAtUs: number;

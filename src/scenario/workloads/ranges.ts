@@ -23,7 +23,7 @@ export interface RangesWorkload {
   readonly threads: number;
   /** The ranges of keys, with their weights. Each weight counts against the sum of all weights. */
   readonly ranges: readonly {
-    /** Where the range begins. A thread's key in it is `from`, `!` and the number of the thread. */
+    /** The range's first key. A thread's key in it is `from`, `!` and the thread's number. */
     readonly from: string;
     /** The weight of puts in this range. */
     readonly puts: number;

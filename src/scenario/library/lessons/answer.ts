@@ -6,8 +6,8 @@ import type { ScenarioCommand } from '../../document/document.ts';
 export interface ExerciseFeedback<Kind extends string = string> {
   readonly kind: Kind;
   /**
-   * The values for the feedback sentence's `{placeholders}`, the same in every language. Avoid a value that changes constantly, which is
-   * hard to read.
+   * The values for the `{placeholders}` in an exercise's feedback sentence, the same in every language. Avoid values that change
+   * constantly, since they are hard to read.
    */
   readonly figures?: Readonly<Record<string, string | number>>;
   readonly points: string;
@@ -16,7 +16,10 @@ export interface ExerciseFeedback<Kind extends string = string> {
 }
 
 export interface ExerciseFeedbackRules<Kind extends string = string> {
-  /** The sentence for each kind of lesson feedback, with one highlighted `**phrase**`. Its Chinese text has the key `<stop's id>/<kind>`. */
+  /**
+   * The sentence for each kind of lesson feedback, with one highlighted `**phrase**`. Its Chinese translation has the key `<caption
+   * id>/<kind>`.
+   */
   readonly sentences: Readonly<Record<Kind, string>>;
   /**
    * Chooses the lesson's feedback for the current frame, or null to keep showing the question. `past` has the commands so far, including

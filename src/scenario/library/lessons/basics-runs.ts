@@ -4,8 +4,8 @@ import { scenarioFromParts } from '../story.ts';
 import { IDLE_READ_WORKLOAD } from './basics-turns.ts';
 
 /**
- * The shared settings of two plain lesson runs, an election and a merge. Lessons need their own, since every built-in scenario with either
- * has a complication.
+ * The settings shared by two simple scenarios for lessons, an election and a merge. Lessons need their own, because every built-in scenario
+ * with an election or a merge adds a complication.
  */
 const PLAIN = {
   config: FAST_TIMERS_CONFIG,

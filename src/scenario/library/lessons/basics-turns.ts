@@ -12,8 +12,8 @@ const STORES = [1, 2, 3];
 /** The most Regions that the learner can make by splitting, since a phone has no room for more columns. */
 const REGIONS_MAX = 4;
 /**
- * Slower playback speeds for some of a lesson's feedback. At full speed, a write would time out and an election end before their sentences
- * are read.
+ * Slower playback speeds for parts of a lesson's exercise. At full speed, a write would time out or an election end before the learner has
+ * read the text about it.
  */
 const RATES = { write: 0.05, election: 0.3 };
 

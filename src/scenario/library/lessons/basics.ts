@@ -206,7 +206,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Each half is a Region, with an election and a leader of its own. But no data has moved, and **store 1** leads both.',
         points: 'store:1',
-        // The leaders' load is hidden at this caption, because a rate covers the last second, most of which came before the split.
+        // Hide the leaders' load at this caption: it is averaged over the last second, most of which came before the split.
         panes: { showsLoad: false, showsPd: false },
         button: 'Move a leader',
       },

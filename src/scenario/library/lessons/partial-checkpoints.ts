@@ -5,8 +5,8 @@ import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
 import type { ExerciseButton } from './switches.ts';
 
 /**
- * The time per row of a view that the learner slows. It is higher than in the lesson's scenario, so that a button press shows within an
- * epoch or two.
+ * The processing time per row of a materialized view that the learner slows down. It is higher than in the lesson's scenario, so that the
+ * effect shows within an epoch or two.
  */
 const SLOW_ROW_US = 500 * US_PER_MS;
 

@@ -20,8 +20,8 @@ const CUT = {
 const HEAL = { do: 'heal', id: CUT.id } as const;
 
 /**
- * Commands that prepare the lesson's interactive part ("Your turn"): they split the merged Region again, and stop store 2's clock. A clock
- * that only lags would leave the learner too little time.
+ * Commands that prepare the lesson's interactive exercise: they split the merged Region again, and stop store 2's clock. A clock that
+ * merely lagged would leave the learner too little time.
  */
 export const EXERCISE_SETUP_COMMANDS: readonly ScenarioCommand[] = [
   { at: ms(4_700), do: 'heal', id: 'late-2' },
@@ -48,8 +48,8 @@ const QUIET_LOAD: WorkloadSpec = {
 };
 
 /**
- * The run's settings for the lesson's interactive part ("Your turn"). The long keepalive lets a cut last ten minutes, since a broken
- * connection would block store 2's reports to PD too.
+ * The scenario settings for the lesson's interactive exercise. The long keepalive lets a link stay cut for ten minutes without breaking the
+ * connection, which would block store 2's reports to PD too.
  */
 export const EXERCISE_SETUP = {
   untilUs: 10 * US_PER_S,
@@ -77,7 +77,10 @@ export const TIMESTAMP_BUTTONS: readonly ExerciseButton[] = [
   { label: 'Cut off store 2', offLabel: 'Reconnect store 2', on: [CUT], off: [HEAL] },
 ];
 
-/** Builds a button that acts on the key's Region. It is disabled while the leader is cut off, since PD sends its operators to the leader. */
+/**
+ * Builds a lesson's button that acts on the Region of the exercise's key. It is disabled while that Region's leader is cut off from PD,
+ * since PD sends its operators to the leader.
+ */
 function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => Action): ExerciseButton {
   return {
     label,

@@ -11,7 +11,7 @@ export interface LessonStop extends CaptionSpec {
   readonly panes?: PaneOptions;
   /** The id of a protocol rule. At this caption, the runs with and without that rule are shown side by side instead of the lesson's picture. */
   readonly pairOf?: string;
-  /** The id of a protocol rule. At this caption, the picture of the client's writes shows how the run ends without that rule. */
+  /** The id of a protocol rule. At this caption, the lesson's diagram of client writes shows how the run ends with that rule switched off. */
   readonly without?: string;
   /** A time range before this caption that plays so slowly that messages can be seen to travel. */
   readonly slowMotion?: { readonly from: SimTime; readonly to: SimTime };

@@ -18,7 +18,10 @@ interface Toggle {
   readonly off: readonly Action[];
 }
 
-/** A button that acts at each press, and is disabled while `does` returns no actions. `past` has the commands so far. */
+/**
+ * A lesson's button that performs the actions returned by `does` at each press, and is disabled while there are none. `past` has the run's
+ * commands so far.
+ */
 interface Push {
   readonly does: (frame: Frame, past: Commands) => readonly Action[];
 }
@@ -45,8 +48,8 @@ export function buttonLabelsOf(each: ExerciseButton): string[] {
 }
 
 /**
- * True if a button is pressed, as derived from the run's commands so that the two cannot disagree. Undefined for a button that never stays
- * pressed.
+ * True if a lesson's toggle button is on. This is derived from the run's commands, so that button and run cannot disagree. Undefined for a
+ * plain push button.
  */
 export function isPressed(each: ExerciseButton, commands: Commands, now: SimTime): boolean | undefined {
   if ('does' in each) return undefined;
