@@ -111,7 +111,8 @@ function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
         if (!read.ok) return read;
         const { playUntil } = await import('./presenting.ts');
         release();
-        // The part of a lesson in which the user acts (Your turn) can play without leaving the lesson, but no outcome is measured there.
+        // Leave the lesson, unless the user is in its "Your turn" exercise, which can play inside the lesson. Playing to 'outcome' always
+        // leaves it, since no outcome is measured in a lesson.
         if (read.value === 'outcome' || !isUserActingInLesson(store.getState())) exitLessonToFullView(store);
         const met = await playUntil(page, read.value);
         if (!met.ok) return met;
@@ -292,8 +293,8 @@ function readTime(at: string | number): Result<number> {
 }
 
 /**
- * Returns the commands that a script sees. The page adds `continueRun` and test writes by itself; they are left out because a script relies
- * on the indexes of its own commands.
+ * Returns the commands that `window.raftide` lists to a script. The page adds `continueRun` and test writes by itself; they are left out
+ * because a script relies on the indexes of its own commands.
  */
 function listedOf(commands: Commands): Commands {
   return commands.filter((command) => !isContinueRun(command) && !isTestWrite(command, commands));

@@ -51,7 +51,7 @@ function readKept(): Kept | null {
   try {
     return JSON.parse(tabStorage.get(KEPT) ?? 'null') as Kept | null;
   } catch {
-    // A damaged value must not keep the page from starting.
+    // A corrupt saved run must not keep the page from starting.
     return null;
   }
 }

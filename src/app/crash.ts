@@ -60,7 +60,7 @@ export async function restartAfterCrash(
     ...userCommandIndexesOf({ ...state, commands: run.scenario.commands }),
   };
   store.setState({ crash: null });
-  // After a bug, the screen, selection and view choices are not restored: one of them may have caused the crash.
+  // After a crash from a bug in Raftide, do not restore the screen, selection and display choices: one of them may have caused the crash.
   if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint });
   else
     await address.open(() =>

@@ -10,7 +10,7 @@ import { isDeepEqual } from '../base/same.ts';
 /** Debounce for writing the URL: dragging moves the playhead many times a second, and browsers limit how often the URL may change. */
 const SETTLE_MS = 250;
 
-/** The viewpoint fields that a run's link gets while the builder or a hunt is shown in front of the run. */
+/** The extra fields that a run's link gets while the scenario builder or the search for failures is shown over the run. */
 const OPENS: Partial<Record<Screen['kind'], Partial<Viewpoint>>> = {
   builder: { opens: 'edit' },
   hunt: { opens: 'hunt' },
@@ -42,7 +42,7 @@ export class AddressBar {
   private version = 0;
   private openings = 0;
   private isTouched = false;
-  /** Another screen or run has opened, and its address is still to be written. */
+  /** True if another screen or run has opened, so that the next URL written gets a new browser history entry. */
   private needsEntry = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -59,12 +59,12 @@ export class AddressBar {
 
   follow(): void {
     this.store.subscribe((state, before) => {
-      // A draft from the scenario builder is applied while the run is still opening, and the URL must follow that change too.
+      // The scenario builder can replace the scenario while a run is still being opened, and the URL must follow that change too.
       const isRetold =
         state.opening === null && state.scenario !== null && state.scenario !== before.scenario;
       if (this.openings > 0 && !isRetold) return;
       const [kind, left] = [kindOf(state.screen), kindOf(before.screen)];
-      // The course's list keeps its history entry when a story is chosen from it.
+      // Choosing a story from the course's list must not replace the list's entry in the browser history.
       if (kind !== left && kind !== 'course' && !(left === 'course' && kind === 'run')) {
         this.needsEntry ||= left !== 'hunt';
         void this.remember();
@@ -75,8 +75,8 @@ export class AddressBar {
   }
 
   /**
-   * Runs `opening` for the current address, or for `fragment`, which is written first. If `fragment` is the current address, the next
-   * address that is written gets the new history entry.
+   * Calls `opening`, which opens the run of the current URL or of `fragment`. A `fragment` is written to the URL first. If it equals the
+   * current one, the next URL that is written gets the new history entry instead.
    */
   async open<T>(opening: () => Promise<T>, fragment: string | null = null): Promise<T> {
     this.needsEntry = fragment !== null;
@@ -105,9 +105,9 @@ export class AddressBar {
   }
 
   /**
-   * The page's only write to the browser history. Back must always change something, so neighbouring entries never have the same `placeOf`:
-   * each entry's state holds the previous entry's place, and returning to that place adds an entry. An embedded page never adds to its
-   * host's history.
+   * The page's only write to the browser history. Back must always change something, so neighbouring entries never have the same `placeOf`.
+   * To ensure that, each entry's state holds the `placeOf` of the previous entry, and returning there adds an entry. An embedded page never
+   * adds to its host's history.
    */
   write(address: string): void {
     const { history } = this.tab;
@@ -187,7 +187,7 @@ function choicesIn(state: UiState): readonly unknown[] {
   return [brokenRuleOf(screen), lesson?.isAsking ?? false, stop, ...CHOICE_KEYS.map((key) => state[key])];
 }
 
-/** True while a setting's trade-off is shown or a lesson has been closed. The URL then keeps the playhead's time across a reload. */
+/** True if the URL must keep the playhead's time across a reload: while a trade-off plot is shown, or after a lesson has been closed. */
 function keepsMoment({ tradeOff, lesson }: UiState): boolean {
   return tradeOff !== null || lesson?.isOpen === false;
 }

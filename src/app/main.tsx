@@ -213,7 +213,8 @@ window.addEventListener('unhandledrejection', (event) => {
 const staying = forward();
 const ready = start();
 void site?.newerRelease().then((newerRelease) => store.setState({ newerRelease }));
-// The skeleton in index.html outlines the first story, so it stays until that story plays. Any other page renders at once.
+// The loading skeleton in index.html shows the default story's outline, so keep it until that story plays. For any other page, remove it at
+// once.
 const removeSkeleton = () => document.getElementById('skeleton')?.remove();
 if ('firstStory' in document.documentElement.dataset) void ready.then(removeSkeleton);
 else removeSkeleton();

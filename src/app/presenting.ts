@@ -92,7 +92,7 @@ export async function playUntil(
     if (state.holdAt !== held) store.setState({ holdAt: held });
     return state.cursor < at;
   });
-  // `holdAt` survives a rebuild of the run, so clear it, unless a later call has set its own.
+  // `holdAt`, the time at which playback must pause, survives a rebuild of the run. Clear it, unless a later call has set a new one.
   if (store.getState().holdAt === held) page.store.setState({ holdAt: null });
   if (store.signal.aborted) return fail(say.until.stopped);
   const at = end(store.getState());
@@ -138,7 +138,7 @@ export async function stepClock({ controller }: Page, ms: number | null): Promis
   await controller.idle();
   await nextFrame();
   for (const animation of document.getAnimations()) {
-    // An animation that is not paused yet has started since the last step.
+    // A CSS animation that is not paused yet has begun since the clock was last stepped, so it starts from 0.
     const atMs = ms + (animation.playState === 'paused' ? Number(animation.currentTime) : 0);
     animation.pause();
     if (atMs < Number(animation.effect?.getComputedTiming().endTime)) animation.currentTime = atMs;

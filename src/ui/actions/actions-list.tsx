@@ -38,7 +38,7 @@ interface Props {
 /** The menu of actions that can be done to `target`, opened at a point of the window. */
 export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side, onClose }: Props) {
   const { store, controller } = usePage();
-  // The menu keeps its target and its frame while the run plays on.
+  // Freeze the menu's target entity and the simulation frame when the menu opens, since the run plays on.
   const [target] = useState(wanted);
   const [frame] = useState(() => frameWithMessage(store.getState(), target));
   const verbs = given ?? (target === CLIENT_REF ? clientMenuVerbs(store.getState()) : []);

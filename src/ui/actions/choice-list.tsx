@@ -30,7 +30,7 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
   const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
   const filter = useFilter(entries, text);
-  // Stories come last: a word in some description must not take Enter away from a command of that name.
+  // List stories last, so that Enter runs a command with the typed name rather than a story whose description contains that word.
   const groups = (Object.keys(say.palette.groups) as PaletteChoice['group'][]).toSorted(
     (a, b) => Number(a === 'stories') - Number(b === 'stories'),
   );
@@ -94,7 +94,7 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   );
 }
 
-/** Returns the choices, with the engine's reason filled in for each offered action that it would refuse. */
+/** Returns the command palette's rows, with the engine's reason filled in for each action that it would refuse. */
 function useVerdicts(choices: readonly PaletteChoice[]): readonly PaletteChoice[] {
   const offers = useMemo(() => choices.flatMap(({ offer }) => offer ?? []), [choices]);
   const reasons = new Map(useCheckedOffers(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
@@ -105,7 +105,8 @@ function useVerdicts(choices: readonly PaletteChoice[]): readonly PaletteChoice[
 function useFilter(choices: readonly PaletteChoice[], text: string): typeof paletteMatchScore {
   const [search] = useState(localizedStorySearch);
   return useMemo(() => {
-    // Enter on a mistyped action must not open a story that has one of its words.
+    // Offer only stories that match the whole search text. Otherwise Enter on a mistyped action would open a story that contains one of its
+    // words.
     const found = search(text).filter(({ isPartial }) => !isPartial);
     const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
     const stories = choices.filter(({ group }) => group === 'stories');

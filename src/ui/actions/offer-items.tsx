@@ -72,8 +72,8 @@ export function OfferMenuItem({
       {named(offer.impossible)}
     </span>
   );
-  // The demo driver takes the first row whose text matches. So an omitted row stays in place, hidden, for the driver to learn why it is
-  // refused.
+  // A row that is omitted from the menu stays in the DOM, hidden. The Playwright driver takes the first row whose text matches, and can
+  // then report why the action is refused.
   if (isOmitted)
     return (
       reason && (

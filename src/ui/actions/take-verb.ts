@@ -20,8 +20,8 @@ const UNDER_WAY_US = 200_000;
 const STRIDE_US = 10_000;
 
 /**
- * True if the episode is the user's, and its last command names a Region and may still be under way. A change of a Region takes
- * milliseconds, but slow motion stretches that to seconds.
+ * True if the user's latest command in this group names a Region and may still be under way. A change of a Region takes milliseconds, but
+ * slow motion stretches that to seconds.
  */
 export function isRegionChanging(episode: Episode | null, now: number): boolean {
   const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;

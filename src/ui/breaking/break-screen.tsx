@@ -35,7 +35,7 @@ import { useFailureForkSearch } from './fork/use-fork.ts';
 const PLAYS_MS = 5_000;
 
 interface BreakProps {
-  /** The id of the rule to turn off, or `EXPLAIN_ANY_VIOLATION` to find the rule that would prevent the open run's failure. */
+  /** The id of the safety rule to turn off, or `EXPLAIN_ANY_VIOLATION` to find the rule that would prevent the open run's failure. */
   readonly rule: string;
   /** `header` replaces the page's header, and `onward` replaces the buttons that lead to other screens. */
   readonly header?: ReactNode;
@@ -61,7 +61,8 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
   const venue = useDisplayMode();
   const story = open ?? libraryDoc(given?.story ?? '');
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
-  // Opening the broken run adds an entry to the browser's history, so that Back returns to this screen and then to the visitor's own run.
+  // Opens the run that has the rule off. This adds an entry to the browser history, so that Back returns to this screen and then to the
+  // user's own run.
   const lookAround = async (at: SimTime | undefined) => {
     if (both === null) return;
     const { scenario, damage } = both;
@@ -159,7 +160,7 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
   );
 }
 
-/** Returns the runs with and without the rule if their pictures are animated, else null. */
+/** Returns the runs with and without the safety rule if their pictures are animated, else null. */
 function playable(both: BrokenRuleResult | null): RuleComparisonSides | null {
   const halves = both?.halves ?? null;
   return halves?.broken.cause.is === 'line' ? null : halves;
@@ -183,7 +184,7 @@ function captionOf(
   return failureHeadline(state.both, fork);
 }
 
-/** Animates the runs with and without the rule together, up to the violation. With reduced motion it jumps to the end. */
+/** Animates the runs with and without the safety rule together, up to the violation. With reduced motion it jumps to the end. */
 function usePlayed(halves: RuleComparisonSides | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
   const [replays, setReplays] = useState(0);

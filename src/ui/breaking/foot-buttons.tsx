@@ -11,14 +11,17 @@ import { say } from '../strings/index.ts';
 import { NextBugButton, PlayFixedButton } from '../widgets/real-bug.tsx';
 
 /**
- * Returns the real bug whose story is open, or null. From any other story, the Next rule button also passes through the bugs, so that it
- * reaches every rule.
+ * Returns the real bug that the "Now break it" screen is showing, or null. Other stories keep the Next rule button, which also passes
+ * through the bugs so that it reaches every rule.
  */
 function openBug({ screen, embed, scenario }: UiState): RealBug | null {
   return screen.kind === 'break' && embed === null ? bugShownBy(scenario?.id, screen.rule) : null;
 }
 
-/** The button that leads back to the run. For a real bug it plays the fix instead, unless the visitor has changed the story. */
+/**
+ * The button that leads from a broken rule's screen back to the run. If the story is about a real bug and the user has not changed it, the
+ * button plays the story with the fix instead.
+ */
 export function LeaveButton({ rule }: { rule: RuleSpec | null }) {
   const { store } = usePage();
   const { bug, scenario, commands, ruleLeft } = useUi((state) => ({

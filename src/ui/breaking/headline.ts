@@ -4,7 +4,10 @@ import { say, translateCheck } from '../strings/index.ts';
 import { KeyValueFormatter, stripQuoteMarks } from './fork/quotes.ts';
 import type { BrokenRuleResult } from './run-both.ts';
 
-/** Returns one sentence that says what went wrong. `fork` arrives later, and may show that the rule does not help. */
+/**
+ * Returns one sentence that says what went wrong in a run. `fork`, the explanation of the failure, is computed later, and may show that the
+ * run fails with the safety rule on too.
+ */
 export function failureHeadline(both: BrokenRuleResult, fork: Fork | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
   const damage = damageWords(both, new KeyValueFormatter(both, fork));

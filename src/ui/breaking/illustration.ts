@@ -43,7 +43,7 @@ export function chooseIllustration(
     if (says[0] === 'state-machine-safety.other-command')
       return { is: 'picture', subject: { is: 'log', region: says[1], line: says[3] }, at };
   const picture = (subject: Subject): ViolationIllustration => ({ is: 'picture', subject, at: damage.at });
-  // A syncpoint that is wrong when it is written shows in the picture as rows that cross it.
+  // If a syncpoint is already wrong when it is written, the picture of commit histories shows that as rows that cross the syncpoint's line.
   if (story.is === 'histories' && rule === 'R-SYNCPOINT-KEEP') return picture(story);
   if (question.is === 'rows') return null;
   if (isProgressViolation(damage.says)) return { is: 'line' };

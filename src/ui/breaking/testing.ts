@@ -65,7 +65,10 @@ export function makeTestBar(
   };
 }
 
-/** Steps at 100, 200 and 300 ms on the lanes `store-1`, `store-2` and `store-1`, and the violation at the last of them. */
+/**
+ * Returns a race diagram for tests: steps at 100, 200 and 300 ms on the lanes `store-1`, `store-2` and `store-1`, with the violation at the
+ * last step.
+ */
 export function makeTestRaceHistory(more: Partial<LabelledRaceHistory> = {}): LabelledRaceHistory {
   const lanes = ['store-1', 'store-2'].map((id) => ({ id, name: id }));
   const moments = [0, 1, 2].map((card) => ({
@@ -76,7 +79,7 @@ export function makeTestRaceHistory(more: Partial<LabelledRaceHistory> = {}): La
   return { lanes, moments, end: ms(300), bars: [], marks: [], flights: [], overlaps: [], saved: [], ...more };
 }
 
-/** The mark of one of the three steps of `makeTestRaceHistory`. */
+/** Returns the event mark for one of the three steps of `makeTestRaceHistory`. */
 export function makeTestMark(card: number, more: Partial<LabelledMark> = {}): LabelledMark {
   const { at, process } = must(makeTestRaceHistory().moments[card], 'a step');
   return { lane: process, at, card, look: 'event', label: '', bar: null, ...more };

@@ -19,20 +19,22 @@ export type BrokenRuleLoadState =
 /** Caches the last result, so that returning to the screen does not run the scenarios again. */
 let last: { readonly key: unknown; readonly both: BrokenRuleResult | null } | null = null;
 
-/** Returns the open run's scenario if it is about the rule, or was opened for that rule; else null. */
+/** Returns the open run's scenario if it is about `rule`, or was opened for that rule; else null. */
 export function currentScenarioIfForRule(
   { scenario, ruleLeft, huntLeft }: UiState,
   rule: RuleSpec | null,
 ): ScenarioDoc | null {
   if (scenario === null || rule === null) return scenario;
-  // A scenario does not list a rule that is off by default, so the screen that opened the run decides.
+  // A scenario does not list a rule that is off by default, so also check whether the run was opened from this rule's explanation or
+  // search.
   const hunted = huntLeft !== null && 'rule' in huntLeft ? huntLeft.rule : null;
   return isScenarioForRule(rule, scenario) || [ruleLeft, hunted].includes(rule.id) ? scenario : null;
 }
 
 /**
- * Computes the runs with and without the rule. On the rule's own screen they start from the open run, with the user's actions, if that is
- * about the rule; otherwise they start from the rule's story. If `rule` is null, the rule is searched for in the open run.
+ * Computes the runs with and without a safety rule. On the screen for breaking that rule, they start from the open run if that run concerns
+ * the rule, and keep the user's actions. Otherwise they start from the rule's story. If `rule` is null, the rule is searched for in the
+ * open run.
  */
 export function useBrokenRuleResult(rule: RuleSpec | null): BrokenRuleLoadState {
   const page = usePage();

@@ -9,15 +9,15 @@ import type { TimedViolation } from '../../model/fork.ts';
 
 /** The ranks of violations. The lower the rank, the better a violation shows what a rule is for. */
 const RANK = {
-  /** A wrong read, sum or row whose full extent is known. No later violation can rank better. */
+  /** The best rank: a wrong read, sum or row whose full extent is known. No later violation can outrank it. */
   harm: 0,
   /** Downstream rows that are wrong at present. More may follow, or they may stay wrong for good. */
   rows: 1,
-  /** A reader of the downstream cluster can see half a transaction. */
+  /** The rank of a torn transaction: a reader of the downstream cluster can see half of it. */
   torn: 2,
-  /** Any other violation that a client or a target's reader can see. */
+  /** The rank of any other violation that is visible to a client, or to a reader of a changefeed's target. */
   seen: 3,
-  /** Two numbers, such as timestamps, are in the wrong order, which no client has noticed yet. */
+  /** The rank of two numbers, such as timestamps, that are in the wrong order without any client having noticed yet. */
   numbers: 4,
   inner: 5,
 } as const;
@@ -31,7 +31,10 @@ const SEEN = [
   'no-loop.',
   'write-availability.',
 ];
-/** How long to run on after a torn transaction. The first torn transactions open the accounts, and a sum needs all of them. */
+/**
+ * How much longer to simulate after a torn transaction. The first torn transactions are those that open the bank's accounts, and a total
+ * can be shown only once all accounts exist.
+ */
 const TORN_US = 3_000_000;
 
 function rankOf(says: ViolationStatement): number {
@@ -62,8 +65,8 @@ export function violationsInTrace(records: readonly TraceRecord[]): TimedViolati
 }
 
 /**
- * True if the rule prevents a violation: the run with the rule, whose first violations are `remaining`, does not break the same check by
- * about the same time.
+ * True if the safety rule prevents a violation: the run with the rule, whose first violations are `remaining`, does not break the same
+ * check by about the same time.
  */
 export function isPreventedByRule(
   { check, at }: TimedViolation,
@@ -79,8 +82,8 @@ export function lostWritesIn({ damage }: Outcome): number {
 const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-soundness.lacks' ? says[6] : 0);
 
 /**
- * Chooses the violation to show: the most visible to a user, and of those a divergence of logs, else the largest, else the first. An
- * internal invariant counts only if the rule guards it, or if it is the divergence of logs.
+ * Chooses the violation to show: the one most visible to a user. Ties go to diverging Raft logs, then to the largest violation, then to the
+ * first. A broken internal invariant counts only if its check is in `guards`, or if it is about diverging logs.
  */
 export function violationToShow(
   violations: readonly TimedViolation[],

@@ -41,7 +41,10 @@ export interface ChipMenuItem {
   readonly edit: Edit;
 }
 
-/** Returns the menu items of a fault chip dropped at `at`; `frame` is the run's state at that time. Refused offers in `judged` are left out. */
+/**
+ * Returns the menu items for a fault chip dropped on the timeline at `at`; `frame` is the run's state at that time. Actions that `judged`
+ * marks as refused are left out.
+ */
 export function chipMenuItems(
   chip: FaultChip,
   judged: readonly ReadyOffer[],

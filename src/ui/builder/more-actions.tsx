@@ -32,7 +32,7 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
     onClose();
   };
   const { frame } = page.store.getState();
-  // Shortcuts for balancing and table actions, which would otherwise take several forms or invented names.
+  // Ready-made actions for PD's balancing and for tables. Without them the user would have to fill in several forms, or invent names.
   const shortcuts = frame === null ? [] : [...balanceOffers(frame), ...tableOffers(frame)];
   return (
     <ChoiceList

@@ -45,7 +45,10 @@ export interface BuilderState {
   readonly former: FinishedRun | null;
   /** The effects of the last edit that exceed random variation; null if there is no earlier run to compare with. */
   readonly effects: readonly Effect[] | 'pending' | null;
-  /** What else the last edit changed in the document. Kept in the state because the next run would clear a toast. */
+  /**
+   * A further change that the last edit made to the scenario, to tell the user about. It is kept here because the next run would clear a
+   * toast.
+   */
   readonly sideEffect: SideEffect | null;
   readonly isRunning: boolean;
 }
@@ -91,7 +94,7 @@ export class BuilderSession {
     void this.run();
     const unsubscribe = this.page.store.subscribe(({ scenario, commands, versions }, before) => {
       if (scenario === null || (scenario === before.scenario && commands === before.commands)) return;
-      // An empty history of versions means that another scenario was loaded. Otherwise only the run's commands were changed.
+      // An empty undo history means that another scenario was loaded. Otherwise only the run's commands have changed.
       if (versions !== EMPTY_EDIT_HISTORY) this.follow(before.commands, commands);
       else if (scenario !== this.given) this.replace({ ...scenario, commands });
     });
@@ -101,7 +104,7 @@ export class BuilderSession {
     };
   }
 
-  /** Applies an edit and records its side effect, or shows a toast with the reason if the edit is refused. */
+  /** Applies an edit to the builder's scenario and records its side effect, or shows a toast with the reason if the edit is refused. */
   edit(edit: Edit): void {
     const { scenario } = this.store.getState();
     const { controller } = this.page;
@@ -131,8 +134,8 @@ export class BuilderSession {
   /** Applies a change of the engine's commands to the builder's document, which may be one edit ahead of the engine's. */
   private follow(before: Commands, after: Commands): void {
     const { scenario, moment, isRunning } = this.store.getState();
-    // A new action gets the engine's current time. During a run that time is arbitrary, so move the action to the end, where the playhead
-    // is shown.
+    // A new command gets the engine's current time, which is arbitrary while the run is being computed. So move such a command to the time
+    // at which the playhead is shown.
     const passing = isRunning ? this.page.store.getState().frame?.at : undefined;
     const added = without(after, before).map((command) =>
       command.at === passing ? { ...command, at: moment } : command,

@@ -67,8 +67,8 @@ export function Timeline() {
     if (!session.store.getState().isRunning) void page.controller.seek(moment);
   };
   const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapped(at) });
-  // The default time for a chip that is clicked instead of dragged: after the last command, with time left to see its effect. If the run
-  // stops before that command, the middle of the run.
+  // The time of a fault that is added by clicking its chip instead of dragging it onto the timeline: after the last command, with time left
+  // to see the effect. If the run stops before that command, the middle of the run.
   const usual = snapped(last < moment ? last + (moment - last) * 0.4 : moment / 2);
   const offeredAt = open === null || open.is === 'command' ? null : open.at;
   const pending = typeof dragged?.what === 'string' ? dragged.at : offeredAt;

@@ -30,7 +30,8 @@ export function markForReplicaCell(
   const timers = frame.timers.filter((timer) => timer.region === region && timer.leftUs > 0);
   const process = storesById(frame.stores).get(store)?.process;
   const owned = timers.filter(({ owner }) => owner === process);
-  // Prefer any other timer, such as a ban or a lease, to the election timer: it explains why the election timer does not help.
+  // Show any other timer, such as a ban or a lease, in preference to the election timer: the other timer explains why an election timeout
+  // does not help.
   const own = owned.find(({ what }) => what !== 'election') ?? owned[0];
   const timer = own === undefined ? null : timerCellMark(own, timers);
 
@@ -42,14 +43,15 @@ export function markForReplicaCell(
     const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
     return answer !== undefined && isCurrent ? (voterAnswerMark(round, answer) ?? []) : [];
   });
-  // A lost quorum round stays visible only to show its refusals. Without any it would look unfinished, as if the store still heard nobody.
+  // A failed quorum round stays visible only if some voter refused. Without a refusal, it would look as if the store were still waiting for
+  // answers.
   const lost = rounds.find(
     (round) =>
       round.asker === store &&
       round.ended?.isWon === false &&
       round.answers.some(({ refusal }) => refusal !== null),
   );
-  // A candidate that has since voted for the winner shows that vote.
+  // If a candidate lost and has since voted for the winner, show that vote instead of its lost election.
   const hasYielded = rounds.some(
     (round) =>
       round.ended?.isWon === true &&

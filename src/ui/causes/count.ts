@@ -17,7 +17,7 @@ export function quorumCountMark(round: QuorumRoundRow, askerTerm: number, role: 
   const tallies = dots.map((half) =>
     words.tally(half.filter((dot) => dot === 'yes').length, Math.floor(half.length / 2) + 1, half.length),
   );
-  // Raft commits an entry of an older term only with one of the leader's own, whatever its count.
+  // Raft commits an entry of an older term only together with an entry of the leader's own term, however many replicas have it.
   if (what === 'commit' && term < askerTerm)
     return { is: 'count', names: words.olderTerm, detail: words.notEnough(tallies.join('; ')), dots };
   const name = ended?.isWon === true ? role : words.rounds[what];

@@ -13,7 +13,7 @@ import type { ReplicaCellMark } from './cell-mark.tsx';
 export interface RootCauseLine {
   /** Alternative labels for the line, from the longest to the shortest. */
   readonly names: readonly string[];
-  /** The processes at which the line ends. */
+  /** The processes at which the line to the root cause ends. */
   readonly ends: readonly ProcessId[];
   readonly lock: {
     readonly region: RegionId;

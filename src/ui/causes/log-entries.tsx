@@ -11,7 +11,7 @@ const SLOT_PX = 58;
 /** A log entry shorter than this shows only one line of text. */
 const TWO_LINES_PX = 34;
 
-/** How many slots wide an entry is: a name such as CommitMerge is longer than a write. */
+/** Returns the width of a Raft log entry, in units of a write's width. An entry such as CommitMerge is wider, to fit its name. */
 export function entryWidthInSlots({ rows }: LogPicture, index: number): number {
   return rows.some(({ slots }) => slots.some(({ entry }) => entry?.index === index && regionChangeOf(entry)))
     ? 1.7
@@ -32,7 +32,7 @@ export function indexesThatFit(log: LogPicture, width: number, slotPx = SLOT_PX)
 /** Formats a write as `a=1`. A key of more than six characters is usually shortened to its first two. */
 export function formatWrite({ key, value }: KeyWrite): string {
   const shown = value === null ? '∅' : shortValue(value);
-  // A workload's value begins with its key.
+  // A value written by a workload already begins with its key, so do not repeat the key.
   return shown.startsWith(`${key}=`) ? shown : `${key.length > 6 ? key.slice(0, 2) : key}=${shown}`;
 }
 

@@ -33,7 +33,7 @@ export function storeWarningStates({
  */
 export function timersOfProcesses({ timers, stores, regions }: Frame): TimerRow[] {
   return timers.filter(({ what, of, leftUs }) => {
-    // An overdue timer is not shown, since the time at which its owner will act on it is unknown.
+    // An overdue timer is not shown, since it is unknown when its process will act on it.
     if (leftUs <= 0) return false;
     if (what !== 'store-down') return what === 'session';
     const silent = stores.find(({ process }) => process === of)?.id ?? 0;

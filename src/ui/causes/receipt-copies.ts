@@ -31,7 +31,8 @@ function writesOf(records: readonly TraceRecord[], now: SimTime): Write[] {
     if (!firsts.has(id)) firsts.set(id, write);
   }
   const terms = [...firsts.values()];
-  // A leader's first write follows the empty entry with which its term begins.
+  // A write is lost if a later term began at or before its index. A term begins with an empty entry, one index before the leader's first
+  // write.
   const isLost = ({ cluster, region, term, index }: Write) =>
     terms.some(
       (first) =>

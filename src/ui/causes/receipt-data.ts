@@ -48,7 +48,7 @@ export interface ValueComparisonReceipt {
   /** The relation shown between the two values. Null if they cannot be compared, as when a write was never acknowledged. */
   readonly sign: '=' | '≠' | '<' | '>' | null;
   readonly holds: Holds;
-  /** For a progress guarantee, how long the wait has lasted. */
+  /** How long the changefeed has been waiting. Set only for a progress guarantee. */
   readonly waitUs?: number;
 }
 

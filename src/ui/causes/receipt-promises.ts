@@ -14,17 +14,17 @@ import { shortTs } from '../strings/format.ts';
 /** An ordering guarantee: a number is never below its bound or, with `isLimit`, never above it. */
 interface Order {
   readonly labels: readonly [bound: ReceiptSideLabel, next: ReceiptSideLabel];
-  /** The bound and the offending number, as the check reported them. */
+  /** The two numbers that the check reported: the bound, and the number that violates it. */
   readonly reported: readonly [bound: number, next: number];
   readonly kinds: readonly TraceKind[];
   /**
-   * `next` and `bound` extract the two numbers from the trace of a run without the violation. Without `bound`, each number is the bound of
-   * the next.
+   * `next` extracts from a trace event the number that must be in order, and `bound` the number that it is compared with. Both are used on
+   * the run without the violation. Without `bound`, each number is compared with the previous one.
    */
   readonly next: (event: TraceEvent) => number | false;
   readonly bound?: (event: TraceEvent) => number | false;
   readonly isLimit?: true;
-  /** Set if the numbers are plain values and not timestamps. */
+  /** Set if the two compared numbers are plain values and not timestamps. */
   readonly isPlain?: true;
 }
 
@@ -159,7 +159,10 @@ function signOf(a: number, b: number): '<' | '=' | '>' {
   return a < b ? '<' : '>';
 }
 
-/** Returns the first number at or after `moment`, or else the last before it, with the bound that applied to that number. */
+/**
+ * Returns the first number of an ordered sequence in the trace at or after `moment`, or else the last before it, with the bound that this
+ * number had to respect.
+ */
 function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]) {
   let bound: number | null = null;
   let pair: readonly [bound: number | null, next: number | null, at: SimTime | null] = [null, null, null];

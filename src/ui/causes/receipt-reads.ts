@@ -4,7 +4,7 @@ import type { ClientOp, TraceRecord } from '../../model/trace.ts';
 import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';
 import type { ReceiptSide, ValueComparisonReceipt } from './receipt-data.ts';
 
-/** A read that began at `since`, and the value that was acknowledged last before it. */
+/** Identifies a client's read of a key by its start time `since`. `written` is the last value acknowledged before that read. */
 export interface ReadQuery {
   readonly key: string;
   readonly client: ProcessId;

@@ -147,8 +147,8 @@ export function evaluateReceiptQuery(question: ReceiptQuery, frame: Frame, recor
       return compareAndSwapReceipt(question.key, question.at, records);
     case 'sum': {
       const all = records.filter(({ at }) => at <= frame.at).flatMap(balanceSumReadOf);
-      // Prefer reads of more than two accounts, since a transfer reads only two. The first sum must be of the same bank, since a run may
-      // have several.
+      // Prefer reads of more than two accounts, since a transfer reads only two. The first total must come from the same bank as the last,
+      // since a run may have several banks.
       const sums = all.some(({ balances }) => balances.size > 2)
         ? all.filter(({ balances }) => balances.size > 2)
         : all;

@@ -40,7 +40,7 @@ export interface Plot extends ValueAxis {
 export interface ValueAxis {
   readonly box: Rect;
   readonly scale: Scale;
-  /** Pixels at the top and bottom of the box that the scale leaves free. */
+  /** The margins at the top and bottom of the plot's box that the value scale does not use, in pixels. */
   readonly padding?: { readonly top: number; readonly bottom: number };
   readonly grid?: {
     /** The approximate minimum distance between two grid lines, in pixels. */

@@ -45,7 +45,8 @@ export function comparisonLineStyle(colours: Palette) {
  */
 export function latencyLayers(latencies: LatencyPlotInput, colours: Palette): PlotLayer[] {
   const { journal, outcome, now, twin } = latencies;
-  // Start a jump where the slow write began: a slope from the previous point would suggest that something done then was the cause.
+  // When the latency curve jumps, start the rise where the slow write began. A slope from the previous point would suggest that something
+  // done then was the cause.
   const slowest = lagPointsToSamples(journal.slowest).flatMap((sample, i, all): Sample | Sample[] => {
     const [before = sample, begins] = [all[i - 1], sample.at - sample.value];
     return sample.value > LEAP * before.value && begins > before.at
@@ -91,7 +92,10 @@ function dotLayers(
   }));
 }
 
-/** Draws the comparison run: its slowest writes as a dashed line, and its write of each pair as a hollow dot. */
+/**
+ * Draws the run to compare with: its slowest writes as a dashed line and, for each write made in both runs, its latency there as a hollow
+ * dot.
+ */
 function twinLayers(
   { slowest }: JournalWindow,
   pairs: readonly WriteLatencyInBothRuns[],

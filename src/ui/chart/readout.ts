@@ -52,7 +52,7 @@ function distanceToLine(point: Point, corners: readonly Point[]): number {
     const share = clamp(((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1), 0, 1);
     return distanceBetween(point, { x: a.x + share * dx, y: a.y + share * dy });
   };
-  // The first corner is doubled, so that a line of one point has a segment too.
+  // Repeat the first point, so that a line of a single point also has a segment to measure the distance to.
   return Math.min(...pairs([...corners.slice(0, 1), ...corners], toSegment));
 }
 

@@ -1,7 +1,7 @@
 import type { LagPoint } from '../../model/journal.ts';
 import type { Sample } from './chart.ts';
 
-/** A line breaks where nothing was measured for this long. */
+/** A chart's line is interrupted wherever nothing was measured for this long. */
 export const LINE_BREAK_US = 1_000_000;
 
 /** Splits samples into the unbroken segments of a line. The duration that a sample covers, `bucketUs`, does not count as a gap. */

@@ -27,8 +27,8 @@ export function lagAxisMaxFor(worstUs: number): number {
 }
 
 /**
- * Returns a lag scale that runs downwards from 0, as in the resolved-ts view (tide). While `depthUs` eases towards `goalUs`, the ticks are
- * already those of the goal.
+ * Returns a lag scale that runs downwards from 0, as in the resolved-ts view. While its range `depthUs` is animated towards `goalUs`, the
+ * ticks are already those of `goalUs`.
  */
 export function downwardLagScale(depthUs: number, goalUs: number): Scale {
   return {

@@ -26,7 +26,7 @@ interface Press {
   readonly window: TimeWindow;
   readonly startX: number;
   readonly selects: boolean;
-  /** Called when the pointer is released; null once the press has become a drag. */
+  /** The click handler, called when the pointer is released; null once the press has become a drag. */
   click: (() => void) | null;
   dragged: TimeRange | null;
 }
@@ -60,7 +60,7 @@ export function ChartScrubber(props: SeekerProps) {
   const slider = useRef<HTMLInputElement>(null);
   const press = useRef<Press | null>(null);
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent) => {
-    // An SVG chart may be scaled.
+    // Convert the pointer's position to chart coordinates, since an SVG chart may be scaled.
     const { x, y, width } = currentTarget.getBoundingClientRect();
     return { x: box.x + ((clientX - x) * box.w) / width, y: box.y + clientY - y };
   };

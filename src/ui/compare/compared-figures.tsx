@@ -19,7 +19,7 @@ export function ComparedMetricsTable({ sides, end }: { sides: RunComparison; end
     let isWanted = true;
     Promise.all(COMPARED_RUN_KEYS.map((side) => sides[side].measureRange({ from, to }))).then(
       (both) => isWanted && setMeasured({ name: formatTimeRange({ from, to }), both }),
-      // Measuring fails when the comparison has been closed, and its engines with it.
+      // Measuring fails if the user has closed the comparison, which also closes the engines of both runs.
       () => isWanted && setMeasured(null),
     );
     return () => {
@@ -29,7 +29,7 @@ export function ComparedMetricsTable({ sides, end }: { sides: RunComparison; end
   if (measured === null) return null;
   const columns = measured.both.map((figures, i) => {
     const side = say.compare.sides[COMPARED_RUN_KEYS[i] ?? 'a'];
-    // A run may end before the range does. Its column then names the shorter range.
+    // A run may end before the selected time range does. Its column's heading then names the shorter range.
     return {
       head: formatTimeRange(figures) === measured.name ? side : `${side}, ${formatTimeRange(figures)}`,
       figures,

@@ -17,7 +17,7 @@ import { say } from '../strings/index.ts';
  */
 const SLOWER_BY_MS = { withLoad: 20, withoutLoad: 500 };
 
-/** The longest that the slow-disk example runs. Slower disks show at once, and the user has to wait for six runs. */
+/** The maximum simulated length of the slow-disk example. A slower disk shows its effect at once, and the user has to wait for six runs. */
 const LONGEST_US = 6 * US_PER_S;
 
 export interface ExampleVariant {
@@ -27,8 +27,8 @@ export interface ExampleVariant {
 }
 
 /**
- * Returns a suggested variant to compare with this run: the rule of its story toggled if that alone changes the result, or else slower
- * disks.
+ * Returns a suggested variant to compare with this run: the safety rule of its story toggled if that alone changes the result, or else
+ * slower disks.
  */
 export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const words = say.compare.example;
@@ -48,8 +48,8 @@ export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
 }
 
 /**
- * True if toggling the rule is enough to change the run's result. That needs the rule's own story, unedited, since any edit may change the
- * timing that exposes the bug, and a rule that needs no extra setting or command.
+ * True if toggling a safety rule is enough to change the run's result. The scenario must be the rule's own story, unedited, since any edit
+ * may change the timing that exposes the bug. The rule must also need no extra setting or command.
  */
 function decides({ id, story, given, provoke }: RuleSpec, scenario: ScenarioDoc): boolean {
   if (story !== scenario.id || given !== undefined || provoke !== undefined) return false;

@@ -111,7 +111,7 @@ function paintCells(
     for (let b = 0; b < heat.bands;) {
       const cell = column * heat.bands + b;
       let end = b + 1;
-      // Draw one rectangle for each Region, since all its key bands have the same colour.
+      // Draw one rectangle for each Region, since all heat map rows within a Region have the same colour.
       while (end < heat.bands && heat.regions[column * heat.bands + end] === heat.regions[cell]) end++;
       const y = plot.y + b * bandH;
       ctx.fillStyle = colour(values[cell] ?? 0, heat.leaders[cell] ?? 0);
@@ -120,7 +120,7 @@ function paintCells(
       b = end;
     }
   }
-  // The selected Region gets two edges, because fading the others would give them colours that the legend lacks.
+  // Mark the selected Region with a line at its top and bottom. Fading the other Regions would give them colours that the legend lacks.
   ctx.fillStyle = colours.ink;
   for (const { x, y, w, h } of selected) for (const edge of [y, y + h]) ctx.fillRect(x, edge - 1, w, 2);
 }

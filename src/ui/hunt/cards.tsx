@@ -12,8 +12,8 @@ import { ReceiptView } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
 /**
- * The grid with a dot for each trial run has at least this many cells, and grows by as many. With more, a short window scrolls the first
- * row out of sight.
+ * The grid that shows a dot for each trial run starts with this many cells, and grows in steps of this many. With more cells, its first row
+ * would scroll out of sight in a short window.
  */
 const PLACES = 40;
 

@@ -39,8 +39,8 @@ export function HarmSearchStatus({ state, isWorking, onOpen }: HarmProps) {
 }
 
 /**
- * Returns why no run with a client-visible violation is shown. `futures` is computed only after the search for one has used up its budget,
- * so its presence means that none was found.
+ * Returns why no run with a client-visible violation is shown. `futures` is computed only after the search for such a run has used up its
+ * budget, so if it is present, none was found.
  */
 function whyNone({ futures }: HuntState, isWorking: boolean): 'hunting' | 'stopped' | 'none' {
   if (futures !== null) return 'none';

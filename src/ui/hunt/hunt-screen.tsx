@@ -44,7 +44,8 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const { plan, state, error } = shown;
   const isWorking = state.phase !== 'done' && error === null;
   const { dots, tried } = allTrials(shown);
-  // With a rule off, a failure is often only a few trials away, so coverage is shown only once such a search has ended without one.
+  // With a safety rule off, the search often finds a failure within a few runs. So show its coverage only once it has ended without a
+  // failure.
   const showsMarks = state.find === null && (plan.off.length === 0 || !isWorking);
   const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
   useWhileVisible(session);
@@ -58,7 +59,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   };
   const watchFailure = ({ scenario, finding }: FailingRun) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;
-    // The control run had all rules on, so it blames a particular rule only if that was the only rule off.
+    // The run passed with all safety rules on. That blames a particular rule only if just one rule was off.
     const breaking = plan.off.length === 1 ? (rule?.id ?? null) : EXPLAIN_ANY_VIOLATION;
     return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? breaking : null);
   };

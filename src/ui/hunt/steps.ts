@@ -15,8 +15,8 @@ export type ShrunkCommandRow =
 const ROWS_MAX = 10;
 
 /**
- * Returns rows for all commands of the failing run. While the list is too long, struck commands are folded into one row, from the end of
- * the longest sequence and no more than needed.
+ * Returns a row for each command of the failing run; those that shrinking removed are struck out. If the list is too long, just enough
+ * struck rows are collapsed, from the end of their longest sequence.
  */
 export function shrunkCommandRows(
   find: Pick<FailingTrial, 'scenario'>,
@@ -44,7 +44,7 @@ export function shrunkCommandRows(
   return stretches.flat();
 }
 
-/** A command, and how long its effect lasts. */
+/** A command of the failing run, and the time until which its effect lasts. */
 export interface CommandLane {
   readonly command: ScenarioCommand;
   /** When the command's effect ends: `end` if no later command ends it, null if the effect has no duration. */

@@ -22,7 +22,7 @@ export function imageAttributionFor(
   link = '',
 ): Attribution {
   const rule = brokenRuleOf(screen);
-  // A view of two runs side by side has its own time, and may show a story other than the open one.
+  // Omit the open run's time and timers if the pane shows two runs side by side: such a pane has its own time, and may show another story.
   const showsOpenRun = scenario !== null && pane.querySelector('.breaking-sides, .fork') === null;
   const showsLink = link !== '' && link.length <= LINK_SHOWN_MAX && pane.clientWidth >= LINK_FROM_PX;
   const parts = [

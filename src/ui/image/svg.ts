@@ -38,7 +38,7 @@ export function paneToSvg(
   const bottom = y + paneH;
   const height = paneH + ATTRIBUTION_HEIGHT;
   const svg = add(null, 'svg', { width, height, viewBox: `${x} ${y} ${width} ${height}` });
-  // The language selects the Chinese forms of characters that Japanese also has.
+  // Set the language, so that characters shared by Chinese and Japanese are drawn in their Chinese forms.
   svg.setAttribute('xml:lang', document.documentElement.lang);
   add(svg, 'style', {}).textContent = fonts;
   const { backgroundColor, color } = getComputedStyle(document.body);
@@ -152,7 +152,7 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
     add(into, 'rect', { ...grown(offset + thick / 2), ...strokeOf(colour, thick, kind) });
   for (const fill of [rgba(style.backgroundColor), gradientOf(style, into)])
     if (fill !== 'none') add(into, 'rect', { ...grown(0), fill });
-  // A gradient of one colour is a band across the middle, such as a capture's lane.
+  // The page uses a single-colour CSS gradient to draw a horizontal band, such as a capture's lane. Export it as a thick line.
   const band = parseFloat(style.backgroundSize.replace(/^100% /, ''));
   const [, bandColour] = /^linear-gradient\((\w+\([^()]*\))/.exec(style.backgroundImage) ?? [];
   if (bandColour !== undefined && band > 0 && style.backgroundPosition === '50% 50%')
@@ -177,7 +177,7 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
     const colour = style.getPropertyValue(`border-${SIDES[i]}-color`);
     const kind = style.getPropertyValue(`border-${SIDES[i]}-style`);
     const edge = (depth: number) => cornersAt(depth).slice(i, i + 2);
-    // Solid borders meet diagonally, which is how CSS draws an arrowhead.
+    // Draw a solid border as a polygon with mitred corners, since the page's CSS builds arrowheads from such borders.
     if (kind === 'solid')
       add(into, 'polygon', { points: [...edge(0), ...edge(1).toReversed()].join(' '), fill: rgba(colour) });
     else add(into, 'polyline', { points: edge(0.5).join(' '), ...strokeOf(colour, thick, kind) });

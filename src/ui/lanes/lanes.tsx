@@ -48,7 +48,7 @@ export function LaneDiagram({ drawing, edge, children }: Props) {
         <Arrow key={i} {...arrow} />
       ))}
       {bars.map(({ text, look, isInside, box }, i) => {
-        // A bar that is still growing may be too short for its label.
+        // While a bar is still growing, its label may not fit inside, and is drawn beside it.
         const fits = !isInside || text.box.x + text.box.w < edge;
         const beside = { ...text, box: { ...text.box, x: edge + dotPx } };
         return (

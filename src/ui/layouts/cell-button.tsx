@@ -55,8 +55,8 @@ export function representativeRun({ runs, remedy }: FailureCell): FailureRun {
 }
 
 /**
- * Returns a run's intervals without service, in ms. An outage that needs an operator is one interval: its gaps have meaningless holes,
- * where a client gave up a write and began another.
+ * Returns a run's intervals without service, in ms. An outage that needs an operator counts as one interval. Its recorded gaps are split
+ * wherever a client gave up one write and began another, which means nothing here.
  */
 export function outageIntervalsOf({ gaps, remedy }: FailureRun): (readonly [number, number])[] {
   const [first] = gaps;

@@ -88,7 +88,10 @@ async function fetchRecorded(column: LayoutColumn): Promise<void> {
     column.known = (await RECORDED[`./recorded/${column.preset}.${column.load}.json`]?.()) ?? {};
 }
 
-/** Runs the columns that are not presets, seed by seed, so that every cell has a first value before any has a range. */
+/**
+ * Simulates the compared layouts that are not presets, one seed at a time, so that every table cell gets a first value before any gets a
+ * range.
+ */
 async function play(
   columns: readonly LayoutColumn[],
   pool: WorkerPool<LayoutJob, LayoutJobResult>,

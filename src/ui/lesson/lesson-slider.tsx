@@ -48,7 +48,7 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
         onPointerUp={settle}
         onPointerCancel={settle}
         onInput={({ currentTarget: { valueAsNumber: place } }) => {
-          // A key or a screen reader moves the thumb only a little, so round to the next stop in that direction.
+          // The keyboard or a screen reader moves the slider's thumb only a little, so round to the lesson's next stop in that direction.
           const next = place > lesson.index ? Math.ceil(place) : Math.floor(place);
           void (isDragged.current ? scrubLessonTo(controller, place) : goToLessonStop(controller, next));
         }}

@@ -11,8 +11,8 @@ import { currentYourTurnFeedback } from '../state/your-turn.ts';
 import { translateStory } from '../strings/index.ts';
 
 /**
- * How long, in real time, a new state in a lesson's "Your turn" exercise must last before its sentence is shown. The question waits longer,
- * since it mostly occurs briefly between two answers.
+ * How long, in real µs, a new state in a lesson's "Your turn" exercise must last before its sentence is shown. Going back to the question
+ * takes longer, since that state mostly occurs briefly between two answers.
  */
 const SETTLES_US = { answer: 300 * US_PER_MS, question: 1_000 * US_PER_MS };
 

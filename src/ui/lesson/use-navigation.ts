@@ -14,7 +14,10 @@ import { say, translateStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 
-/** Where a lesson's buttons lead after its end and before its start. Without `onward`, the last button usually restarts the lesson. */
+/**
+ * Where a lesson's Continue button leads after the end, and its Back button before the start. Without `onward`, the last button usually
+ * restarts the lesson.
+ */
 export interface AdjacentLessons {
   readonly onward?: { readonly label: string; readonly open: () => void };
   readonly openPrevious?: (() => void) | undefined;

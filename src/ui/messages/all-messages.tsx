@@ -54,8 +54,8 @@ function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
 }
 
 /**
- * Returns a selector for the shown frame and time. Its result stays the same while playback is past the diagram's loaded time range, where
- * the playhead changes nothing.
+ * Returns a store selector for the shown frame and time. While playback is past the time range that the diagram has loaded, the selector
+ * keeps its result, since the diagram would not change.
  */
 function momentKeeper() {
   let kept: UiState | null = null;

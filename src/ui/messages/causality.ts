@@ -34,7 +34,7 @@ export function causalRelationsOfItem(diagram: SpaceTime, chosen: number): Causa
   };
 }
 
-/** A message still in flight has causes and a past, and has had no effect yet. */
+/** Returns the causal relations of a message that is still in flight: it has causes and a causal past, but no effects yet. */
 function pendingCausality(
   { items, pending }: SpaceTime,
   chosen: number,

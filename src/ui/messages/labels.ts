@@ -16,7 +16,10 @@ function plain(kind: string): string {
     .replaceAll('-', ' ');
 }
 
-/** Returns a plain-language label for a message's content. The flow and the diagram of all messages use the same labels. */
+/**
+ * Returns a plain-language label for a message's content. The sequence diagram of one action and the diagram of all messages use the same
+ * labels.
+ */
 export function messageContentLabel({ what, of }: Pick<MessageContent, 'what' | 'of'>): string {
   const { labels, subjects, comma } = messageStrings();
   const about = of.map((each) => subjects[each] ?? plain(withDisplayNames(each))).join(comma);

@@ -157,7 +157,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       to: endOf(message.to, message.dueAt, message.from),
       cutLeft: message.sentAt < diagram.from,
     })),
-    // With a Region selected, bars already show changes of role, so those events get no mark.
+    // If the diagram is filtered to a Region, its bars already show changes of Raft role, so those events get no mark.
     notes: notes
       .filter(({ event }) => filter.region === null || event.kind !== 'raft.role-changed')
       .map((note) => ({

@@ -11,7 +11,8 @@ import { messageStrings } from './labels.ts';
 export function MessagesTool() {
   const { store, controller } = usePage();
   const state = useLastActionFlow();
-  // A selected message appears only in the diagram of all messages. `spacetime` is that diagram's published name for embeds.
+  // Show the diagram of all messages if a message is selected, since only that diagram can show it. Embeds ask for that diagram as
+  // `spacetime`.
   const showsAll = useUi(
     ({ showsAllMessages, selection, embed }) =>
       showsAllMessages || messageOfRef(selection) !== null || embed === 'spacetime',

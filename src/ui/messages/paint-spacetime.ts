@@ -90,7 +90,10 @@ export function paintSpaceTime(
   ctx.restore();
 }
 
-/** Returns a message's colour by its family. Raft messages are coloured as on the stage: votes magenta, appends blue, and heartbeats grey. */
+/**
+ * Returns a message's colour by its family. Raft messages are coloured as on the cluster diagram: votes magenta, appends blue, and
+ * heartbeats grey.
+ */
 function colourOf({ family, label }: SpaceTimeMessage, colours: Palette): string {
   if (family !== 'raft') return familyColour(family, colours);
   return { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[messageKindOf(label)];

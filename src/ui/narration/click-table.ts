@@ -49,11 +49,12 @@ function writeRows(experiment: ExperimentState): ClickComparisonRow[] {
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
   const latency = effectOnMetric(experiment, 'latency');
   const retried = row(words.retried, 'retriedWrites', 1);
-  // If the click slowed its test write, the mean latency is not shown: that one write would raise it, as if the other writes were slower.
+  // If the user's action slowed the test write sent with it, omit the mean latency: that one write would raise the mean, as if the other
+  // writes were slower.
   if (experiment.pair.testWrites.length > 0) return [slowest, retried];
   if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retried];
-  // The measured latency effect may concern one Region, and covers only the time until the comparison closed. This row, like every row,
-  // covers all writes up to the playhead.
+  // Highlight the row only if it agrees with the measured latency effect. That effect may concern one Region and ends with the measurement,
+  // whereas the row covers all writes up to the playhead.
   const cells = [`${a.meanWriteMs.toFixed(2)} ms`, `${b.meanWriteMs.toFixed(2)} ms`] as const;
   const agrees = (a.meanWriteMs - b.meanWriteMs) * (latency.b - latency.a) > 0;
   return [{ name: words.mean, cells, isLit: agrees && cells[0] !== cells[1] }, retried];

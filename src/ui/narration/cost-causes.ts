@@ -15,7 +15,7 @@ export function effectCauseTexts({ effects, costs }: MeasuredExperiment, frame: 
   const greatest = effects
     .filter(isWorse)
     .flatMap((effect) => worstDisruptionsFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
-  // The main causes of all metrics are ranked before any secondary cause.
+  // Rank the causes: first the main cause of each worsened metric, then the secondary causes.
   const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
   const told = ranked.map((cause) => rootCausesOf(cause).map((says) => describeCause(says, frame)));
   return [...new Set(told.flat())].slice(0, Math.max(CAUSES_MAX, told[0]?.length ?? 0));

@@ -59,7 +59,7 @@ const ACTIONS_MAX = 3;
 const SUSPECTS_MAX = 6;
 
 /**
- * The kinds of trouble that count as reported once a sentence says what is waiting now. Violated guarantees and readers' trouble are not
+ * The kinds of problem that a sentence about the current waits already covers. Violated guarantees and the problems of read clients are not
  * among them.
  */
 const PRESENT: readonly RunProblemTopic[] = ['service', 'delivery', 'data'];
@@ -75,11 +75,11 @@ export interface TimedSentence {
 }
 
 interface Draft extends TimedSentence {
-  /** The kinds of trouble that the draft sentence already reports. */
+  /** The kinds of problem that this sentence already reports. */
   readonly tells: readonly RunProblemTopic[];
   /** True if the sentence is about an election, which is what the writes wait for. */
   readonly isElection?: boolean;
-  /** True if the sentence reports no harmful effect to which earlier clicks may have contributed. */
+  /** True if the sentence may name the last click alone, because it reports no harm to which earlier clicks may have contributed. */
   readonly isOfLastClick?: boolean;
 }
 
@@ -123,10 +123,12 @@ export function describeEpisode(
   });
   const last = must(told.at(-1), 'a command of an episode');
   const closedAt = experiment?.closedAt ?? Infinity;
-  // The comparison of the runs with and without the commands is final only once it was requested at or after its closing time.
+  // The comparison of the runs with and without the commands is final only once it has been computed up to `closedAt`, the end of the
+  // measurement.
   const isClosed =
     moment.now >= closedAt && hasMeasuredEffects(experiment) && experiment.without.to === closedAt;
-  // While the cluster is stuck until somebody acts, no expected step is shown. A disaster recovery needs only the downstream cluster.
+  // While the cluster cannot work until somebody acts, hide the protocol steps that are still expected. For a disaster recovery, only the
+  // downstream cluster has to work.
   const isBlocked =
     last.command.do === 'recover'
       ? moment.frame.processes.some(
@@ -144,7 +146,8 @@ export function describeEpisode(
   const lead = joined(opening, news);
   const draft = sentenceOf(episode, told, lead, moment, isClosed);
   const words = withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command, isClosed);
-  // The last click alone must not be blamed for a harmful effect, so earlier clicks are named too until it is known that there is none.
+  // The sentence may name only the last of several clicks once it is known that they did no harm. Until then it names all, so that the last
+  // click is not blamed alone.
   const isAlone = draft.isOfLastClick === true && words === draft.words;
   return {
     at: draft.at,
@@ -169,7 +172,7 @@ function targetsOf(command: ScenarioCommand, { isMine, commands }: Episode): str
   ]);
 }
 
-/** Describes what has become of the span, message, store or transaction that was acted on, apart from any effect on clients. */
+/** Describes what has become of the changefeed span, message, store or transaction that a command acted on. Effects on clients are left out. */
 function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand): string {
   const done = told.filter(({ refusal }) => refusal === null);
   return (
@@ -184,8 +187,8 @@ function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand
 }
 
 /**
- * Makes a draft sentence report the cluster's ongoing trouble, whatever was done since the trouble began. Unless the draft already reports
- * it, the result is `lead` followed by the trouble.
+ * Returns the sentence about a group of commands, making sure that it reports any ongoing problem of the cluster. If the draft does not
+ * report the problem, it is replaced by `lead` followed by the problem.
  */
 function withTrouble(
   { words, tells, isElection = false }: Draft,
@@ -195,8 +198,8 @@ function withTrouble(
   isClosed: boolean,
 ): string {
   const { outcome } = frame;
-  // A lag peaks just before the changefeed catches up, too briefly for a sentence to be read. The final sentence about the commands reports
-  // the peak.
+  // Until the measurement ends, ignore a changefeed that is catching up: its lag peaks too briefly for a sentence to be read. The final
+  // sentence reports the peak.
   const delivery = outcome.delivery.filter((each) => isClosed || !isDeliveryCatchingUp(each));
   const trouble = worstProblemOfRun({ ...outcome, delivery });
   const waiting =
@@ -227,8 +230,8 @@ function tellCommand(
 }
 
 /**
- * Returns the first half of the sentence about a group of commands: what was done. `cost` is given if a harmful effect is reported next,
- * and says whether its cause is known.
+ * Returns the first half of the sentence about a group of commands: what was done. `cost` is given if the second half reports harm, and
+ * says whether the cause of that harm is known.
  */
 function openingOf(
   { isMine }: Episode,
@@ -291,7 +294,7 @@ function sentenceOf(
     tells,
   });
 
-  // A violation stays in the sentence while scripted commands go on. A later click of the user gets a sentence of its own.
+  // The narration keeps reporting a violation through later scripted commands. A later action of the user gets a sentence of its own.
   const broken = newViolation(marks, episode.isMine ? episode.from : 0, now);
   if (broken !== undefined) {
     const words = say.story.broken(tell(broken.says));
@@ -341,7 +344,7 @@ function closingSentence(
     openingOf(episode, told, causes.length === 0 ? 'unexplained' : 'explained'),
     newsOf(told, last),
   );
-  // Leave out the causes of ongoing waits, which the next sentence names.
+  // Leave out the causes of waits that are still going on, since the following sentence names them.
   const next = describeCurrentWait(frame, last.command) ?? '';
   const over = causes.filter((cause) => !next.includes(markUpEntityNames(cause)));
   const why = over.length === 0 ? '' : markUpEntityNames(say.story.effects.because(over));
@@ -356,8 +359,8 @@ function newViolation(marks: readonly TimeAxisMark[], from: SimTime, now: SimTim
 }
 
 /**
- * Describes a wait that continues after the commands' effects were measured, and would make those measurements out of date at once; else
- * null.
+ * Describes a wait that is still going on after the commands' effects were measured, and so makes those measurements out of date; null if
+ * there is none.
  */
 function stillWaiting(closed: MeasuredExperiment, frame: Frame, command: ScenarioCommand): string | null {
   return isEffectOutdated(closed, frame)
@@ -427,7 +430,7 @@ function closingWords(told: readonly ToldCommand[], experiment: MeasuredExperime
 function testWriteResult({ command, evidence }: ToldCommand): TimedSentence | undefined {
   const write = slowedTestWrite(evidence);
   if (write === undefined) return undefined;
-  // The sentence about a moved leader has no room for the retry, which the table counts.
+  // For a leader transfer, the sentence has no room to mention the retry. The table of metrics counts it.
   const tellsRetry = write.isRetried && command.do !== 'transferLeader';
   return { at: write.at, words: say.story.effects.testWrite(tellsRetry, write.withUs, write.usualUs) };
 }
@@ -437,9 +440,9 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
   const { command, evidence } = last;
   const { frame, now } = evidence;
   const election = 'region' in command || 'message' in command ? null : firstElectionWon(evidence);
-  // The Region may have been merged away since.
+  // The Region that held the election may have been merged away since.
   const voters = election && voterCountOf(frame, election.won.region);
-  // An election belongs to this command only if it is among the command's protocol steps, which leave out elections with another cause.
+  // Report an election only if this command caused it, that is if the election is one of the command's protocol steps.
   const isOwn = election !== null && last.steps.some(({ at }) => at === election.won.at);
   if (isOwn && election.from <= now && typeof voters === 'number') {
     const { region, store, at } = election.won;

@@ -88,7 +88,7 @@ function tellOutage(
     stopped.filter(({ hasMajority }) => !hasMajority),
   );
   if (all > 0) return words.standStill(cause, all, regions, lost);
-  // Every Region may work while a client cannot reach it.
+  // Clients can be stalled although every Region is available, if they cannot reach a Region.
   if (frame.outcome.service.stalled)
     return describeOpenOutages(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
   // In a rolling restart, a store that is down is expected and is not reported.

@@ -48,8 +48,8 @@ function restartWords(pair: RunPairComparison, frame: Frame): string {
 }
 
 /**
- * Describes the view restarts after a failed actor, which are known long before the experiment closes. Null until every affected cluster
- * has had a restart.
+ * Describes how many views restarted after an actor failed, which is known long before the action's other effects are measured. Null until
+ * every affected cluster has had a restart.
  */
 export function viewRestartsText(
   told: Action,
@@ -84,8 +84,8 @@ export function heldBackViewsText(told: Action | undefined, frame: Frame): strin
   const waitsForIt = ({ cause }: StreamRow['views'][number]) =>
     cause?.says[0] === 'cause.view-slow' && cause.says[1] === told.view;
   const streams = frame.streams.filter(({ id }) => id === (told.stream ?? id));
-  // Between two of its epochs, a late dataflow graph waits for a commit and not for the slow view, so the held-back views are found by
-  // their graph.
+  // Find the delayed views by their dataflow graph, not by their cause: between two epochs, a late graph waits for a commit and not for the
+  // slow view.
   const lateGraphs = streams.map(
     ({ views }) => views.find(({ name, cause }) => name === told.view && cause !== undefined)?.graph,
   );

@@ -25,7 +25,8 @@ function ofOverhead({ figures: own }: ComparisonSide, { figures: baseline }: Com
   const words = say.designs.results;
   if (own.failedWrites > baseline.failedWrites)
     return words.failures(own.failedWrites, baseline.failedWrites);
-  // Blocked client threads send no more writes, so p99 would meet the goal in the middle of an outage.
+  // Give no verdict while writes are waiting. Blocked client threads send no more writes, so p99 would meet the overhead goal in the middle
+  // of an outage.
   if (own.waitingWrites + baseline.waitingWrites > 0) return null;
   if (own.writeP99Ms === null || baseline.writeP99Ms === null) return null;
   const share = Math.max(
@@ -104,7 +105,7 @@ function ofViews(sides: readonly ComparisonSide[]): string | null {
   const hasMore = sides.some(({ stream }) => stream?.restarted.length !== stream?.restartedFirst);
   const counts = new Set(restarts.map(({ count }) => count));
   const restarted = words.effects.restarted(restarts, hasMore);
-  // If the compared sides restarted different numbers of views, that difference is the result.
+  // If the compared designs restarted different numbers of materialized views, report only that difference.
   if (counts.size > 1) return restarted;
   const isOfOthers = hasSlowedOrFailedView(sides);
   const sentences = [

@@ -28,7 +28,8 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: CommandEvi
   if (queuedAt === Infinity) return [set];
   const outcomes = streams.flatMap(({ id, params }) => {
     if (params.scope === 'global') return expectedStep(steps.globalCommitWaits, { at: queuedAt });
-    // With a checkpoint scope between 'view' and 'global', another view's commit may have waited for the slow view.
+    // Say that other views commit only if the checkpoint scope is 'view'. With a wider scope, their commit may have waited for the slow
+    // view.
     if (params.scope !== 'view') return [];
     return stepIfFound(
       steps.othersCommit,
@@ -102,7 +103,7 @@ export function unregisterNodeSteps(
 export function replicationAgentSteps(evidence: CommandEvidence): ProtocolStep[] {
   const { steps } = say.story;
   const every = eventsSinceCommand(evidence, 'raft.agent-changed');
-  // A leader retries an agent that it cannot reach. Such a retry is not shown if the leader gives the agent up again.
+  // A leader keeps retrying a replication agent that it cannot reach. Skip such a retry if the leader later gives up on that agent again.
   const changes = every.filter(
     ({ to, agent }) => agent === 0 || every.findLast((other) => other.to === to)?.agent === agent,
   );

@@ -19,8 +19,8 @@ export function comparisonSideName({ id, stream }: ComparisonSide, form: 'short'
 }
 
 /**
- * Returns the compared sides in column order, baselines last, because the first column is emphasised. A global checkpoint in the same run
- * counts as a baseline.
+ * Returns the compared runs or clusters in the order of the table's columns. Baselines come last, because the first column is emphasised. A
+ * streaming cluster with global checkpoints counts as a baseline.
  */
 export function designColumns(compared: DesignComparison): ComparisonSide[] {
   const isAlternative = ({ isBaseline, stream }: ComparisonSide) => isBaseline || stream?.scope === 'global';
@@ -68,8 +68,8 @@ function nameOfLoss([own]: readonly ComparisonSide[]): string {
 }
 
 /**
- * Returns the label of the table row with the age of materialized views. The label names the excluded views, which need not be those that
- * the row above counts.
+ * Returns the label of the table row that shows the age of materialized views. The label names the views that are left out of that age,
+ * which may differ from those counted in the row above.
  */
 function nameOfAge(sides: readonly ComparisonSide[]): string {
   const words = say.designs.rows;
@@ -86,7 +86,7 @@ function viewsRow(sides: readonly ComparisonSide[]): DesignRow {
     name: hasRestarts ? words.restarted : words.fellBehind,
     cells: sides.map(({ stream, frame }) => {
       if (stream === null || stream.views.length === 0) return '–';
-      // The page marks a materialized view as late as soon as the view has a `cause`, so such a view counts here too.
+      // The page marks a materialized view as late as soon as the view has a `cause`, so count such a view as behind in this table too.
       const present = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
       const behind = stream.views.filter(
         ({ name, fellBehind }) =>

@@ -30,7 +30,7 @@ interface Narration<A> {
   /** Returns what was done, as the predicate of a sentence: "killed capture B". The text must be true at `evidence.now`. */
   opening(action: A, evidence: CommandEvidence): string;
   steps(action: A, evidence: CommandEvidence): ProtocolStep[];
-  /** What the system answered, for an action that asks something. */
+  /** Returns the system's answer, for an action that is a request, such as a read. */
   reply?(action: A, evidence: CommandEvidence): TimedReply | undefined;
   /** Returns when the action was complete. Only actions whose duration is reported have this method. */
   doneAt?(action: A, evidence: CommandEvidence): SimTime | undefined;
@@ -108,8 +108,8 @@ function stops(
 ): ProtocolStep[] {
   const [only] = processes.length === 1 ? processes : [];
   if (only === undefined) return clusterRecoverySteps(evidence, processes);
-  // The step names a compute node only by number: the sentence already names the streaming cluster, or says that the node has stopped in
-  // all of them.
+  // Name a compute node only by its number in the protocol step. The narration's sentence already names its streaming cluster, or says that
+  // the node stopped in all clusters.
   const node = computeNodeNumberOf(only);
   const name = node === undefined ? say.story.process(only) : say.story.node(node);
   return [expectedStep(say.story.steps[how](name), evidence), ...clusterRecoverySteps(evidence, processes)];
@@ -273,7 +273,8 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     opening: describeFaultStart,
     steps(action, evidence) {
       const zone = cutZoneOf(action);
-      // Captures in a zone that is cut off lose their spans too, but a second row of steps would not fit.
+      // Show only the cluster's recovery. Captures in the isolated zone also lose their spans, but a second row of protocol steps would not
+      // fit.
       return clusterRecoverySteps(evidence, zone === null ? [] : inZone(zone, evidence));
     },
   },
@@ -301,7 +302,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
         say.story.steps.answered,
         firstEventSinceCommand(evidence, 'stream.answered', (event) => event.text === text),
       ),
-      // A query changes nothing, so a restart after it has another cause.
+      // A SELECT changes nothing, so a later restart of the cluster is not one of its steps.
       ...(/^\s*select\b/i.test(text) ? [] : clusterRecoverySteps(evidence)),
     ],
     reply({ text }, evidence) {

@@ -4,7 +4,10 @@ import type { ProtocolStep } from './evidence.ts';
 
 /** Each step of a protocol is shown for at least this much real time, in µs. */
 export const STEP_DISPLAY_US = 900_000;
-/** The work that ends a step, such as a scan after a backoff, is shown for at least this much real time, in µs. */
+/**
+ * If a protocol step ends with a short piece of work, such as a scan after a backoff, that work is shown for at least this much real time,
+ * in µs.
+ */
 const WORK_US = 300_000;
 
 /** Below this speed a message between two zones flies long enough to be followed by eye. */

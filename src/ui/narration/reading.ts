@@ -19,7 +19,10 @@ const AFTER_US = 2 * US_PER_S;
  * speed.
  */
 const QUIET_US = 2.5 * US_PER_S;
-/** The largest fast-forward factor while the next stop is unknown: a caption may wait for an event, or the run may end by itself. */
+/**
+ * The largest fast-forward factor while it is unknown when playback must slow down again: a caption may wait for an event, or the run may
+ * end by itself.
+ */
 const BLIND_SPEED_MAX = 16;
 
 /** Returns the real time needed to read a sentence, in µs, at about 200 words a minute. */
@@ -34,9 +37,9 @@ export function writtenCaptionTimes({ beats }: ScenarioDoc): CaptionTimes {
 }
 
 /**
- * Returns the speed range that gives the caption at `now` its reading time, by slowing playback up to the next caption. Playback also stops
- * short at `times.reached`, since no captions have been searched for beyond it. The reading time of a caption from before `shownFrom`
- * starts at `shownFrom`.
+ * Returns the playback speed range that leaves time to read the caption shown at `now`, by slowing playback until the next caption. The
+ * range ends at `times.reached` at the latest, since later captions have not been searched for. If the caption appeared before `shownFrom`,
+ * its reading time starts at `shownFrom`.
  */
 export function captionReadingPace(
   scenario: ScenarioDoc,
@@ -108,7 +111,7 @@ export function fastForwardRanges(scenario: ScenarioDoc, progress: StoryProgress
   const to = nextAt === null ? scenario.untilUs : nextAt - BEFORE_US * scenario.rate;
   const needed = (to - from) / QUIET_US;
   const rate = awaitsEvent || nextAt === null ? Math.min(needed, BLIND_SPEED_MAX * scenario.rate) : needed;
-  // A whole multiple of the story's speed reads well on the speed control.
+  // Round up to a whole multiple of the story's playback speed, which is easier to read on the speed control.
   return rate > scenario.rate ? [{ from, to, rate: Math.ceil(rate / scenario.rate) * scenario.rate }] : [];
 }
 

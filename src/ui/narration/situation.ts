@@ -49,8 +49,8 @@ export function describeOverdueWait(frame: Frame, told: Action): string | null {
 }
 
 /**
- * True if the cause of a wait needs no sentence. The ordinary steps of a recovery, and a client's back-off between them, follow each other
- * within milliseconds, and are shown as protocol steps. A slow view lasts, but the one that was just slowed has its own sentence.
+ * True if the cause of a wait is not worth a sentence. A client's back-off and the ordinary steps of a recovery last only milliseconds, and
+ * are shown as protocol steps. A view that the user has just slowed down already has its own sentence.
  */
 function isPassing({ end, says, fault }: Cause, told: Action | undefined): boolean {
   if (says[0] === 'cause.view-slow') return told?.do === 'slowView' && told.view === says[1];
@@ -64,11 +64,12 @@ export function isDeliveryCatchingUp({ state, wrong, cause }: Delivery): boolean
 
 /** Describes the most serious wait. Refused writes come first, then a wait caused by the action `told`, whose root cause is not repeated. */
 function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
-  // Writes that fail are worse than anything that only waits.
+  // Report refused writes first: they are worse than any wait.
   const refusal = waits.find(({ refused }) => refused);
   if (refusal !== undefined) return markUpEntityNames(describeCause(describeWait(refusal), frame));
   const own = told && waits.find(({ cause }) => isRootOf(told, cause));
-  // Skip a client that something else has stopped: it would read as the action's effect, and hide the real effect.
+  // Prefer other waits to that of a client which something else has stopped. That wait would read as the action's effect, and hide the real
+  // effect.
   const wait = own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
   if (wait === undefined) return null;
   return (
@@ -102,8 +103,8 @@ function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
 }
 
 /**
- * Describes a wait of read clients or of a stopped client; else null. Read clients are described only if the root cause is already named. A
- * stopped client has no write that could wait.
+ * Describes the wait of a read client, or of a client that is down or paused; null for other waits. A read client's wait is described only
+ * if the sentence has already named the root cause. A stopped client sends no writes, so none is said to wait.
  */
 function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   if (what[0] === 'waiter.reader') return isRootTold ? describeReadClientProblem(frame.outcome) : null;
@@ -112,14 +113,14 @@ function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
   return isRootTold ? words.sendsNothing : words.noClient(describeCause(cause.says, frame));
 }
 
-/** Returns the special sentence for one of the most common waits; null for any other wait. */
+/** Returns a dedicated sentence for the most common kinds of wait, such as a Region without a leader; null for any other wait. */
 function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   const words = say.story.situations;
   const root = markUpEntityNames(describeCause(cause.says, frame));
   const first = cause.chain[0]?.[0];
   const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
-  // A wait for a leader does not prove that there is no leader: the leader may only be unreachable.
+  // A client waiting for a leader does not prove that the Region has none: the leader may only be unreachable.
   const isLeaderless =
     regions.length > 0 && regions.every((id) => regionsById(frame.regions).get(id)?.leader === 0);
   if (isRootTold && first === 'via.leader' && isLeaderless) return words.noLeader(regions);

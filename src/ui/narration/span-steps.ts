@@ -8,8 +8,8 @@ import { spanTakeoverSteps } from './outage-steps.ts';
 /** Narrates the span moves that a command asked for. The TiCDC owner may move other spans for other reasons at the same time. */
 
 /**
- * Finds the events in which the span began to move, and in which the target capture took it over. The spans of a lost capture start from
- * `Absent`, so they do not match.
+ * Finds the events in which a TiCDC span began to move, and in which the target capture took it over. Spans that are reassigned from a lost
+ * capture start in the state `Absent`, and so do not match.
  */
 export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence: CommandEvidence) {
   const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;

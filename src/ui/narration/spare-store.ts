@@ -3,7 +3,7 @@ import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 
-/** The newest store, if it has no replica and PD will not balance any to it. */
+/** Returns the most recently added store if it has no replica and PD will not move any to it; else null. */
 export function unusedNewStoreOf(frame: Frame): StoreId | null {
   const store = newestStoreOf(frame);
   const isOff = frame.pd.some(({ schedulers }) => schedulers?.includes('balance-region') === false);

@@ -177,14 +177,14 @@ export function noteOnTradeOff(curves: TradeOffCurves): Note {
   if (answers.includes(null))
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
   const all = shownPoints(curves);
-  // The warnings of runs are too long for this note. The setting's card shows them.
+  // Skip the warnings of individual runs, which are too long for the note under the plot. The popover for choosing the setting shows them.
   const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOnTradeOff(plan)];
   const has = (kind: TradeOffRemark['is']) => cautions.some(({ is }) => is === kind);
   const offer =
     has('rpoMoment') && !plan.figures.includes('medianAtRiskMs')
       ? { label: words.showMedian, change: { figures: 'medianAtRiskMs,rpoMs' } }
       : undefined;
-  // Each of these cautions already explains a flat line, so no note on flatness is added.
+  // These warnings already explain why a plotted line is flat, so add no other note about that.
   const note =
     noteOnPoints(plan, all) ??
     (has('ignored') || has('throttled') || has('rpoMoment') ? null : noteOnFlatness(plan, all));
@@ -210,7 +210,10 @@ function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
   return reason === undefined ? null : { words: describePointReason(reason) };
 }
 
-/** Returns a note that the plot is flat, about the first line whose runs differ; null if any line shows an effect. */
+/**
+ * Returns a note that the varied setting has no effect, worded for the first plotted line whose runs differ at all; null if any line shows
+ * an effect.
+ */
 function noteOnFlatness(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
   const words = say.tradeOff;
   const lines = plan.points

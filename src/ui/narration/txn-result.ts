@@ -5,7 +5,7 @@ import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { say, tell } from '../strings/index.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 
-/** A named transaction that has ended. */
+/** A transaction that was given a name by a command, and has ended. */
 type Ended = TxnTimeline & { readonly name: string; readonly end: NonNullable<TxnTimeline['end']> };
 
 type Answer = (lives: readonly Ended[]) => readonly string[];

@@ -37,7 +37,7 @@ export type MoreVerbId = TxnVerbId | 'write-key' | 'transfer';
 export type Verb = {
   readonly id: VerbId;
   readonly about: readonly EntityRef[];
-  /** Overrides the label that goes with the button's id, as when a lasting action's button has turned into its reverse. */
+  /** Overrides the action button's default label, for example with "Reconnect" while the zone that the button has cut off is still isolated. */
   readonly name?: 'reconnect' | 'restore-speed' | 'restart-node' | 'restart-store' | 'move-table';
 } & (
   | {

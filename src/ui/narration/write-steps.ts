@@ -21,7 +21,10 @@ import type { CommandEvidence, ProtocolStep } from './evidence.ts';
 /** The progress of the write that the cluster diagram follows step by step. Before the write has a timestamp, `stampedAt` is Infinity. */
 export interface DrawnWrite extends WriteAttempt {
   readonly write: CommandWriteProgress['write'];
-  /** True for a test write, whose own steps are not shown: the row of steps stays with the action that was clicked. */
+  /**
+   * True for a test write, which the page sends along with a clicked action. Its protocol steps are not shown, so that those of the action
+   * stay visible.
+   */
   readonly isTest?: true;
 }
 
@@ -69,8 +72,8 @@ export function latestUserWriteAt(
 }
 
 /**
- * Returns the steps and the drawing of the user's own write, which stay on show through any action taken while the write is under way. Null
- * once an action follows the write's end.
+ * Returns the protocol steps and the progress to draw for the user's own write. They stay visible if the user takes another action while
+ * the write is under way. Null once the user acts after the write has ended.
  */
 export function followUserWrite(
   own: CommandWriteProgress | null | undefined,
@@ -117,7 +120,7 @@ export function followTestWrite(
   return told && { ...told.followed, isTest: true };
 }
 
-/** The last click's test write, once it is answered, if the click has slowed it. */
+/** Returns the test write that was sent with the user's last action, if that action slowed it and it has been answered. */
 export function slowedTestWrite({
   experiment,
   now,
@@ -156,7 +159,8 @@ function obstacleOf(
       null
     );
   const cause = delivery[0]?.cause ?? null;
-  // The checkpoint waits for every span, but the write's copy waits only for the write's own span.
+  // The changefeed's checkpoint waits for every span, but this write is replicated as soon as its own span advances. So report the cause
+  // only if it concerns that span.
   const held =
     cause === null || (copiedAt ?? Infinity) <= now ? undefined : innermostChainLink(cause, 'via.span');
   const span = spanOf(write.key, frame);

@@ -10,7 +10,7 @@ type Fact = InspectionFact<string>;
 const TEXT_MIN = 90;
 /** A fact's value longer than this many characters is laid out as a phrase, not as a number. */
 const PHRASE_MIN = 26;
-/** The most facts with short values in one column. A longer column would end well below the dock's edge. */
+/** The maximum number of rows in one column of the inspector's short facts. A longer column would overflow the tool panel. */
 const COLUMN_ROWS = 6;
 /** The facts that are rates. Scripts depend on these labels, so the period of measurement is given in a tooltip instead. */
 const RATES = ['writesPerSecond', 'readsPerSecond', 'rowsPerSecond'] as const;
@@ -23,8 +23,8 @@ export function InspectorFacts({
   inspection: Inspection<string>;
   before: Inspection<string> | null;
 }) {
-  // Skip the group that another component shows: `LagCause` has what holds a changefeed back, and `FollowerProgressTable` a Region's
-  // follower progress.
+  // Skip the group of facts that another component shows: `LagCause` shows what holds a changefeed back, and `FollowerProgressTable` a
+  // Region's follower progress.
   const shownElsewhere = tell([
     'inspect.label',
     inspection.ref.startsWith('changefeed:') ? 'heldBy' : 'progress',

@@ -30,8 +30,8 @@ export function LogPanel() {
     if (range !== null) return firstN;
     return logFilter.showsAll || playing ? undefined : commandN;
   });
-  // Scroll only when the last line or the start line changes, so that reading back is not disturbed. While the run is paused, the log of
-  // important events starts at the newest command. A range starts at its first line.
+  // Scroll the log only when its last line or its start line changes, so that a user who has scrolled back is not disturbed. While the run
+  // is paused, the log of important events starts at the newest command. A selected time range starts at its first line.
   useEffect(() => {
     const first = scroller.current?.querySelector<HTMLElement>(`[data-line="${startsAt}"]`);
     if (lastN >= 0) scroller.current?.scrollTo({ top: first?.offsetTop ?? scroller.current.scrollHeight });

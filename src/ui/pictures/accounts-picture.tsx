@@ -18,7 +18,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
   const { accounts, sum, cluster, right, rolledBack = [] } = picture;
   const { syncpoint, redo } = picture.points;
   const isWrong = right !== null && sum !== right && accounts.length > 0;
-  // The accounts have not been opened yet.
+  // Draw nothing until the bank's accounts have been created.
   if (accounts.length === 0) return null;
   const together = cluster === 'upstream' ? say.breaking.together : say.breaking.inSecond;
   const most = Math.max(1, ...accounts.map(({ balance }) => balance));

@@ -31,7 +31,7 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
             value === null ? '–' : formatDecimal(value, Number.isInteger(value) ? 0 : 1),
             `${comparison} ${threshold}`,
           );
-          // The metric is the part of the expression left of the comparison.
+          // The alert's metric is the part of its expression left of the comparison operator.
           const metric = expr.split(` ${comparison} `)[0]?.replace(/^\(/, '') ?? '';
           return (
             <g key={alert}>

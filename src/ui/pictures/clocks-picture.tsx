@@ -14,7 +14,7 @@ import { timestampScaleOf, dropCrowdedItems } from './clocks-scale.ts';
 import { roleOrHealthText } from './status.ts';
 import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
 
-/** A dial's hand goes round once in this time. */
+/** The time in which the hand of a drawn clock goes round once. */
 const TURN_MS = 4_000;
 
 /**
@@ -24,7 +24,7 @@ const TURN_MS = 4_000;
 export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { key, pastTs } = picture;
   const hidesTags = useIsSpoilerHidden('max-ts');
-  // Before the first write, a missing max ts is no fault.
+  // Before the first write it is normal to have no max ts, so hide the tag.
   const clocks = picture.clocks.map(({ tag, ...clock }): TimestampClock =>
     tag === undefined || hidesTags || (tag.ts === TS_ZERO && pastTs === TS_ZERO) ? clock : { ...clock, tag },
   );
@@ -34,8 +34,8 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Dra
   const top = hasLabels ? 1.7 * em : 0.4 * em;
   const underKey = hasLabels ? 3.9 : 0.8;
   const axisY = h - (key === null ? 0.5 : underKey) * em;
-  // Guard against a negative height: in a lesson the container is very short at first, until this drawing replaces the comparison of values
-  // (the receipt).
+  // Guard against a negative height: in a lesson, the container is very short until this drawing replaces the view of expected and found
+  // values.
   const rowH = Math.max(0, axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
   // Leave room on the left: a max-ts tag is drawn left of its timestamp, which may be the smallest of all.
   const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && hasLabels;
@@ -212,7 +212,7 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
 
   if (ts === TS_ZERO || health === 'down') return <ClockName {...{ clock, em, y, rowH }} />;
   const tag = sheet.hasLabels ? layoutTag(clock, x, y, rowH, sheet) : null;
-  // Move the dial right if needed, so that a clock that has just passed its max ts does not cover the tip of the max-ts tag.
+  // Move the clock's dial right if needed, so that it does not cover the tip of the max-ts tag when the clock has just passed its max ts.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
   const reading = readingOf(clock, pastTs, sheet.w - dialX > 14 * em);
   const readingEnd = dialX + radius + 0.4 * em + boldTextWidth(reading, em);

@@ -28,11 +28,11 @@ export function timestampScaleOf(
     places.push((places[index] ?? 0) + Math.max(gap, written.has(ts) && written.has(before) ? 1.6 : 0.25));
   }
   const whole = Math.max(5, places.at(-1) ?? 0);
-  // Keep the scale anchored at the left: centring would slide a stopped clock to the left while the others run on.
+  // Keep the timestamp axis anchored at the left. If it were centred, a stopped clock would drift left while the others advance.
   const isAnchored = key !== null && (versions.length === 0 || clocks.some(({ isBehind }) => isBehind));
   const spare = isAnchored ? 0 : (whole - (places.at(-1) ?? 0)) / 2;
   const shareOf = (ts: Ts) => ((places[points.indexOf(ts)] ?? 0) + spare) / whole;
-  // Long waits squeeze everything else, so reserve width first for versions that would overlap.
+  // Long gaps in time compress the rest of the axis, so first reserve width for the key's versions if they would overlap.
   const ordered = [...written].sort((a, b) => a - b);
   const isCrowded = pairs(ordered).some(([a, b]) => (shareOf(b) - shareOf(a)) * w < versionW);
   const later = ordered.slice(1);

@@ -71,7 +71,7 @@ function hatch({ x, y, w, h }: Rect): string {
 
 interface TextProps {
   readonly x: number;
-  /** The vertical middle of the line of text. */
+  /** The y coordinate of the text's vertical centre. */
   readonly y: number;
   readonly align?: 'start' | 'middle' | 'end';
   /** The text's colour role; `on` is for text on a dark box. */

@@ -8,7 +8,7 @@ import { Arrow, Box, SvgFigure, processTitle, Text, boldTextWidth } from './draw
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { PartitionMessages, TableCard } from './gate-target.tsx';
 
-/** The age that is drawn halfway down a lane. The scale is fixed, and compresses older ages. */
+/** The age of a row change that is drawn halfway down its table's lane. The scale is fixed, and compresses older ages. */
 const HALF_MS = 2_500;
 const TICKS_MS = [0, 1_000, 10_000];
 /** The fewest waiting rows for which a lane shows a count; a healthy changefeed has fewer. */
@@ -385,7 +385,10 @@ const URGENCY: readonly DdlBarrier['is'][] = [
   'open',
 ];
 
-/** Returns the longest label of a schema change that fits, or else the shortest. A state that indicates damage is always named. */
+/**
+ * Returns the longest label of a schema change that fits, or else the shortest. If the change has gone wrong, even the shortest label says
+ * so.
+ */
 function labelOf({ verb, column, is, runningUs }: DdlBarrier, room: number, em: number): string {
   const words = say.pictures.gate;
   const state = runningUs === null ? words.gates[is] : words.running(secondsWithTenths(runningUs));

@@ -52,7 +52,8 @@ export function TableCard({
   const room = box.w - 2 * pad;
   const widthFor = (chip: (typeof chips)[number]) => boldTextWidth(chip.words, 0.85 * em) + 0.8 * em;
   const total = (list: typeof chips) => list.reduce((sum, chip) => sum + widthFor(chip) + 3, -3);
-  // If the chips for a table's columns do not fit, the columns that both clusters have lose their names first, from the left.
+  // If the chips that name a table's columns do not fit, blank their names. Start with the columns that exist in both clusters, from the
+  // left.
   for (const chip of chips.toSorted((a, b) => Number(a.tone !== 'shallow') - Number(b.tone !== 'shallow')))
     if (total(chips) > room) chip.words = '';
   const squeeze = Math.min(1, room / total(chips));

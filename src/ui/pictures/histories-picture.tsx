@@ -97,7 +97,7 @@ function Txn({
       commits.find((each) => each.ts === at) ??
       (isCrossing ? { x: band.x + 4, w: 0, isUndone: false } : undefined);
     const isUndone = commit?.isUndone === true;
-    // The curves that end at one commit fan out over its width, in the order of their transactions.
+    // Spread the curves that end at the same downstream commit over that commit's width, in the order of their transactions.
     const endX = commit && commit.x + clamp((x - commit.x) / 6, -0.4 * commit.w, 0.4 * commit.w);
     return (
       <g key={row} data-edge={isWrong ? 'accent' : undefined}>
@@ -181,7 +181,8 @@ function NextSyncpoint({
   const x = first.x - 0.66 * first.w;
   const endX = Math.max(x, lineX, ...commits.map((commit) => commit.x + commit.step / 2));
   const bottom = band.y + band.h;
-  // The due syncpoint's label shares a line with the last syncpoint's timestamp and the count of crossing rows.
+  // Leave room for the last syncpoint's timestamp and the count of rows that cross it, which are on the same line as the next syncpoint's
+  // label.
   const roomPx = 8 * em + (crossing > 0 ? boldTextWidth(say.histories.cross(crossing), em) : 0);
   return (
     <>
@@ -267,7 +268,8 @@ const GLYPHS = { whole: ['ink', 'ink'], torn: ['hollow', 'accent'], missing: ['h
 /** The legend, with the number of whole, torn and missing transactions. */
 function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }: Props) {
   const y = band.y - 0.95 * em;
-  // The counts start at the syncpoint, so hide "0 whole": it would appear above the whole transfers from before the syncpoint.
+  // Transactions are counted from the syncpoint on. Hide the count "0 whole", which would seem to contradict the whole transactions drawn
+  // before the syncpoint.
   const entries = (['missing', 'torn', 'whole'] as const)
     .slice(0, isNarrow || counts.whole === 0 ? 2 : 3)
     .map((state) => {
@@ -290,7 +292,10 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
   });
 }
 
-/** The headings that a narrow picture shows instead of its column of labels. After a disaster, the sum is shown below the recovery cards. */
+/**
+ * The headings of the upstream and downstream rows, which a narrow picture shows instead of a label column. After a disaster, the bank's
+ * total is shown below the cards of the recovery methods.
+ */
 function Headings({ picture: { sum, rightSum, isLost }, layout: { band, em, tool } }: Props) {
   const words = say.histories;
   const y = tool === null ? band.y + band.h + 3.2 * em : tool.y + tool.h - 2 * em;
@@ -319,7 +324,10 @@ function Headings({ picture: { sum, rightSum, isLost }, layout: { band, em, tool
   );
 }
 
-/** The column of labels: the names of the upstream and downstream rows, and between them as much of the TSO map as fits. */
+/**
+ * The label column: the names of the upstream and downstream rows, and between them as many pairs of upstream and downstream timestamps
+ * (the TSO map) as fit.
+ */
 function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em }, hasTimestamps }: Props) {
   const words = say.histories;
   const isTall = band.h > 9.5 * em;

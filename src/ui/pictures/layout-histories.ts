@@ -26,7 +26,7 @@ export function layoutCommitHistories(
   const hasTool = hasLabels && isLost && h >= 18 * em;
   const margin = hasLabels ? 1.9 * em : 0;
   const upperH = hasTool ? clamp(h - 13.7 * em, 10.5 * em, 23 * em) : Math.min(h, 34 * em);
-  // Without a column of labels, a tall picture names its rows above and below.
+  // If there is no room for labels at the left, a tall picture labels its rows with headings above and below them.
   const headingH = hasLabels && left === 0 && h > 40 * em ? 1.7 * em : 0;
   const top = hasLabels ? headingH + margin + (isLost ? 4 : 0) : 0;
   const band = rect(left, top, w - left - (left === 0 ? 0 : 0.7 * em), Math.max(0, upperH - top - margin));

@@ -64,7 +64,7 @@ export function layoutSorter(
       resolved,
       isScanning,
       level,
-      // A Region without a stream has no column, but may be the one that holds the watermark.
+      // The watermark may be held back by a Region that has no change stream, and so no column. Then no column is marked as the lowest.
       isLowest: resolved === lowest && resolved <= view.watermark,
     };
   });
@@ -81,7 +81,7 @@ export function layoutSorter(
     chipH: Math.min(1.9 * em, pitch - 4),
     lines,
     newer: { count: view.linesTotal - lines.length, y: yOf(lines.length) },
-    /** The y of the timestamps' heading; null if the heading is hidden, as when a commit takes its place. */
+    /** The y of the heading above the commit timestamps; null if the heading is hidden, as when a commit takes its place. */
     headingY: lines.length < slots && !hasShortLabels ? yOf(slots - 1) : null,
     sent: Array.from({ length: sentLines }, (_, i) =>
       rect(isNarrow ? 1 : left + 2, sentY + i * (sentH + 3), isNarrow ? w - 3 : axisW - 4, sentH),

@@ -25,7 +25,8 @@ export function layoutTag(
   const px = Math.max(11, 0.8 * em);
   const name = tag.ts === TS_ZERO ? words.none : words.tag(shortTs(tag.ts));
   const origin = `Region ${tag.region}, ${words.from[tag.from]}`;
-  // A clock that is behind its max ts shares its row with the tag. In a tall, narrow row, the tag goes below the clock's dial and reading.
+  // If a clock is behind its max ts, the max-ts tag is in the same row as the clock's dial and reading. In a tall, narrow row, put the tag
+  // below them.
   const isBelow = clockTs < tag.ts && sheetW <= 480 && rowH > 7 * em;
   const left = clockTs < tag.ts && !isBelow ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
   const full = rowH > 2.9 * px ? [name, origin] : [`${name} · ${origin}`];
@@ -44,14 +45,14 @@ export function layoutTag(
 }
 
 /**
- * True if the max-ts tag should be drawn: its label must fit. In a narrow row it also gives way to the reading of a clock that is behind,
- * which matters more.
+ * True if a replica's max-ts tag should be drawn. Its label must fit and, in a narrow row, must not cover the reading of a clock that is
+ * behind, which matters more.
  */
 export function isTagVisible(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
   return tag !== null && tag.lines[0] !== '' && (tag.isBelow || clockTs >= tag.ts || readingEnd <= tag.x);
 }
 
-/** The largest timestamp that a replica knows of its Region, and where it came from. */
+/** A tag that shows a replica's max ts, the largest timestamp that it knows for its Region, and where that timestamp came from. */
 export function MaxTsTag({
   tag: { store, ts, lines, px, x, y, w, h },
   leads,

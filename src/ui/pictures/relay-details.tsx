@@ -21,7 +21,7 @@ interface Note {
   readonly isMessage: boolean;
 }
 
-/** The height reserved for the card above the zones in a narrow picture, in em. */
+/** The height reserved above the zones for the explanatory card in a narrow picture, in em. */
 const CARD_ROOM_EM = 8.4;
 
 /**
@@ -44,7 +44,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
   const lines = note?.lines ?? [];
   const cardW = Math.max(0, ...lines.map((line) => boldTextWidth(line, em))) + 1.6 * em;
   const cardH = (0.8 + 1.35 * lines.length) * em;
-  // Keep the envelope clear of the zone's name at the right edge.
+  // Keep the envelope that represents a message clear of the zone's name at the right edge.
   const envelopeMaxX = w - 3.6 * sheet.em - em;
   const corners = {
     zones: { x: (areas[0]?.w ?? 0) + 2 * em, y: h - 3 * em - cardH },
@@ -86,7 +86,10 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
   );
 }
 
-/** Adds the agents, and one log copy, that have only just started. The picture lacks them because it is measured over the last second. */
+/**
+ * Adds to the picture the replication agents, and one stream of log entries, that have only just started. The picture lacks them because
+ * its traffic is measured over the last second.
+ */
 function withPresentWork(picture: Picture, { messages, reads }: FollowerRelayRow): Picture {
   const agents = new Set([
     ...reads.map(({ store }) => store),
@@ -125,7 +128,10 @@ function zonesNote({ zones }: FollowerRelayRow, picture: Picture, boxOf: BoxOf):
   return { lines: [words.table, ...rows], at: { x: x + w, y: y + 0.95 * h }, isMessage: false };
 }
 
-/** Returns the card about the agent's current work: a read from disk if there is one, else the message with the most entries to pass on. */
+/**
+ * Returns a note about what the follower-replication agent is doing: a read from disk if there is one, else the message with the most
+ * entries to forward.
+ */
 function agentNote(
   { messages, reads }: FollowerRelayRow,
   { zones }: Picture,

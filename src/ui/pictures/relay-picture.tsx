@@ -96,7 +96,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
       </Text>
       {zones.map(({ zone }, index) => {
         const area = areas[index] ?? rect(0, 0, 0, 0);
-        // A small zone shows no name, because the agent's ribbon would run through it.
+        // A small zone shows no name, because the band of traffic to its replication agent would run through the name.
         const hasName = index === 0 || area.w > 12 * em || area.h > 6 * em;
         return (
           <g key={zone.id}>

@@ -11,7 +11,7 @@ import { roleOrHealthText } from './status.ts';
 
 /** The number of waiting rows at which a capture's backlog bar is full. */
 const BACKLOG_FULL = 300;
-/** More rows than this wait only when something is wrong. */
+/** The number of waiting rows above which a capture's backlog is abnormal. */
 const BACKLOG_HIGH = 120;
 const STRIPES_MAX = 7;
 

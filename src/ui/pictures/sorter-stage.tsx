@@ -242,7 +242,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
       ),
     };
   });
-  // A lesson's example of a transfer is the newest waiting commit with rows in several Regions.
+  // Pick the commit that a lesson points at as its example of a bank transfer: the newest waiting commit with rows in several Regions.
   const example = layout.lines.findLast(
     ({ chips }) => new Set(chips.map(({ region }) => region)).size > 1,
   )?.ts;

@@ -43,8 +43,8 @@ class WayPainter {
   /** The distance between two parallel tracks of a read's path, in pixels. */
   private readonly pitch: number;
   /**
-   * The x of the response's arrow at the read client's pill, and in `cellX` at the Region's cells. Both tend to the right, where cells have
-   * no text.
+   * The x of the response arrow at the read client's label; `cellX` is its x at the Region's cells. Both are towards the right, where cells
+   * have no text.
    */
   private readonly pillX: number;
   private readonly cellX: number;

@@ -167,7 +167,7 @@ function paintStaleReads(
     writeIn(context, column, words.under, wordsY, { ...lettering, colour: colours.deep });
 }
 
-/** Paints the time left until the line of stale reads reaches a safe ts that is stuck. */
+/** Paints how long stale reads will keep working: the time until their read timestamp reaches a safe ts that is stuck. */
 function paintTimeLeft(
   context: PaintContext,
   x: number,

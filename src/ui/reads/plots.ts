@@ -275,7 +275,7 @@ function agePlot(
   const title = text(
     words.chart.age(zoneInSentence(frame, reader.az)),
     box.x + (layout.isCompact ? 6 : 10),
-    // Move the title if the dashed line would run through it.
+    // Move the plot's title if the dashed line of the requested staleness would run through it.
     Math.abs(askedY - titleY) < 9 ? askedY - 10 : titleY,
     {
       ...{ colour: colours.deep, size: layout.isStacked ? 12 : 14, weight: 600, halo: colours.panel },

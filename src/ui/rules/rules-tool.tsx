@@ -99,7 +99,7 @@ export function RulesTool() {
 
 interface RuleRowProps {
   readonly rule: RuleSpec;
-  /** The rule's description, split so that its glossary terms can be marked. */
+  /** The safety rule's description, split so that its glossary terms can be marked. */
   readonly pieces: ReturnType<typeof splitTerms>;
   readonly on: boolean;
   readonly onSwitch: (on: boolean) => void;

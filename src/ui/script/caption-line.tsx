@@ -120,7 +120,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   );
 }
 
-/** A control that binds an existing caption to the playhead's moment or to an event, and keeps its text. */
+/** A control that moves an existing caption to the playhead's time, or attaches it to an event. The caption's text stays. */
 function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' | 'bindings'>) {
   const page = usePage();
   const toggle = useRef<HTMLButtonElement>(null);

@@ -56,8 +56,8 @@ export function EditCommand() {
 }
 
 /**
- * Returns why the engine would refuse `action` just before `at`, or null. A refusal that `former` also gets is ignored, since another
- * command at the same time may resolve it.
+ * Returns why the engine would refuse the edited `action` just before `at`, or null. A refusal that the unedited action `former` also gets
+ * is ignored, since another command at the same time may resolve it.
  */
 async function newRefusal({ controller, engine, store }: Page, action: Action, former: Action, at: SimTime) {
   if (isDeepEqual(action, former)) return null;

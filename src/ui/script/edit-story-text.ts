@@ -55,8 +55,8 @@ export function editStoryText({ controller, engine, store }: Author, edit: Edit)
     });
     if (!next.ok) return next;
     setDraftText(removedCaptionsKey(open), null);
-    // Keep the removals already stored under the new key: two lessons whose captions were all removed share a key, and neither may lose
-    // them.
+    // Keep any removed captions that are already stored under the new key. Two lessons whose captions were all removed share a key, and
+    // neither may lose its own.
     const all = [...removalsOf(next.value), ...removals];
     if (all.length > 0) setDraftText(removedCaptionsKey(next.value), JSON.stringify(all));
     return next;

@@ -23,7 +23,7 @@ interface Props {
 export function TextField({ name, value, edit, rows, ...attributes }: Props) {
   const page = usePage();
   const story = useUi(({ scenario }) => scenario?.id);
-  // Many runs share a story's id, so a draft's key also includes the text that the draft replaces.
+  // Many runs share a story's id, so the storage key of an unsaved edit also includes the text that the edit replaces.
   const keyOf = (replaced: string) => `${story}/${name}/${replaced}`;
   const key = keyOf(value);
   const draft = useDraftText(key);
@@ -43,7 +43,8 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
     setDraftText(key, null);
     if (newest !== null && newest !== text) setDraftText(keyOf(text.trim()), newest);
   };
-  // Apply the draft on mount and unmount too: a field can be removed without a blur event, and be mounted again with a draft.
+  // Apply the typed but unsaved text on mount and unmount too: a field can be removed without a blur event, and be mounted again with such
+  // text.
   const applyNewest = useEffectEvent(apply);
   useEffect(() => {
     queueMicrotask(() => void applyNewest());

@@ -32,7 +32,7 @@ export interface RunWithClicks {
   readonly isClick: (command: ScenarioCommand) => boolean;
   /** True if a click makes the run continue past its end, as in every run but that of an imported cluster. */
   readonly continues: boolean;
-  /** The times at which a merge froze a Region, if the action buttons also send a test write in this run; otherwise null. */
+  /** The times at which a merge froze a Region. Null unless the action buttons also send a test write in this run. */
   readonly freezes: readonly SimTime[] | null;
 }
 
@@ -46,13 +46,14 @@ export function splitScriptAndDemoActions(run: RunWithClicks): {
 } {
   const { commands, isClick, continues } = run;
   const continuation = commands.findIndex(isContinueRun);
-  // A command before the `continueRun` command was not a click, and clicking it in the demo would continue the run too early.
+  // A command before the `continueRun` command was not a user's click. If the demo clicked it, the run would be continued too early.
   const isContinued = (index: number) => !continues || (continuation >= 0 && index > continuation);
   const actions = new Map<ScenarioCommand, DemoAction>();
   const given = new Set<ScenarioCommand>();
   for (const [index, command] of [...commands.entries()].reverse()) {
     const next = commands[index + 1];
-    // A performed action is added after all other commands of its time, so only the last commands of a moment can become actions.
+    // An action that the demo performs is added after all other commands with the same time. So only the last commands of a moment can be
+    // replayed as such actions.
     const isLast = next?.at !== command.at || given.has(next);
     if (!isLast || isTestWrite(command, commands)) continue;
     if (isContinueRun(command)) {
@@ -82,7 +83,10 @@ function verbOf(command: ScenarioCommand, run: RunWithClicks): VerbCall | null {
     : { method: 'merge', target: { region, target: command.target } };
 }
 
-/** True if clicking the operation's button would send exactly the test write that the operation has, or none where it has none. */
+/**
+ * True if clicking the action button for `operation` would send the same test write that the run has with this command, or no test write if
+ * the run has none.
+ */
 function hasButtonsTestWrite(operation: ScenarioCommand, { commands, freezes }: RunWithClicks): boolean {
   const write = testWriteOf(operation, commands);
   if (freezes === null || write === undefined) return freezes === null && write === undefined;

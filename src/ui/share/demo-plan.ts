@@ -13,7 +13,7 @@ import type { UiState } from '../state/store.ts';
 import { splitScriptAndDemoActions } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';
 
-/** The demo of a run that has not been played yet plays the run for at most this many seconds of video. */
+/** If the user has not played the run yet, the demo script plays it for at most this many seconds of video. */
 const UNWATCHED_S = 60;
 const FREEZES_MAX = 1_000;
 
@@ -26,7 +26,7 @@ export async function planDemo(
   const scenario = await engine.document();
   const { commands, beats } = scenario;
   const isAuthored = beats.some(isAddedCaption);
-  // Writing a caption turns the earlier clicks into the run's script, but a demo should still click them.
+  // Adding a caption makes the user's earlier actions part of the scenario, but the demo script should still perform them as clicks.
   const isVisitors = isAuthored
     ? commandAbsentFrom(libraryDoc(scenario.id)?.commands ?? [])
     : userAddedPredicate(original);
@@ -66,7 +66,7 @@ async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): P
 /** Converts a caption to the Playwright driver's markup, which names the caption's target inside the text. */
 function captionOf({ caption, points }: CaptionSpec): string {
   if (points === undefined) return caption;
-  // This is a caption's source text, so avoid the `marked` template tag, which would translate the brackets.
+  // Write the markup as plain source text for the demo script. The `marked` template tag would convert the brackets to the internal form.
   return caption.replaceAll(/\*\*(.+?)\*\*/g, (_, phrase: string) => String.raw`[[${points}|${phrase}]]`);
 }
 

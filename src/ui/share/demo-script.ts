@@ -18,7 +18,10 @@ import { jsFields, jsLiteral, jsObject } from './js-literal.ts';
 export const SCRIPT_FILE = 'demo.mjs';
 const VIDEO_FILE = 'demo.mp4';
 
-/** In seconds of video: if the gap between two steps is `longest` or more, the demo plays only its first `start` and last `end` seconds. */
+/**
+ * How a demo shortens a long wait, in seconds of video: of a gap of at least `longest` between two steps, it plays only the first `start`
+ * and the last `end` seconds.
+ */
 const GAP_S = { longest: 120, start: 30, end: 3 };
 
 export interface DemoPlan {
@@ -80,7 +83,7 @@ function storyUnder(scenario: ScenarioDoc): Story | null {
   return { doc, from: 'withTimers', source: `withTimers(${id}, '${name}').value` };
 }
 
-/** Returns the action at which the story's script was cut short, if that cut alone explains the scenario's commands. */
+/** Returns the user's action at which the story's remaining scripted commands were dropped, provided that nothing else was changed in them. */
 function scriptStop(
   whole: readonly ScenarioCommand[],
   { scenario, actions }: DemoPlan,
@@ -128,8 +131,8 @@ function written(scenario: ScenarioDoc): JsonObject {
 function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefined): Step[] {
   const scriptEnd = scenario.commands.at(-1)?.at ?? 0;
   const stopAt = stop === undefined ? -1 : actions.indexOf(stop);
-  // A button click that must keep the script's later commands makes the driver open the tool panel (dock). From then on, every click keeps
-  // the script.
+  // Find the first button click that must keep the later scripted commands. For that click the Playwright driver opens the tool panel, and
+  // from then on every click keeps them.
   const opensDock = actions.findIndex(
     ({ command, verb }, i) => verb !== null && (command.at < scriptEnd || i < stopAt),
   );

@@ -88,7 +88,7 @@ export function installKeyboardShortcuts(page: Page): () => void {
   });
 }
 
-/** Toggles between the current story and the same story with the rule that it demonstrates switched off. */
+/** Toggles between the current story and the same story with the safety rule that it demonstrates switched off. */
 async function breakIt({ store, controller }: Page): Promise<void> {
   if (brokenRuleOf(store.getState().screen) !== null) return showBrokenRule(store, null);
   const { ruleToExplain } = await import('../state/rules.ts');
@@ -106,8 +106,8 @@ const KEEPS_KEYS =
   'input:not([type=range]), textarea, select, [role=dialog], [role=alertdialog], [role=menu], [contenteditable=true]';
 
 /**
- * True if the key belongs to the focused element: a text field, an open dialog or menu, or a control that uses the key. The stage's buttons
- * use only Enter, not Space.
+ * True if the key belongs to the focused element: a text field, an open dialog or menu, or a control that uses the key. The cluster
+ * diagram's buttons use only Enter, not Space.
  */
 function busy(event: KeyboardEvent): boolean {
   const target = event.target;

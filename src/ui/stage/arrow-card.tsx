@@ -93,7 +93,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
               {say.menu.inspect}
             </button>
           )}
-          {/* Between close rows, arrows overlap, so this button steps to the next message. */}
+          {/* This button selects the next message, because arrows between close rows overlap and are hard to click. */}
           <button
             type="button"
             data-quiet=""

@@ -30,8 +30,8 @@ export class MessageArrowAnimator {
     if (rate < SLOW_MOTION_RATE) {
       const flying = this.flights.update(frame.flights, delivered, now, 3 * lifeUs, 0);
       if (flying.length > 0) [this.hasFlown, this.votesSeenUntil] = [true, now];
-      // When slow motion begins, the slowed-down arrows freeze with everything else, until the first message at its true position replaces
-      // them.
+      // When slow motion begins, keep the arrows that were drawn slower than their messages. They stand still like everything else, until a
+      // message drawn at its true position replaces them.
       const isFrozen = !this.hasFlown && state.rate >= SLOW_MOTION_RATE;
       return isFrozen
         ? this.exchanges.update(delivered, now, arrowDurationUs(state.rate, reducedMotion))
@@ -49,8 +49,8 @@ export class MessageArrowAnimator {
 }
 
 /**
- * True for a vote in an election that is already won. Its slowed-down arrow would still be flying when the candidate leads, so the full
- * vote count is shown instead.
+ * True for a vote message of an election that is already won. Its arrow is drawn slowly, and would still be flying when the candidate
+ * leads, so the final vote count is shown instead.
  */
 function isDecided({ label, region }: MessageArrow, { rounds }: Frame): boolean {
   return (

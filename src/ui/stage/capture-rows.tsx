@@ -181,7 +181,7 @@ export function drawnSpansOfCapture(props: StageRowProps, capture: CaptureRow) {
   );
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
-    // A span with subscription gaps keeps the plain fill, so that the gaps are easy to see.
+    // A span with unsubscribed key ranges is not coloured as taken over, so that those ranges are easy to see.
     if (!span.gaps && lost.some((each) => each.span === span.span && each.process !== process))
       return 'tookOver';
 

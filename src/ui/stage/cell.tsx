@@ -142,7 +142,7 @@ function wordsOf(props: CellProps, words: string, w: number): ReactNode {
     return <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />;
   const fits = room > widthOf(words, layout.unit) + 4;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
-  // An open Raft log narrows the columns, so arrows or lines would cross the word "follower".
+  // Omit the label "follower" while a Raft log is shown: the columns are then narrow, and arrows or lines would cross the word.
   const namesFollower = props.isFirst && props.state.openLog === null;
   return fits && (!isPlain || namesFollower) && <span style={{ left: shift }}>{words}</span>;
 }
@@ -225,7 +225,7 @@ function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps)
 function otherRoleOf(region: RegionRow, peer: PeerRow, hasJustLed: boolean): Role {
   const words = say.story.stage;
   if (peer.role === 'candidate' || peer.role === 'pre-candidate') return role('candidate', words.candidate);
-  // A store learns a moment after its Raft core that it has won.
+  // A store learns that it has won an election a moment after its Raft core does. Until then, show it as a candidate.
   if (peer.role === 'leader')
     return region.leader === 0 ? role('candidate', words.candidate) : role('lost', words.staleLeader);
   if (region.leader === 0) return role('lost', words.noLeader);

@@ -4,9 +4,9 @@ import type { StageParts, KeyRowsLayout, LayoutSpace, StageLayout } from './layo
 
 /** Lays out the chart's plots and its table, beside the cluster diagram or below it. */
 
-/** The chart's share of the width, beside the stage. `story.css` has the same value. */
+/** The chart's share of the width, beside the cluster diagram. `story.css` has the same value. */
 const CHART_SHARE = 0.32;
-/** The least width of a chart beside the stage: enough for its axis, its last value, and the table or legend below it. */
+/** The least width of a chart beside the cluster diagram: enough for its axis, its last value, and the table or legend below it. */
 const CHART_LEAST_WIDTH_PX = 248;
 /** The least height of the results table: a header and three rows, with the space above them. */
 const TABLE_LEAST_PX = 76;
@@ -23,7 +23,7 @@ export function widthBesideChart(w: number): number {
   return Math.min(w * (1 - CHART_SHARE), w - CHART_LEAST_WIDTH_PX);
 }
 
-/** The share of the height for a chart below the stage. */
+/** The share of the height for a chart below the cluster diagram. */
 export function stackedChartHeightShare({ hasBoard, hidesCluster }: StageParts): number {
   if (hasBoard === true) return 0.3;
   return hidesCluster === true ? 0.5 : 0.25;
@@ -51,7 +51,10 @@ export function leastTableHeight({ hasRange = false, hasTable = false }: StagePa
   return hasTable ? TABLE_LEAST_PX : 0;
 }
 
-/** Adds the buttons and the table of a range below a stacked layout. A phone has no room to spare, so the stage grows and scrolls. */
+/**
+ * Adds the buttons and the table of a selected time range below a stacked layout. A phone has no room to spare, so the layout grows and
+ * scrolls.
+ */
 export function addRangeTableBelow<S>(layout: StageLayout<S>, width: number): StageLayout<S> {
   const rangeButtons = rect(0, layout.height + 2, width, RANGE_BUTTONS_PX);
   const belowChart = rect(0, rangeButtons.y + rangeButtons.h, width, RANGE_TABLE_PX - 6);
@@ -71,8 +74,8 @@ function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StagePart
   const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
   const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
   const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, leastTableHeight(parts))) : 0;
-  // Beside the resolved-ts view, the lag plot has that view's position and scale, so that the checkpoint line continues into the lag curve.
-  // The latency plot then takes the zones' height.
+  // If the resolved-ts view is shown, the lag plot gets the same position and scale, so that the checkpoint line continues into the lag
+  // curve. The latency plot then gets the height of the zones' rows.
   const [latencyH, trackH, tableH] =
     tide === null || parts.hidesCluster === true
       ? [null, px(28, 22), ownTableH]
@@ -87,8 +90,8 @@ function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StagePart
 }
 
 /**
- * Divides the chart's area into latency, timeline and, with a resolved-ts view (tide), lag; or into a design's metric, timeline and
- * latency. Without `fixedH` the upper plot is a little higher than the lower.
+ * Divides the chart's area into an upper plot, the timeline and a lower plot. The plots are latency and, if the resolved-ts view is shown,
+ * lag; or else a design's main metric and latency. Without `fixedH` the upper plot is a little taller.
  */
 function plotsIn(area: Rect, trackH: number, parts: StageParts, fixedH: number | null) {
   const { chart = 'latency' } = parts;

@@ -11,7 +11,7 @@ export function zoneRoundTripTagOf(
 ): { us: number; box: Rect } | null {
   const { distances, clientAz } = scenario.cluster;
   const us = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
-  // On a compact stage the zones' names fill their column, so the tag is placed between the rows of cells.
+  // In a compact layout the zones' names fill their column, so the round-trip tag is placed between the rows of cells.
   return us < CROSS_CITY_MIN_US
     ? null
     : { us, box: rect(header.x - (isCompact ? 4 : 52), box.y - 7, 48, 14) };

@@ -2,7 +2,10 @@
 export interface RegionHeaderLabel {
   readonly x: number;
   readonly w: number;
-  /** True if the current sentence names the label's Region. Such a label may shift by half its width rather than be left out. */
+  /**
+   * True if the narration's current sentence names this label's Region. Such a label may shift by up to half its width rather than be left
+   * out.
+   */
   readonly isNamed: boolean;
 }
 

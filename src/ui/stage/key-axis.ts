@@ -18,8 +18,8 @@ const CUT_MIN = 22;
 const LENS = 44;
 
 /**
- * The share of the key axis to which a Region is widened while its Raft log is shown, if the other columns stay clickable. `OPEN_CELL`
- * gives how much of that column its cells keep.
+ * The fraction of the key axis to which a Region's column is widened while its Raft log is shown, provided that the other columns stay
+ * clickable. `OPEN_CELL` sets how much of the column the replica cells keep.
  */
 const OPEN_SHARE = 0.64;
 const OPEN_CELL = { share: 0.4, leastPx: 56, mostPx: 320 };
@@ -89,7 +89,7 @@ export function keyAxisOf(
   const closed = isBinned ? binsOf(regions, x, w, chosen) : columnsOf(regions, shares, x, w);
   const columns =
     (opened === null || isBinned ? null : withOpened(closed, opened.region, x, w)) ??
-    // Only a Raft log that the user has opened may squeeze the other Regions into bins.
+    // Only a Raft log that the user opened may force the other Regions to share columns.
     (opened?.isPinned === true
       ? withOpened(binsOf(regions, x, w, opened.region), opened.region, x, w)
       : null) ??
@@ -165,7 +165,7 @@ function withOpened(
   });
 }
 
-/** The part of a column that its cells take. */
+/** Returns the horizontal part of a Region's column that its replica cells occupy. */
 export function cellExtentOf({ x, w, cellW = w }: KeyAxisColumn): { readonly x: number; readonly w: number } {
   return { x, w: cellW };
 }
@@ -221,7 +221,7 @@ function between(
 }
 
 function betweenWords(k: string, a: string, b: string): number {
-  // An unbounded end is assumed to share the other bound's prefix, such as `user` for `user3`.
+  // If the key range is unbounded at one end, assume that keys there share the other bound's prefix, such as `user` for `user3`.
   const [first, second] = a === '' || b === '' ? [/^\D*(?=\d)/.exec(a + b)?.[0] ?? '', k] : [a, b];
   let shared = 0;
   while (shared < first.length && first[shared] === second[shared]) shared++;

@@ -6,8 +6,8 @@ import type { StageRenderState } from './scene.ts';
 import { rectStyle } from './stage-button.tsx';
 
 /**
- * The narrowest visible piece of a span, in pixels. So when Regions are binned, one subscription gap also covers its neighbours, as one
- * stuck Region does in the resolved-ts view (tide).
+ * The least width of a segment of a span's bar, in pixels. When many Regions share a column, a gap in the subscription thus also covers its
+ * neighbours, as one stuck Region does in the resolved-ts view.
  */
 const LEAST_PX = 5;
 

@@ -17,8 +17,8 @@ export interface PlacedNote {
   /** The note's text; '' if there is room only for the icon. */
   readonly words: string;
   /**
-   * The line of a network link between two rows of stores, from the top down. It passes behind the rows between them, so it has a piece in
-   * each strip.
+   * The vertical line that shows a network link between two rows of stores. It passes behind any rows between them, so it consists of one
+   * piece for each gap between rows, from the top down.
    */
   readonly link: NetworkLinkLine | null;
 }
@@ -98,7 +98,7 @@ function inPlace(room: Room, note: StatusNote, named: string): PlacedNote | null
   );
   const column = axis.columnOf(note.region) ?? { x: header.x, w: 0 };
   const x = isLink ? header.x + header.w : column.x + column.w / 2;
-  // The note's position shows which processes it is about. Names are added only if one of them has no row, or shares a row.
+  // A status note's position normally shows which processes it is about. Add their names only if one of them has no row, or shares a row.
   const isPlain = rows.every((row) => row?.stores.length === 1) && (isLink || rows.length === 1);
   const placed = put(room, note, isPlain ? note.words : named, strip, x) ?? put(room, note, '', strip, x);
   if (placed === null || !isLink) return placed;
@@ -119,8 +119,8 @@ function inLane(
 }
 
 /**
- * Places just the icon of a note whose text fits nowhere. An icon names no process, so it goes in its process's lane, over a span if
- * nothing is free.
+ * Places only the icon of a status note whose text fits nowhere. An icon does not name its process, so it goes in that process's lane, even
+ * if it has to cover a span.
  */
 function iconOf(room: Room, note: StatusNote, lane: ProcessNoteRow | undefined): PlacedNote | null {
   if (lane === undefined) return put(room, note, '', freeStripBelowZones(room.layout), 0);

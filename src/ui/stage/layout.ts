@@ -17,7 +17,7 @@ const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 /** The least height of a disaster's picture: the two clusters' histories, with the recovery cards below them. */
 const RECOVERY_LEAST_PX = 270;
-/** The least height of a chart below the stage, with the space above it. */
+/** The least height of a chart below the cluster diagram, with the space above it. */
 const CHART_LEAST_PX = 136;
 /** The height that the panel of materialized views needs on a phone: two clusters of four views, with their chart. */
 const PHONE_BOARD_PX = 600;
@@ -38,13 +38,16 @@ export interface StageParts {
   readonly hasLocks?: boolean;
   /** True if account balances are shown below their keys, above the resolved-ts view (tide). */
   readonly hasLedger?: boolean;
-  /** The height of the strip of transactions on a page of 1440 × 900; 0 or absent without one. */
+  /** The height of the strip that shows transactions, in pixels on a page of 1440 × 900; 0 or absent if there is no such strip. */
   readonly txnStripH?: number;
   /** The ids of the zones that have read clients. */
   readonly readerZones?: readonly string[];
   /** True if the resolved-ts view (tide) shows the safe ts, and the chart is about reads. */
   readonly showsReads?: boolean;
-  /** The chart of the design on show. Beside a resolved-ts view the lag plot is shown instead, since it shares that view's scale. */
+  /**
+   * The metric to chart for the system design being shown. If the resolved-ts view is shown, the lag plot is drawn instead, since it shares
+   * that view's scale.
+   */
   readonly chart?: ChartId;
   /** True if the panel of materialized views replaces all rows of the cluster diagram. */
   readonly hasBoard?: boolean;
@@ -53,9 +56,9 @@ export interface StageParts {
   readonly openZone: string | null;
   /** True if the story has its own picture, so a row is needed for the switch between the picture and the resolved-ts view (tide). */
   readonly hasSwitch: boolean;
-  /** True if the stage drops parts rather than scroll when it lacks height, as in an embed. */
+  /** True if the cluster diagram drops parts rather than scroll when it lacks height, as in an embed. */
   readonly shrinks?: boolean;
-  /** True if a table of results is shown below the chart, however few rows the captures take. */
+  /** True if room must be kept for a table of results below the chart. */
   readonly hasTable?: boolean;
   /** True if a time range is selected. Its table then gets room below the chart, wherever the chart is. */
   readonly hasRange?: boolean;
@@ -68,7 +71,7 @@ export interface StageParts {
   /** `hidesCluster` hides the client and the zones, and `hidesRegions` the Regions' names. Hidden rows have no height. */
   readonly hidesCluster?: boolean;
   readonly hidesRegions?: boolean;
-  /** The only part to show, as in an embed; `present` means all but the chart. Null shows everything. */
+  /** The only part of the cluster diagram and its chart to show, as in an embed; `present` means all but the chart. Null shows everything. */
   readonly only: StagePart | 'present' | null;
 }
 
@@ -101,13 +104,13 @@ export interface ZoneBand<S = StoreRow> {
  * by time. Rectangles are in CSS pixels from the top left corner. Those of the left side span the key axis, with their labels to the left.
  */
 export interface StageLayout<S = StoreRow> {
-  /** The stage's height, at least what its rows need. In a lower container the stage scrolls. */
+  /** The height of the cluster diagram with its chart, at least what the rows need. In a shorter container the diagram scrolls. */
   readonly height: number;
   readonly hasPresent: boolean;
   readonly hasChart: boolean;
   /** The scale factor of lengths and text: 1 on a page of 1440 × 900. */
   readonly unit: number;
-  /** True if the stage is so narrow that labels and cells use short texts. */
+  /** True if the cluster diagram is so narrow that labels and cells use short texts. */
   readonly isCompact: boolean;
   readonly isStacked: boolean;
   /** True if some zone has a row for each of several stores. */
@@ -128,7 +131,7 @@ export interface StageLayout<S = StoreRow> {
   readonly subject: Rect | null;
   /** The row of the switch between the story's picture and the resolved-ts view (tide). */
   readonly choice: Rect | null;
-  /** The row of the servers lost in a disaster, which replaces all rows above the picture. */
+  /** The single row for the servers lost in a disaster, which replaces all rows above the story's picture. */
   readonly lost: Rect | null;
   readonly lanes: readonly Rect[];
   readonly target: Rect | null;
@@ -142,15 +145,15 @@ export interface StageLayout<S = StoreRow> {
   /** The free area above the chart; null if there is no room. `belowChart` is the same below the chart. */
   readonly aboveChart: Rect | null;
   readonly belowChart: Rect | null;
-  /** A row for the buttons of a selected time range, present if the plots are too small to hold them. */
+  /** A separate row for the zoom and clear buttons of a selected time range, present if the plots are too small to hold them. */
   readonly rangeButtons?: Rect;
 }
 
-/** The available space and the scale from which both sides of the stage are laid out. */
+/** The available space and the scale from which the cluster diagram and its chart are laid out. */
 export interface LayoutSpace extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCrowded'> {
-  /** The width of the stage's left side, without a chart beside it. */
+  /** The width of the cluster diagram alone, without the chart beside it. */
   readonly stageW: number;
-  /** The height that a chart below the stage takes from it; 0 for a chart beside it. */
+  /** The height taken by the chart when it is below the cluster diagram; 0 when it is beside the diagram. */
   readonly chartH: number;
   /** Scales a length with the page, to no less than `least` pixels. */
   readonly px: (size: number, least: number) => number;
@@ -184,7 +187,7 @@ function fitStage<S extends Placed>(
   const unit = unitOf(size, pageUnit, parts);
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
-  // A phone keeps PD's row and the full row heights: scrolling is easy there, and PD must stay reachable.
+  // Shrink the layout to fit, except on a phone: scrolling is easy there, and PD's row must stay reachable.
   if (!isPhone && (layout.height > size.h || isTideSqueezed(layout))) {
     const hasPd = parts.hasPd && parts.isPdOptional !== true;
     const smaller = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
@@ -203,7 +206,7 @@ function fitStage<S extends Placed>(
   return layout;
 }
 
-/** Returns the stage's scale factor. A picture shown alone is scaled to its own size, if that gives more than the page's factor. */
+/** Returns the scale factor of the cluster diagram. A picture that is embedded alone is scaled to its own size, if that makes it larger. */
 function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: StageParts): number {
   return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
 }
@@ -253,8 +256,8 @@ function layoutBoard<S extends Placed>(
 }
 
 /**
- * Returns ever smaller sets of parts to try: without the chart below the stage, then without the sink's rows, then without the resolved-ts
- * view (tide). The zones and the story's picture stay.
+ * Returns ever smaller sets of panes to try when height is short: first without the chart below the cluster diagram, then without the
+ * sink's rows, then without the resolved-ts view. The zones and the story's picture always stay.
  */
 function fewerParts(parts: StageParts, isPhone: boolean): readonly StageParts[] {
   const withoutChart: StageParts = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
@@ -325,7 +328,7 @@ function readersHeight({ px }: Pick<LayoutSpace, 'px'>, { hasReaders }: Group): 
   return hasReaders ? px(62, 44) : 0;
 }
 
-/** The heights of the rows that do not grow with the stage. */
+/** The heights of the rows that do not grow with the cluster diagram. */
 function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, parts: StageParts) {
   const { hasSubject, hasSwitch, captures, only } = parts;
   const laneH =
@@ -336,7 +339,8 @@ function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, 
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = parts;
   const sinkH = hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
-  // Beside the resolved-ts view, the chart's table gets only the height of the rows below that view, so those rows must be high enough.
+  // If the chart is beside the resolved-ts view, its table of metrics is only as tall as the rows below that view. So make those rows tall
+  // enough for the table.
   const tableH = isShared && !hasSubject && !isStacked ? leastTableHeight(parts) : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,

@@ -63,7 +63,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
           collisionPadding={6}
           onOpenAutoFocus={(event) => event.preventDefault()}
           onInteractOutside={(event) => {
-            // A second click on the same stage element opens its menu, and must not count as a click outside.
+            // A second click on the same cluster diagram element opens its menu, and must not count as a click outside.
             if (event.target instanceof Node && spot.contains(event.target)) event.preventDefault();
           }}
         >
@@ -113,7 +113,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
   );
 }
 
-/** Returns the action buttons (verbs) for a stage element: the client's own, or the main buttons that act on a Region. */
+/** Returns the action buttons (verbs) for a cluster diagram element: the client's own, or the main buttons that act on a Region. */
 function verbsAbout(target: EntityRef, state: UiState): readonly Verb[] {
   if (target === CLIENT_REF) return clientMenuVerbs(state).filter((verb) => !isButtonDisabled(verb));
   const region = regionOfRef(target);

@@ -19,7 +19,8 @@ export function paintRegionBins(context: PaintContext): void {
   const bins = axis.columns.filter(({ isBin }) => isBin);
   if (bins.length === 0) return;
   const regions = regionsById(frame.regions);
-  // A row of stores that leads its even share of a bin's Regions is painted two thirds dark.
+  // The number of rows sets the shading: a row of stores that leads its even share of a bin's Regions is painted at two thirds of full
+  // darkness.
   const rows = layout.bands.reduce((sum, { lines }) => sum + lines.length, 0);
   const asleep = hibernatingRegions(frame.peers);
   for (const { stores, cellY, cellH } of layout.bands.flatMap(({ lines }) => lines)) {

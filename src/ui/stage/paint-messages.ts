@@ -36,7 +36,7 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
   const marked = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
   const hasMarks = frame.faults.length + marked.size > 0;
   const painted: PaintedArrow[] = [];
-  // Paint from left to right, so that a name stays with one column while its message flies.
+  // Paint the arrows from left to right, so that a message's label stays in one column while the message is in flight.
   const placed = arrows.flatMap((arrow) => {
     const column = axis.columnOf(arrow.region);
     return column === undefined ? [] : [{ arrow, column }];
@@ -51,7 +51,7 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
     const route = routeOf(context, cellExtentOf(column), from, to, isReplyLabel(arrow.label));
     const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
-    // At most one arrow of each kind carries its name, and no Region has two names.
+    // Label at most one arrow of each kind of message, and at most one arrow in each Region.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
     const isNamed = isFree && route.hasRoomForName && !hasMarks;
     if (isNamed) named.add(name).add(arrow.region);
@@ -97,7 +97,7 @@ function routeOf(
   // An arrow begins with its head clear of the sender's cell.
   const least = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
   return {
-    // A message's name is drawn between two cells, and must not cover their text.
+    // A message's label is drawn between two replica cells, and must not cover their text.
     hasRoomForName: isShort && !layout.isCompact && w > 70 && Math.abs(y1 - y0) >= 11,
     least,
     at: (share: number): Point => ({ x: x0 + bow * 4 * share * (1 - share), y: y0 + (y1 - y0) * share }),
@@ -142,7 +142,7 @@ function paintArrow(
     const { x, y } = at(1);
     paintStop(context, { x, y: y + Math.sign(y - start.y) * 2.2 * size }, size * 0.7, arrow.doomed);
   } else if (arrow.refused === true) {
-    // A refused message runs into a bar: it arrives, and is turned away.
+    // Draw a bar at the end of a refused message's arrow: the message arrives, and is rejected.
     const { x, y } = at(1);
     horizontalLine(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
   }

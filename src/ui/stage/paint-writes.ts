@@ -23,7 +23,8 @@ export function paintWriteTraffic(context: PaintContext): void {
   const frozen = regionsFrozenByMerge(frame).flatMap((region) => axis.columnOf(region) ?? []);
   for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
     const x = xOfWrite(each, axis);
-    // A write's dot is drawn for longer than the write takes, and would seem to enter a Region that has since frozen for a merge.
+    // Skip an acknowledged write to a Region that is now frozen for a merge. Its dot is animated for longer than the write took, and would
+    // seem to enter the frozen Region.
     if (each.outcome === 'acked' && frozen.some((column) => x >= column.x && x < column.x + column.w))
       continue;
     const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
@@ -91,7 +92,7 @@ function paintSunk(context: PaintContext, at: Point, isResolved: boolean): void 
   drawDot(context, at, 10, accentSoft);
   if (isResolved) drawDot(context, at, 5, accent, panel);
   else drawDot(context, at, 5, panel, accent);
-  // A test write gets no label, which would cross the line of the split.
+  // A test write gets no label, which would cross the line that marks a split.
   if (!context.layout.isCompact && context.narrative.followed?.isTest !== true)
     drawText(context, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
 }

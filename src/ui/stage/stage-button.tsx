@@ -13,7 +13,7 @@ import type { Verb } from '../narration/verbs.ts';
 
 const LikelyActions = lazyWithPrefetch(async () => (await import('./likely-actions.tsx')).LikelyActions);
 
-/** The props that every row of the stage receives. */
+/** The props that every row of the cluster diagram receives. */
 export interface StageRowProps extends StageRenderState {
   readonly state: UiState;
   readonly frame: Frame;
@@ -64,8 +64,8 @@ export function StageButton({ box, ...props }: SpotProps) {
 }
 
 /**
- * The memoised button of a stage element. Its box is passed as four numbers, so that React can skip a button whose other props, children
- * included, are unchanged.
+ * The memoised button of a cluster diagram element. Its box is passed as four numbers, so that React can skip a button whose other props,
+ * children included, are unchanged.
  */
 const SpotButton = memo(function SpotButton({
   target,
@@ -146,7 +146,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** Handles an arrow key by moving the focus to the nearest stage element in that direction. */
+/** Handles an arrow key by moving the focus to the nearest cluster diagram element in that direction. */
 export function moveFocus(event: KeyboardEvent): void {
   const { target, currentTarget } = event;
   const direction = DIRECTIONS[event.key];

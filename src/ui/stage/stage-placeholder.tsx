@@ -10,10 +10,10 @@ import { layoutLabels } from './layout-labels.ts';
 import type { StageLayout } from './layout.ts';
 import { rectStyle } from './stage-button.tsx';
 
-/** With more Regions than this, the placeholder stage draws them as one bar. */
+/** With more Regions than this, the placeholder cluster diagram draws them as one bar. */
 const COLUMNS_MAX = 16;
 
-/** A placeholder for the stage, drawn from the scenario while the run is computed. It has names and empty shapes, but no state. */
+/** A placeholder for the cluster diagram, drawn from the scenario while the run is computed. It has names and empty shapes, but no state. */
 export function StagePlaceholder({
   layout,
   scenario,

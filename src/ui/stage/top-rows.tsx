@@ -102,7 +102,7 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
     const isRegular = column.w >= w && (axis.columns.length <= 16 || index % 5 === 0 || region.leader === 0);
     const rank = [isNamed, isChosen, isRegular].indexOf(true);
     const [typedKey, nextKey] = [column, axis.columns[index + 1]].map(typedKeyOf);
-    // The Region's number is centred, so the longer of its two boundary keys takes room from both sides.
+    // The Region's number is centred between its two boundary keys, so reserve the width of the longer key on both sides.
     const keysW = Math.max(...[typedKey, nextKey].map((key) => textWidth(key ?? '', keyFont(layout.unit))));
     const x = column.x + column.w / 2;
     return { column, index, region, id, isNew, isNamed, isChosen, rank, x, w, typedKey, keysW };
@@ -180,7 +180,8 @@ function Boundary({
   const start = decodeRawKey(after.startKey);
   if (typedKey === undefined && (isCompact || columnW <= 48 || start.length > 2)) return null;
   const key = typedKey === undefined ? start : fitTextToWidth(typedKey, keyFont(unit), columnW - head.w);
-  // A shortened key fills the space between two Region numbers, which a transaction's lines and the numbers' backgrounds would cover.
+  // Hide a truncated boundary key while transactions are drawn: it fills the space between two Region numbers, where their lines and the
+  // numbers' backgrounds would cover it.
   if (key === '' || (hasTxns && key !== (typedKey ?? start))) return null;
   const w = Math.max(20, textWidth(key, keyFont(unit)));
   return (

@@ -16,10 +16,7 @@ export interface AnnouncerInput {
   readonly marks: readonly TimeAxisMark[];
 }
 
-/**
- * When two or more sentences beyond this many are due at once, only this many are announced and the rest are counted: nobody listens to a
- * list of twenty.
- */
+/** The most sentences of one kind that are announced to a screen reader at once. If there are at least two more, the rest are only counted. */
 const TOLD_MAX = 3;
 
 /**
@@ -72,7 +69,7 @@ function actions(before: AnnouncerInput, after: AnnouncerInput): Announcement[] 
     .map(({ kind, says }) => ({ weight: kind === 'refused' ? 'urgent' : 'major', words: `${tell(says)}.` }));
 }
 
-/** Returns a key that identifies a mark. The time alone is not enough: an action taken while paused adds a mark at the same moment. */
+/** Returns a key that identifies a timeline mark. The time alone is not enough: an action taken while paused adds a mark at the same moment. */
 function nameOf({ at, kind, says }: TimeAxisMark): string {
   return `${at} ${kind} ${JSON.stringify(says)}`;
 }

@@ -35,7 +35,7 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
   readonly design: DesignId;
   readonly scenario: ScenarioDoc;
   readonly from: SimTime;
-  /** The target of a long seek. The baseline goes there too, and is measured when the run has arrived. */
+  /** The target time of a long seek in progress. The baseline run seeks there too, and is measured once the open run has arrived. */
   readonly headsFor: SimTime | null;
 };
 
@@ -60,7 +60,7 @@ function wantedBy(state: UiState): Wanted | null {
   // While a trade-off plot is open, only the picture of follower replication needs a baseline run.
   if (state.tradeOff !== null && design !== 'follower-replication') return null;
   if (!drawsBaseline(state, design)) return null;
-  // The undo design's metrics, which are about a disaster, are measured from time 0 and not from a click.
+  // The metrics of the undo design concern a disaster, so they are measured from time 0 and not from the user's action.
   const isSinceClick =
     design !== 'undo' && episode?.isMine === true && cursor < effectsHighlightedUntil(state);
   const from = isSinceClick ? episode.from : 0;

@@ -9,7 +9,10 @@ import type { UiState } from './store.ts';
  * sets.
  */
 const VIEWER_US = 12 * US_PER_S;
-/** The simulated time that a design's chart needs to show a pattern, since its metric moves with barriers, syncpoints and leases. */
+/**
+ * The least simulated time that the chart of a design's metric must span to show a pattern, since such metrics move with barriers,
+ * syncpoints and leases.
+ */
 const DESIGN_US = 12 * US_PER_S;
 /** The least simulated time that fetched series cover, unless the run is shorter or the chart shows the whole run. */
 const SERIES_US = 60 * US_PER_S;
@@ -38,8 +41,8 @@ function isWhole({ showsWholeRun, hasStoryEnded, frame }: Known, now: SimTime): 
 }
 
 /**
- * Returns the time until which the effects of the latest commands are highlighted: a default chart window after their measurement has
- * closed.
+ * Returns the time until which the effects of the latest commands are highlighted: the end of their measurement, plus the chart's default
+ * time window.
  */
 export function effectsHighlightedUntil(known: Known): SimTime {
   return (known.experiment?.closedAt ?? Infinity) + defaultWindowUs(known);

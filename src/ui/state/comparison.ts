@@ -53,7 +53,7 @@ export async function compareRuns(
       progress(((done[0] ?? 0) + (done[1] ?? 0)) / 2);
       if (frame.at >= to || frame.run !== 'running') break;
     }
-    // Ask for the report first: once the report is ready, so are the series.
+    // Fetch the report first: once the report is ready, the chart's series are ready too.
     const report = await engine.report();
     const series = must(await engine.series(0, to, POINTS), 'series of a run that has ended');
     return ok({ scenario, series, report, measureRange: engine.measureRange });

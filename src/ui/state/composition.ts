@@ -22,23 +22,23 @@ export interface StoryViewComposition {
   readonly staging: StoryDisplayOptions;
   readonly subject: Subject;
   readonly changefeed: ChangefeedId | null;
-  /** True if the run has a changefeed at any time, so that the stage's layout does not change when one is created. */
+  /** True if the run has a changefeed at any time, so that the cluster diagram's layout does not change when one is created. */
   readonly hasChangefeed: boolean;
   /**
-   * The view that is specific to this story, which a switch offers beside the sorter and the plain cluster diagram. `board` replaces the
-   * whole diagram; the others replace only its resolved-ts view.
+   * The story's dedicated view, to which the user can switch from the plain cluster diagram or the sorter view. `board` replaces the whole
+   * cluster diagram; the others replace only its resolved-ts view.
    */
   readonly own: 'board' | 'picture' | 'reads' | null;
   readonly shown: 'board' | 'picture' | 'reads' | 'sorter' | 'plain';
   readonly hasSwitch: boolean;
   readonly hidden: ReadonlySet<Pane>;
-  /** The design whose chart and table are drawn. */
+  /** The system design (such as TiCDC or follower replication) whose chart and table are drawn. */
   readonly design: DesignId | null;
   readonly txnStrip: TxnStrip | null;
   readonly hasLocks: boolean;
   /** True if account balances get a row of their own, instead of replacing the resolved-ts view (tide). */
   readonly hasLedger: boolean;
-  /** True after a disaster, when the picture of the two clusters' histories takes the room of the dead servers. */
+  /** True after a disaster, when the upstream servers are collapsed to make room for the picture of both clusters' commit histories. */
   readonly foldsUpstream: boolean;
 }
 
@@ -132,8 +132,8 @@ export function shownDesign({ scenario, opening }: UiState): DesignId | null {
 }
 
 /**
- * Returns the design whose chart and table are drawn. Null for TiCDC with several changefeeds: its chart has the worst lag of all, whereas
- * the default chart shows the chosen one.
+ * Returns the system design whose chart and table are drawn. Null for TiCDC with several changefeeds, so that the default chart shows the
+ * selected changefeed instead of the worst lag of all.
  */
 function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
   const design = shownDesign(state);
@@ -141,8 +141,8 @@ function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
 }
 
 /**
- * Returns the panes that the story or lesson hides, except the one that a lesson's stop points at. Pictures draw their own servers and
- * Regions, so with a picture only the chart is brought back.
+ * Returns the panes that the story or lesson hides, except the pane that the lesson currently points at. If a story's own picture is shown,
+ * only the chart can reappear this way, since the picture draws the servers and Regions itself.
  */
 function hiddenByStaging(
   { hides = [] }: StoryDisplayOptions,
@@ -162,7 +162,7 @@ function hiddenByEmbed(
   if (embed !== 'picture') return ['verbs'];
   const around: Pane[] = ['verbs', 'chart', 'switch'];
   if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
-  // If the story has no separate picture, its topic is drawn in the cluster's rows, so those rows stay.
+  // If the story has no picture of its own, its topic is drawn in the cluster diagram's rows, so those rows stay visible.
   return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
 }
 

@@ -7,16 +7,16 @@ import { isImportedScenario } from '../../scenario/document/imported.ts';
 import type { UiState } from './store.ts';
 
 /**
- * Returns when a click extends the run's end time. In the scenario builder, which sets the length itself, and in an imported cluster, whose
- * result comes at its end, a click does so only if the run has ended.
+ * Returns in which cases a user's action extends the run's end time. Normally it always does. In the scenario builder, which sets the
+ * length itself, and in an imported cluster, whose result comes at its end, it does so only if the run has ended.
  */
 export function runExtensionModeOf({ screen, scenario }: UiState): UserActionOptions['continues'] {
   return screen.kind === 'builder' || isImportedScenario(scenario) ? 'if-ended' : 'always';
 }
 
 /**
- * True if the commands after the playhead are an author's work, which no click may discard: the author has issued them, or written captions
- * about them. False in a lesson, since its "Back to the lesson" button restores the commands.
+ * True if a click must not discard the commands after the playhead, because the user is writing a story and has issued them or written
+ * captions about them. False in a lesson, whose "Back to the lesson" button restores the commands.
  */
 export function hasAuthoredCommandsAhead({ scenario, commands, lesson, marks, cursor }: UiState): boolean {
   const captions = scenario?.beats.filter(isAddedCaption) ?? [];

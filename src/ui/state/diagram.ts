@@ -12,7 +12,7 @@ export const DIAGRAM_TIME_SPANS_US: readonly SimTime[] = [
 ];
 /** The diagram's least time span, when paused and when playing, unless the user chooses a span. */
 const LEAST_US = { paused: 10_000, playing: 60_000 };
-/** The share of the diagram that lies after the playhead. */
+/** The fraction of the diagram's time range that lies after the playhead. */
 const AHEAD = 0.1;
 
 /** Fetches the data for the diagram of all messages: for the range selected in the chart, or else for a range around the playhead. */
@@ -28,8 +28,8 @@ export async function fetchSpaceTimeDiagram(
     return engine.spaceTime(from, from + spanUs, region);
   };
   if (diagram.spanUs !== null || playing) return around(diagram.spanUs ?? LEAST_US.playing);
-  // Fall back to the shortest span with any message: a cluster of one store has no Raft messages, and the longest span would leave no room
-  // for a label.
+  // If no time span has a whole Raft exchange, use the shortest span that has any message. A cluster of one store has no Raft messages, and
+  // the longest span would leave no room for labels.
   let firstWithAny: SpaceTime | null = null;
   for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= LEAST_US.paused)) {
     const piece = await around(spanUs);
@@ -43,7 +43,10 @@ function messagesOf({ items, pending }: SpaceTime): SpaceTimeMessage[] {
   return [...items.flatMap(({ message }) => message ?? []), ...pending];
 }
 
-/** True if the time range has the message that the user went to, or a whole Raft message between upstream stores. */
+/**
+ * True if the time range contains the selected message, a message that arrives at the playhead, or a Raft message between upstream stores
+ * from start to end.
+ */
 function hasExchange(piece: SpaceTime, region: RegionId, { cursor, selection }: UiState): boolean {
   return messagesOf(piece).some((message) => {
     if (message.seq === messageOfRef(selection) || message.dueAt === cursor) return true;

@@ -24,7 +24,7 @@ export interface EditHistory {
   readonly undo: readonly Commands[];
   /** The redo stack of command lists, with the next one to redo last. */
   readonly redo: readonly Commands[];
-  /** The abandoned branches, oldest first. None has the commands of the present run. */
+  /** The command lists that the user has abandoned by editing, oldest first. None equals the present run's commands. */
   readonly branches: readonly AbandonedBranch[];
 }
 

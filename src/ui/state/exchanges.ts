@@ -37,7 +37,7 @@ const RANKS: Readonly<Record<MessageKind, number>> = { heartbeat: 0, append: 1, 
 const rankOf = ({ label }: RaftMessageRow): number => RANKS[messageKindOf(label)];
 
 interface Exchange {
-  /** One sender's request to each of its peers. */
+  /** The Raft requests of one broadcast: one from the same sender to each of its peers. */
   readonly requests: readonly RaftMessageRow[];
   readonly rank: number;
   readonly from: SimTime;
@@ -58,7 +58,7 @@ export class MessageExchanges {
     this.lastAt = now;
     const byRegion = new Map<RegionId, RaftMessageRow[]>();
     for (const row of delivered) {
-      // Skip a message whose real flight was long enough to be drawn at its true speed.
+      // Skip a message that is not delivered yet, or that was in flight long enough to be drawn at its true speed.
       if (row.dueAt > now || row.dueAt - row.sentAt >= lifeUs) continue;
       const rows = byRegion.get(row.region) ?? [];
       if (rows.push(row) === 1) byRegion.set(row.region, rows);

@@ -18,7 +18,7 @@ import type { UiState } from './store.ts';
  */
 export interface Lesson {
   readonly run: ScenarioDoc;
-  /** The lesson's stops. A stop that waits for an event must be one of the run's captions. */
+  /** The points at which the lesson pauses (stops). A stop that waits for an event must be one of the run's captions. */
   readonly stops: readonly LessonStop[];
   readonly times: CaptionTimes;
   readonly panes: PaneOptions;
@@ -29,23 +29,23 @@ export interface Lesson {
   readonly isFromCaptions: boolean;
   /** True while the lesson is shown; false once the user has left it for the full interface. */
   readonly isOpen: boolean;
-  /** The index of the stop whose sentence is shown, from 0. */
+  /** The index, from 0, of the lesson's pause point (stop) whose sentence is shown. */
   readonly index: number;
   /**
-   * The stop that the lesson is moving to; null at rest. Each move is a new object, compared by identity. `isUnsure` is set while the stop
-   * for a link's time is looked for.
+   * The pause point (stop) that the lesson is moving to; null at rest. Each move is a new object, compared by identity. `isUnsure` is set
+   * while the stop for a link's time is being searched for.
    */
   readonly move: { readonly to: number; readonly isUnsure?: true } | null;
   /**
-   * A token for the user's newest press of one of the lesson's "Your turn" switches, compared by identity; null while the run rests at its
-   * stop.
+   * A token for the user's newest press of one of the lesson's "Your turn" switches, compared by identity; null while the run is still
+   * paused where the lesson stopped.
    */
   readonly press: object | null;
   readonly pace: readonly SpeedRange[];
   readonly question?: Question;
-  /** True while the lesson's question is shown instead of the stop's sentence. */
+  /** True while the lesson shows its question instead of its current sentence. */
   readonly isAsking: boolean;
-  /** The answer that the user chose for the lesson's question, until they leave the stop that reveals the right one. */
+  /** The answer that the user chose for the lesson's question. It is kept until they move on from where the right answer is revealed. */
   readonly guess: string | null;
   /** The view choices that the lesson's author had made. */
   readonly chosen?: PartialDisplayChoices;
@@ -59,7 +59,7 @@ export interface Lesson {
   readonly returnToRun?: () => void;
 }
 
-/** A lesson's stop with its time. While `isKnown` is false, `at` is only the earliest time at which the stop can come. */
+/** A point at which a lesson pauses, with its time. While `isKnown` is false, `at` is only the earliest possible time. */
 export interface TimedStop extends LessonStop {
   readonly at: SimTime;
   readonly isKnown: boolean;
@@ -91,13 +91,13 @@ export function createAuthoredLesson(run: ScenarioDoc, chosen: PartialDisplayCho
   return { ...lesson, panes: { ...lesson.panes, ...(view && { view }) }, chosen: nonDefaultChoices(chosen) };
 }
 
-/** Returns the lesson set to move to the stop that a link names, so that no other stop's sentence is shown first. */
+/** Returns a copy of the lesson that is moving to the stop named in a link, so that no other stop's sentence is shown first. */
 export function lessonMovingTo(lesson: Lesson, stop: number): Lesson {
   const index = Math.max(0, Math.min(stop, stopsOf(lesson).length - 1));
   return { ...lesson, index, move: { to: index } };
 }
 
-/** Returns the lesson's stops in time order. A stop whose event never happens is left out, once that is known. */
+/** Returns the points at which a lesson pauses (stops), in time order. A stop whose event never happens is left out, once that is known. */
 export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
   let before = 0;
   return stops
@@ -111,24 +111,27 @@ export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
     .sort((a, b) => a.at - b.at);
 }
 
-/** Returns the stops that are known to be left out, because their events never happen. */
+/** Returns the lesson's pause points (stops) that are known to be left out, because their events never happen. */
 export function missedStops(lesson: Lesson): LessonStop[] {
   const found = new Set(stopsOf(lesson).map(({ id }) => id));
   return lesson.stops.filter(({ id }) => !found.has(id));
 }
 
-/** Returns the stop whose sentence is shown; undefined while an event may still change which stop a link means. */
+/** Returns the lesson's pause point (stop) whose sentence is shown; undefined while it is still unknown which stop a link refers to. */
 export function shownStop(lesson: Lesson): TimedStop | undefined {
   const stops = stopsOf(lesson).slice(0, lesson.index + 1);
   return lesson.move?.isUnsure === true || stops.some(({ isKnown }) => !isKnown) ? undefined : stops.at(-1);
 }
 
-/** Returns the index of the stop after which the lesson's question is asked; negative without a question. */
+/** Returns the index of the pause point (stop) after which a lesson asks its question; negative without a question. */
 export function questionStopIndex(lesson: Lesson): number {
   return stopsOf(lesson).findIndex(({ id }) => id === lesson.question?.before) - 1;
 }
 
-/** Returns the stop that decides what is drawn. During a move that is the target stop, so that what it reveals is already visible. */
+/**
+ * Returns the lesson's pause point (stop) that decides what is drawn. While the lesson moves, that is the stop it moves to, so that what it
+ * reveals is already visible.
+ */
 export function drawnStop(lesson: Lesson): TimedStop | undefined {
   const stops = stopsOf(lesson);
   return stops[lesson.move?.to ?? -1] ?? stops[lesson.index];

@@ -8,7 +8,7 @@ import type { Controller } from './controller.ts';
 import type { UiState } from './store.ts';
 import { showTool } from './tools.ts';
 
-/** The clickable area of a message arrow on the paused stage: `box`, between two rows of cells, and the line `path`. */
+/** The clickable area of a message arrow while playback is paused: `box`, between two rows of cells, and the line `path`. */
 export interface ArrowHitArea {
   readonly key: string;
   readonly message: RaftMessageRow;
@@ -16,7 +16,7 @@ export interface ArrowHitArea {
   readonly path: readonly Point[];
 }
 
-/** Returns the frame as if the message `ref` were still in flight, since the stage draws a message for longer than it flies. */
+/** Returns the frame as if the message `ref` were still in flight, since the cluster diagram draws a message for longer than it flies. */
 export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Frame | null {
   const drawn = arrows.find(({ message }) => message.seq === messageOfRef(ref))?.message;
   if (frame === null || drawn === undefined || inFlightMessageOfRef(ref, frame) !== null) return frame;
@@ -45,7 +45,7 @@ export function openMessageArrowPopover(controller: Controller, { key, message }
   controller.store.setState({ openArrow: key });
 }
 
-/** Opens the card of the stage's next or previous message arrow. Returns false if no arrow is drawn. */
+/** Opens the popover of the next or previous message arrow in the cluster diagram. Returns false if no arrow is drawn. */
 export function openAdjacentArrow(controller: Controller, by: 1 | -1): boolean {
   const { arrows, openArrow: open } = controller.store.getState();
   const at = arrows.findIndex(({ key }) => key === open);
@@ -71,11 +71,11 @@ export function adjacentMessage(
   return row === undefined ? null : refTo.message(row.id);
 }
 
-/** Pauses, and selects the next message or the one before: an arrow of the stage, or with the dock open any message in flight. */
+/** Pauses, and selects the next message or the one before: an arrow of the cluster diagram, or with the dock open any message in flight. */
 export async function selectMessage(controller: Controller, by: 1 | -1): Promise<void> {
   const { playing, tool } = controller.store.getState();
   controller.pause();
-  // The arrows are known once the paused stage is painted.
+  // Wait for the paused cluster diagram to be painted, since only then are its message arrows known.
   if (playing && tool === null) await controller.idle().then(() => new Promise(requestAnimationFrame));
   if (tool === null && openAdjacentArrow(controller, by)) return;
   const { frame, selection, familiesOff } = controller.store.getState();

@@ -5,7 +5,7 @@ import { withBrokenRule, withHunt } from './screen.ts';
 import type { BuilderStart, HuntRequest } from './screen.ts';
 import type { UiStore } from './store.ts';
 
-/** Opens the scenario builder. The link back to the search for a failing run is cleared, since it belongs to the story that is left. */
+/** Opens the scenario builder. Also clears the link back to the search for failures, which belongs to the run being left. */
 export function openBuilder(store: UiStore, from: BuilderStart): void {
   store.setState({
     screen: { kind: 'builder', from },

@@ -4,7 +4,7 @@ import { narrate } from '../narration/narrate.ts';
 
 /** The step of the search for the next narrated sentence, in real µs. No sentence is meant to be shown for less, so the search misses none. */
 const STRIDE_US = 1_700_000;
-/** The search for the next sentence gives up after this many strides: a little over two minutes of playback at the story's speed. */
+/** The search for the next narration sentence gives up after this many steps of `STRIDE_US`: a little over two minutes of normal playback. */
 const STRIDES_MAX = 80;
 
 /** Returns the time at which the sentence at the playhead began. */
@@ -61,7 +61,7 @@ async function searchCaption(controller: Controller, by: 1 | -1): Promise<void> 
     // Give up if the user has moved the playhead meanwhile.
     if (Math.abs(store.getState().cursor - at) > stride && !controller.atEnd()) return;
     if (since() <= known) continue;
-    // A stride may have passed more than one sentence, so search back for the first.
+    // One search step may have skipped over several sentences of the narration, so search back for the first of them.
     let next = since();
     for (await go(next - 1); since() > known && since() < next; await go(next - 1)) next = since();
     await go(next);

@@ -27,11 +27,14 @@ const REPLAY_BUDGET_MS = 12;
 const CONSOLE_LINES = 100;
 const OPEN_LOG_RECORDS = 1_200;
 /**
- * How many trace records are fetched for an open Raft log when a store applies late: the log must reach back to the entry at which the
+ * How many trace records are fetched to draw a Raft log if a store is late in applying. The log must reach back to the entry at which that
  * store stopped.
  */
 const LATE_LOG_RECORDS = 6_000;
-/** A Raft log that opened to explain a wait stays open this much longer, in real µs, so that short waits do not make the stage flicker. */
+/**
+ * A Raft log that opened to explain a wait stays open this much longer, in real µs, so that short waits do not make the cluster diagram
+ * flicker.
+ */
 const OPEN_LOG_STAYS_US = 3_000_000;
 const CONSOLE_KINDS: TraceFilter['kinds'] = [
   'client.answered',
@@ -144,7 +147,7 @@ export class PaneQueries {
     const filter = await this.logQuery();
     const { commands, frame, logFilter } = this.store.getState();
     const asked = [filter, logFilter.showsAll, commands];
-    // The lines of a range that lies behind the playhead do not change, and finding them may take a replay.
+    // Do not fetch the log lines of a past time range again: they cannot change, and finding them may take a replay.
     if (filter.before < (frame?.at ?? 0) && isDeepEqual(asked, this.logAsked)) return;
     this.logAsked = filter.before < (frame?.at ?? 0) ? asked : null;
     this.store.setState({ log: await this.engine.log(filter, !logFilter.showsAll) });

@@ -27,7 +27,7 @@ export const pastedClusterStore = createStore<Pasted>(() => ({
   plan: '',
 }));
 
-/** The parsed example text. The first real text replaces it, or the two would be combined into one cluster. */
+/** The parsed example of `pd-ctl` output. The first text that the user pastes replaces it; otherwise both would be read as one cluster. */
 let example: ParsedText | null = null;
 
 export function addExampleClusterDump(name: string): void {

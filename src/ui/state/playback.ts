@@ -91,7 +91,8 @@ export class Playback {
     this.lastTick = now;
     const target = Math.min(untilUs, advancePlayhead(pace, cursor, elapsed * 1_000, rate));
     if (target < frame.validUntil && target < untilUs) {
-      // Paint the previous move first. Otherwise both moves would share one paint, and the next frame would have none.
+      // Paint the playhead's previous position first. Otherwise two moves would share one paint, and the next animation frame would have
+      // none.
       flushPaints();
       store.setState({ cursor: target });
       this.follow();

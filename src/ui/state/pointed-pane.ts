@@ -12,7 +12,7 @@ const PANES: readonly (readonly [RegExp, Pane])[] = [
 ];
 
 /**
- * Returns the pane of the cluster diagram that the open lesson's stop points at; null if the stop points into a story's own picture, or at
+ * Returns the pane of the cluster diagram that the open lesson currently points at; null if it points into a story's own picture, or at
  * nothing.
  */
 export function paneLessonPointsAt({ lesson }: Pick<UiState, 'lesson'>): Pane | null {

@@ -11,7 +11,7 @@ import type { UiState } from './store.ts';
 
 const KEY = 'raftide.course';
 
-/** A step of the course, or the lesson Explain this screen. It counts as finished once the reader has seen its last stop in this browser. */
+/** A lesson of the course, or the lesson "Explain this screen". It counts as finished once the user has reached its end in this browser. */
 type Part = PathStepRef | 'explain';
 
 const nameOf = (part: Part) => (part === 'explain' ? part : `${part.design}/${part.step}`);

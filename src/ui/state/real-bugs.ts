@@ -8,7 +8,7 @@ import { safetyRuleOfStory } from './rules.ts';
 export interface RealBug {
   readonly story: StoryId;
   readonly reports: readonly string[];
-  /** The rule without which the story shows the bug; null if it has none. */
+  /** The safety rule without which the story shows the bug; null if it has none. */
   readonly rule: RuleSpec | null;
 }
 

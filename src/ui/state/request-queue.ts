@@ -7,7 +7,7 @@ export interface QueuedRequest {
   isTravelling: boolean;
   /** True if the request should stop where it is. */
   isStopped: boolean;
-  /** The next request, if that one moves the playhead anyway. The current request then need not reach its target. */
+  /** The next request in the queue, if it also moves the playhead. This request then need not reach its own target time. */
   overtakenBy: Promise<unknown> | null;
 }
 

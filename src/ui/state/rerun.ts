@@ -23,7 +23,7 @@ export async function rerun(
   return loaded.ok;
 }
 
-/** Long enough for a restarted process to catch up, with the shortened (non-production) timeouts. */
+/** The time allowed for a run to settle: long enough for a restarted process to catch up, with the shortened (non-production) timeouts. */
 const SETTLED_US = 3 * US_PER_S;
 
 /**

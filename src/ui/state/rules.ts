@@ -41,7 +41,7 @@ export function runHasFindings({ marks, shown }: Pick<UiState, 'marks' | 'shown'
   );
 }
 
-/** Returns the rule from whose explanation this run was opened; null if there is none, or the user has switched the rule back on. */
+/** Returns the safety rule from whose explanation this run was opened; null if there is none, or the user has switched the rule back on. */
 export function ruleRunWasOpenedFrom({
   scenario,
   ruleLeft,
@@ -54,7 +54,7 @@ export function ruleById(id: string): RuleSpec | null {
   return CHECKED_RULES.find((rule) => rule.id === id) ?? null;
 }
 
-/** Returns the next rule of the same story, else the first of the next story, wrapping around at the end. */
+/** Returns the next safety rule to break: the next one of the same story, else the first one of the next story, wrapping around at the end. */
 export function nextBreakableRule(rule: RuleSpec): RuleSpec {
   const stories = [...new Set(RULES_WITH_FAILING_STORY.map(({ story }) => story))];
   const order = stories.flatMap((story) => RULES_WITH_FAILING_STORY.filter((each) => each.story === story));

@@ -122,7 +122,7 @@ export interface RunState extends DisplayChoices {
   readonly captionTimes: CaptionTimes | null;
   /** The commands that the story view's sentence is about. `experiment` compares the run with and without them. */
   readonly episode: Episode | null;
-  /** A group of commands that stays the topic of the narration until its effects are measured, even if the story's next command comes first. */
+  /** A group of commands that the narration keeps describing until its effects are measured, even if the story's next command comes first. */
   readonly heldEpisode: Episode | null;
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
@@ -137,7 +137,7 @@ export interface RunState extends DisplayChoices {
   readonly clicked: Action | null;
   readonly journal: JournalWindow | null;
   readonly delivered: readonly RaftMessageRow[];
-  /** The clickable message arrows of the paused stage. `openArrow` is the key of the one whose card is open. */
+  /** The message arrows of the cluster diagram that can be clicked while paused. `openArrow` is the key of the arrow whose popover is open. */
   readonly arrows: readonly ArrowHitArea[];
   readonly openArrow: string | null;
   /**

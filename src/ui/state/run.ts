@@ -148,7 +148,10 @@ export class Run {
     ]);
   }
 
-  /** Shows an intermediate frame of a search. React and the queries follow only a few times a second. */
+  /**
+   * Shows an intermediate frame while the engine computes ahead to a target. React and the panes' queries are updated only a few times a
+   * second.
+   */
   pass(moved: AdvanceReply): void {
     this.publisher.take(moved, null);
     this.publisher.show(false);

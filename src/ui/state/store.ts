@@ -53,7 +53,7 @@ export interface UiState extends RunState {
   readonly hasStoryEnded: boolean;
   readonly familiesOff: readonly MessageFamily[];
   readonly diagram: DiagramState;
-  /** True while the Messages tool shows the diagram of all messages, not the flow of one action. */
+  /** True while the Messages tool shows the diagram of all messages, not the sequence diagram of one action. */
   readonly isDiagramShown: boolean;
   readonly heatBy: HeatmapMetric;
   readonly logFilter: LogFilter;
@@ -67,7 +67,7 @@ export interface UiState extends RunState {
   readonly hasLetterKeys: boolean;
   readonly screen: Screen;
   readonly lesson: Lesson | null;
-  /** The rule whose two runs, with and without it, have been computed for the screen. */
+  /** The safety rule for which the two runs, with and without it, have been computed. */
   readonly pairedRule: string | null;
   readonly tradeOff: TradeOffState | null;
   /** The search for a failing run from which the open run came; else null. */

@@ -26,7 +26,7 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly SpeedR
   const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
   if (scenario === null || !isPaced(state, scenario)) return [];
   if (state.tracedFrom === Infinity) return writtenPace(state, scenario);
-  // The playhead stops at the next group of commands for one frame, so that it does not run past their first protocol steps.
+  // Stop the playhead at the next group of commands for one animation frame, so that it does not run past their first protocol steps.
   const next = episodes.find(({ from }) => from > cursor)?.from;
   const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
   if (skipped) return stop;
@@ -44,8 +44,8 @@ function hasStepsOfWrite({ followed }: Narrative): boolean {
 }
 
 /**
- * Returns the time from which the run's captions are visible. A lesson shows its own sentences, so that is the stop at which the reader
- * left the lesson.
+ * Returns the time from which the run's captions are visible. A lesson shows its own sentences instead, so this is the time at which the
+ * user left the lesson.
  */
 function captionsFrom({ lesson, cursor }: UiState): SimTime {
   const at = (lesson && stopsOf(lesson)[lesson.index]?.at) ?? 0;
@@ -91,6 +91,6 @@ function writtenPace(state: UiState, scenario: ScenarioDoc): readonly SpeedRange
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
   // A visitor who speeds the run up wants no slow motion.
   if (rate > scenario.rate || reducedMotion || brokenRuleOf(screen) !== null) return false;
-  // An imported cluster shows no protocol steps, and its sentence states one constant speed.
+  // An imported cluster plays at a constant speed: it shows no protocol steps, and its narration states that speed.
   return !isImportedScenario(scenario);
 }

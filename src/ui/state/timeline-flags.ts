@@ -12,9 +12,9 @@ export interface Flag {
   readonly at: SimTime;
   readonly kind: TimeAxisMark['kind'];
   readonly words: string;
-  /** The index of the flag's command among the run's commands; null for a flag that cannot be moved. */
+  /** The index of the command that this timeline flag marks; null for a flag that cannot be moved. */
   readonly command: number | null;
-  /** True if the run has not reached the flag's command yet. */
+  /** True if the run has not yet reached the command that this timeline flag marks. */
   readonly pending: boolean;
 }
 

@@ -78,7 +78,7 @@ export class TradeOffRunner {
     return this.clicks.length === 0 && dialOf(this.scenario) !== null;
   }
 
-  /** The viewpoint that a link to this trade-off needs besides `scenario`. */
+  /** The view state that a link needs, besides `scenario`, to open this trade-off plot. */
   get viewpoint(): Partial<Viewpoint> {
     const { plan, chosen } = this.state ?? {};
     return {
@@ -118,7 +118,10 @@ export class TradeOffRunner {
     this.update({ chosen });
   }
 
-  /** Opens a point's run at the current moment, or at a link's `linkedAt`, which may lie beyond the end of the run that is varied. */
+  /**
+   * Opens the run of one point of the plot, at the playhead's time or at a link's time `linkedAt`. That time may lie beyond the end of the
+   * original run.
+   */
   async stage(point: PlannedPoint, linkedAt: SimTime | null = null): Promise<void> {
     const { controller } = this.parts;
     const { run: scenario, clicks } = point;
@@ -128,7 +131,7 @@ export class TradeOffRunner {
     this.staged.add(scenario);
     const loaded = await controller.reopen(async ({ rate, commands, versions }, moment) => {
       const now = linkedAt ?? moment;
-      // At either end of a run there is nothing to see.
+      // At the very start or end of a run there is nothing to see, so open it at a default time instead.
       const at = now > 0 && now < scenario.untilUs ? now : usualAt;
       return ok({
         scenario,
@@ -140,7 +143,7 @@ export class TradeOffRunner {
     if (!loaded.ok) controller.toast('problem', loaded.error);
   }
 
-  /** This runner's trade-off in the store; null once the user has left it. */
+  /** The state of this runner's trade-off plot in the store; null once the user has left the plot. */
   private get state(): TradeOffState | null {
     const { tradeOff } = this.parts.store.getState();
     return tradeOff?.runner === this ? tradeOff : null;
@@ -154,7 +157,10 @@ export class TradeOffRunner {
     this.parts.store.setState({ tradeOff: { ...next, sentence } });
   }
 
-  /** True if the user has left the trade-off: by Play, an action, another screen, or a run that is none of the points. */
+  /**
+   * True if the user has left the trade-off plot, by playing, acting, or opening another screen or a run that is not one of the plot's
+   * points.
+   */
   private isLeft({ playing, screen, scenario, commands }: UiState, before: UiState): boolean {
     if (playing || screen.kind !== 'run' || scenario === null) return true;
     return scenario === before.scenario
@@ -163,8 +169,8 @@ export class TradeOffRunner {
   }
 
   /**
-   * Returns the point to select first: the one selected before, else the one on which a prerecorded plot opens or that has the run's own
-   * value, else the first.
+   * Returns the plot's point to select at first. That is the previously selected point; else the default point of a prerecorded plot, or
+   * the point with the run's own setting; else the first.
    */
   private firstPointOf({ points, dial, over }: VaryPlan): PlannedPoint {
     const before = this.state?.chosen ?? this.resumed;
@@ -185,7 +191,10 @@ export class TradeOffRunner {
     return ofDial ?? state?.answers[indexIn(state.plan)] ?? null;
   }
 
-  /** Starts a worker for the points' runs. If the browser ends the worker, one point is lost and a new worker is started. */
+  /**
+   * Starts a worker that runs the scenario of each point of the plot. If the browser ends the worker, one point is lost and a new worker is
+   * started.
+   */
   private startWorker(): JobWorker<ScenarioDoc, PointResults> {
     let worker: ReturnType<TradeOffServices['startJobWorker']> | null = null;
     const close = () => {

@@ -9,7 +9,7 @@ import type { TradeOffRunner } from './trade-off-runner.ts';
 
 /** The state of an open trade-off, in which the chart's x axis is a setting instead of time. The open run is one of its points. */
 export interface TradeOffState {
-  /** The object that computes the points; null until its module is fetched. */
+  /** The object that computes the plot's points; null until its module is fetched. */
   readonly runner: TradeOffRunner | null;
   /** The runs to compute; null until there is a setting to vary. */
   readonly plan: VaryPlan | null;
@@ -40,8 +40,8 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
 }
 
 /**
- * True if the switch to the trade-off plot is shown directly, as for a design. Otherwise it is in the popover of the chart's title, if
- * there is one.
+ * True if the switch to the trade-off plot is shown directly on the page, as in a story about a design. Otherwise the switch is in the
+ * popover of the chart's title; `hasCard` says whether that popover exists.
  */
 export function showsTradeOffSwitch(state: UiState, hasCard: boolean): boolean {
   if (!offersTradeOff(state) || openLessonOf(state) !== null) return false;

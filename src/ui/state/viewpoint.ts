@@ -25,7 +25,8 @@ export function viewpointOf(state: UiState, usualView = initialStageView(state.s
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     ...(lesson !== null && stopOf(lesson)),
     ...wayBackOf(state),
-    // In a lesson, use its author's choices: a stop may have switched to the changefeed that it points at.
+    // In a lesson, put the lesson's own display choices in the link: the lesson may have switched to another changefeed just to point at
+    // it.
     ...viewChoicesForLink(
       lesson === null ? state : { ...state, changefeed: null, ...lesson.chosen },
       usualView,
@@ -34,7 +35,10 @@ export function viewpointOf(state: UiState, usualView = initialStageView(state.s
   };
 }
 
-/** Returns the stop at which the user left a lesson made from captions, so that the "Back to the lesson" button survives a reload. */
+/**
+ * Returns the point at which the user left a lesson that was made from captions. It goes into the URL, so that the "Back to the lesson"
+ * button survives a reload.
+ */
 function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
   const { lesson } = state;
   const isLeft = lesson?.isFromCaptions === true && !lesson.isOpen && isRunUnchanged(lesson.run, state);
@@ -42,8 +46,8 @@ function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
 }
 
 /**
- * Returns the view choices that differ from what a link's recipient gets by default. An embedded part's view is its host's choice, and is
- * left out.
+ * Returns the display choices that differ from the defaults, for a link. In an embed of a single pane, the host page chooses the view, so
+ * the view is left out.
  */
 export function viewChoicesForLink(
   state: UiState,

@@ -66,15 +66,15 @@ export async function pressLessonSwitch(controller: Controller, pressed: Exercis
   controller.play();
   await given;
   if (!isWanted()) return;
-  // A first press that was refused leaves the lesson at its stop.
+  // If the first press of a switch was refused, the run is unchanged, and the lesson stays paused at its stop.
   if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isWanted);
   controller.pause();
   changeLesson(store, { press: null });
 }
 
 /**
- * Keeps playback at the speed that the lesson's current "Your turn" explanation asks for, until the next press of a switch. The time limit
- * is lifted once anything, such as a demo script, has paused the run.
+ * Keeps playback at the speed that the current feedback of a lesson's "Your turn" exercise asks for, until a switch is pressed again.
+ * Playback pauses after `PLAYS_US`, unless something else, such as a demo script, has paused it before.
  */
 function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const { store } = controller;

@@ -44,7 +44,10 @@ const KEY_STEP_US = 400_000;
  * chart, and are hidden.
  */
 const STALE_US = 250_000;
-/** When a finished comparison is this far behind the playhead, its heading names the time range that it covers. */
+/**
+ * If a finished comparison of the runs with and without an action is this far behind the playhead, its heading names the time range that it
+ * covers.
+ */
 const OUTDATED_US = 1_000_000;
 
 /** The DOM parts of the painted chart: the timeline slider, the tooltip, the title, and a table or legend below. */
@@ -163,7 +166,10 @@ function questionsOf(controller: Controller, state: UiState, from: SimTime, hasW
   ].flatMap((question) => (question === false || !canOpenWaterfall(state) ? [] : question));
 }
 
-/** The buttons of a selected or zoomed range, by default in the `top` plot, and the range's table. */
+/**
+ * The zoom and clear buttons for the chart's selected or zoomed time range, and the table of that range's metrics. By default the buttons
+ * are inside the plot `top`.
+ */
 function RangeControls({ layout, state: { range, zoom }, design, top }: StageRowProps & { top: Rect }) {
   if (range === null && zoom === null) return null;
   return (
@@ -192,8 +198,9 @@ function Below({
     design !== null &&
     (design === 'partial-checkpoints' ||
       baselineOf(design, { ...scenario, commands: state.commands }) !== null);
-  // RawKV CDC has the default action buttons, whose effects are unrelated to its baseline, so the comparison with and without an action
-  // wins. But not in a lesson, whose text refers to the baseline.
+  // Show the table that compares the design with its baseline. RawKV CDC is an exception, since its action buttons are unrelated to its
+  // baseline: after an action, it compares the runs with and without that action. A lesson still shows the baseline, to which its text
+  // refers.
   if (hasSides && (design !== 'rawkv-cdc' || state.screen.kind === 'path' || experiment === null))
     return <DesignTable state={state} />;
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;

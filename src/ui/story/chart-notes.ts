@@ -11,7 +11,7 @@ import { chartTitleOffset, type StageLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
-/** Keeps the titles, legends and numbers of the stage's chart from overlapping. */
+/** Keeps the titles, legends and numbers of the main chart from overlapping. */
 
 const TITLE_H = 24;
 const CHEVRON_PX = 16;
@@ -32,8 +32,9 @@ export function chartTitleLayout(layout: StageLayout) {
 }
 
 /**
- * Moves a note that would overlap an earlier one to the right of that one, unless the note is right-aligned: the numbers follow the
- * playhead, which passes the titles early in a run. The returned `boxes` are the final positions of the title and the text notes.
+ * Moves each text in the chart that would overlap an earlier one to the right of that one. Right-aligned texts stay: they are the numbers
+ * that follow the playhead, which passes the titles early in a run. The returned `boxes` are the final positions of the title and the
+ * texts.
  */
 export function separateOverlappingNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
   const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
@@ -72,8 +73,8 @@ export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly 
 }
 
 /**
- * Returns the corner of the first plot that the range buttons cover: one zoom button for a selection or a zoom, and two if both exist and
- * differ.
+ * Returns the corner of the first plot that is covered by the buttons for a time range. There is one zoom button for a selected or a zoomed
+ * range, and two if both exist and differ.
  */
 export function rangeButtonBoxes({ layout, state: { range, zoom } }: PaintContext): Rect[] {
   if ((range ?? zoom) === null || layout.rangeButtons !== undefined) return [];
@@ -99,7 +100,7 @@ function labelBox(pen: Pen, label: PlotLayer & { is: 'label' }, plot: Plot, axis
 
 function titleBox(pen: Pen, layout: StageLayout): Rect {
   const { words, left, top, height } = chartTitleLayout(layout);
-  // The size of `--label` in `story.css`.
+  // Use the font size that `--label` has in `story.css`.
   const lettering = { colour: pen.colours.ink, size: Math.max(12 / pen.unit, 15), weight: 600 };
   const h = penTextHeight(pen, lettering);
   return rect(left, top + (height - h) / 2, penTextWidth(pen, words, lettering) + CHEVRON_PX, h);

@@ -92,11 +92,11 @@ export function disruptionCauseLabels(
 }
 
 /**
- * Returns the write outages within a gap in service. Each starts no earlier than the shaded gap, because cached timestamps or a lack of
- * writes can hide a wait for a while.
+ * Returns the write outages within a gap in service. Each is clipped to start no earlier than the gap, because cached timestamps or a lack
+ * of writes can hide an outage for a while.
  */
 function outagesIn(silence: TimeInterval, outages: readonly Disruption[]): Disruption[] {
-  // Skip waits whose main cause is a retry: finishing a request is ordinary work.
+  // Skip waits whose main cause is a client's retry, which is a normal part of finishing a request.
   const own = outages.filter(
     (cost) => isDuring(silence, cost) && cost.causes[0]?.says[0] !== 'cause.retrying',
   );
@@ -108,8 +108,8 @@ function outagesIn(silence: TimeInterval, outages: readonly Disruption[]): Disru
 }
 
 /**
- * True if a failure raised the data at risk above its normal peaks. Without a redo log, it is a sawtooth that rises up to a syncpoint
- * interval above the normal lag.
+ * True if a failure raised the data at risk above its normal peaks. Without a redo log, the data at risk is a sawtooth, which peaks at the
+ * normal lag plus one syncpoint interval.
  */
 function raisesRisk(
   { id, from, to, peak, causes: [main] }: Disruption,

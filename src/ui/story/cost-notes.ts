@@ -59,7 +59,7 @@ export function placeDisruptionLabels(
     for (const cause of new Set(labels.map((label) => label.cause))) {
       const roots = labels.filter((label) => label.cause === cause);
       const fitting = roots.reduce<Placed[]>((some, label) => [...some, ...fit(label, some)], []);
-      // Show all of a cause's labels or none: one of several failures that together cost a majority must not be blamed alone.
+      // Show all labels of one cause or none. If several failures together cost a majority, no single one may be blamed alone.
       if (fitting.length === roots.length) placed.push(...fitting);
     }
     // No peak dots on the data-at-risk plot: that is another metric, and the lag's peak is not on its curve.

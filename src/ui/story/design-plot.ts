@@ -31,7 +31,7 @@ interface Quantity {
   readonly column: SeriesId;
   /** The factor from the column's unit to the unit that `format` takes. */
   readonly factor: number;
-  /** The metric that gives the current value. Without one, the newest sample is used. */
+  /** The id of the metric that supplies the current value shown beside the playhead. If absent, the newest sample is used. */
   readonly present?: FigureId;
   readonly least: number;
   readonly label: (value: number) => string;
@@ -44,8 +44,8 @@ interface Quantity {
 const TITLE_LINE_PX = 19;
 
 /**
- * The longest gap that the curve of bytes per write bridges, or two buckets if that is longer. Bytes per write are measured over a second,
- * and are meaningless once no write was answered for that long.
+ * The curve of bytes per write is drawn across gaps up to this long, or two buckets if that is longer. That metric is measured over a
+ * second, and is meaningless once no write was answered for that long.
  */
 const GAP_US = US_PER_S;
 
@@ -117,7 +117,7 @@ function nameBaseline(
   baseline: DesignCurve | undefined,
 ): void {
   const { words, meaning } = baseline?.figure ?? {};
-  // The main run's value can have the same text, so compare the colour too.
+  // Find the baseline's value label by colour as well as text, since the main run's label can have the same text.
   const isOfBaseline = (note: Text) =>
     note.words === meaning || (note.words === words && note.colour === baseline?.colour);
   const [top, bottom = top] = notes.flatMap((note) =>

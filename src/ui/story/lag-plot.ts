@@ -43,7 +43,7 @@ export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimT
 export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale): Plot {
   const { colours, changefeed, layout, unit } = context;
   const words = say.story.chart;
-  // On a phone the time axis is too close for a label at the top edge.
+  // On a phone, omit the "now" label at the plot's top edge, which would be too close to the time axis.
   const top = layout.isStacked ? '' : words.now;
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
@@ -116,7 +116,7 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
     describe: tooltipFormatter(say.range.otherRun(say.story.chart.lag)),
   };
   if (!isWorse(effectOnMetric(experiment, 'lag', changefeed))) return [dashed];
-  // The other run may end up to a pixel before the playhead.
+  // Allow one pixel of slack: the run without the action may end slightly before the playhead.
   const right = xOfTime(axis, without.to) + 1;
   const base = samplesFrom(episode.from, own).filter(({ at }) => xOfTime(axis, at) <= right);
   return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];

@@ -1,4 +1,4 @@
-/** The header of a table row. It is a button if the row's value can be explained. */
+/** The header of a row in a table of metrics. It is a button if the row's value can be explained. */
 export function MetricRowHeader(props: {
   name: string;
   question: string;

@@ -89,7 +89,7 @@ export class StagePainter {
   ): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
-    // Ease only during playback: a paused frame must be exact.
+    // Animate value changes only during playback: a paused frame must be exact.
     const ease = this.easing.after(
       playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null,
     );
@@ -128,7 +128,7 @@ export class StagePainter {
       }
       this.messages = paintMessages(context, this.arrows.update(context));
       reads?.paintReadPaths(context);
-      // The engine follows a write through the first changefeed.
+      // Draw the followed write only if the first changefeed is shown, since the engine follows a write through that changefeed alone.
       const isOfFirst = frame.changefeeds.findIndex(({ id }) => id === scene.changefeed) <= 0;
       if (layout.bands.length > 0 && isOfFirst) paintFollowedWrite(context, followedY);
     }
@@ -149,7 +149,7 @@ export class StagePainter {
       });
   }
 
-  /** The write whose dot is nearest to a point of the stage, if one is within reach. */
+  /** Returns the write whose dot in the chart is nearest to a point, if one is close enough to be clicked. */
   writeAt({ x, y }: Point): WriteRow | undefined {
     if (this.dots === null) return undefined;
     const { writes, now, reachPx, plot, axis } = this.dots;
@@ -163,7 +163,7 @@ export class StagePainter {
       .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
   }
 
-  /** Returns the tooltip for a point of the stage: of a write's dot, or else of a line; null if neither is near. */
+  /** Returns the chart's tooltip at a pointer position: for the write's dot there, or else for the nearest curve. Null if neither is near. */
   readoutAt(point: Point): ChartTooltip | null {
     const [write, { dots, chart }] = [this.writeAt(point), this];
     if (write === undefined || dots === null)
@@ -176,7 +176,7 @@ export class StagePainter {
     };
   }
 
-  /** The spike of lag whose peak or label is at a point of the stage. */
+  /** Returns the lag spike whose peak or label in the chart is at a point. */
   peakAt(point: Point): LagSampleRef | undefined {
     return this.lagSpots.find(({ box }) => contains(box, point))?.lag;
   }
@@ -205,8 +205,8 @@ export class StagePainter {
 }
 
 /**
- * Returns the parts of the stage that a lesson can point at. The boxes are inset, so that highlight rings stay clear of the labels around
- * them.
+ * Returns the parts of the cluster diagram that a lesson can point at. The boxes are inset, so that highlight rings stay clear of the
+ * labels around them.
  */
 function partsOf({
   layout: { header, bands, tide, hasChart, isStacked, panels, latency, lag: lagPlotBox, chart: kind },

@@ -48,7 +48,7 @@ export function SelectedRangeTable({ range, ...topic }: RangeTableOptions & { ra
   const { controller } = usePage();
   const table = useUi((state) => state.rangeTable);
   const box = useRef<HTMLDivElement>(null);
-  // On a phone the table is below the stage, so scroll it into view.
+  // On a phone the table is below the cluster diagram, so scroll it into view.
   useEffect(() => {
     const body = box.current?.closest('.story-body');
     const hiddenPx =

@@ -78,7 +78,7 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
 /** Buttons that jump to the previous and next sentence. Unlike with the arrow keys, a run that was playing continues from there. */
 export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
   const { controller } = usePage();
-  // A search for the next sentence takes several seeks, so a second click waits for it.
+  // Finding the next sentence of the narration takes several seeks, so a second click waits for the first to finish.
   const going = useRef(Promise.resolve());
   const go = (by: 1 | -1) => {
     going.current = going.current.then(() => jumpToCaption(controller, by));

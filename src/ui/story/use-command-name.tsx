@@ -7,8 +7,8 @@ import type { UiState } from '../state/store.ts';
 import { useTimelineFlags } from '../transport/use-flags.ts';
 
 /**
- * Shows a command's name only while its line in the chart is pointed at, because a permanent name would seem to explain what lies below it.
- * Keyboard focus points at the newest command.
+ * Shows a command's name only while the pointer is on its vertical line in the chart. A permanent label would seem to explain the curve
+ * below it. With keyboard focus, the newest command's name is shown.
  */
 export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, window: TimeWindow) {
   const [pointed, point] = useState<SimTime | 'newest' | null>(null);

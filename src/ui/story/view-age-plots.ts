@@ -52,7 +52,7 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease):
     if (cluster === undefined) return plot;
     const { id, params } = cluster.stream;
     const name = differInScope ? sentenceCase(say.designs.sides[params.scope].short) : id;
-    // On a phone the chart's title is inside the first panel, so this name moves down.
+    // On a phone the chart's title is inside the first plot, so the cluster's name moves down.
     const title = text(name, box.x + 8, box.y + (layout.isStacked && i === 0 ? 28 : 12), {
       colour: colourOf(context, cluster),
       size: 12.5,
@@ -79,8 +79,8 @@ function colourOf({ colours }: PaintContext, { stream, isBaseline }: Cluster): s
 }
 
 /**
- * Returns a cluster's age curves: one for the oldest of the materialized views that no command has affected, and one for the affected
- * views, unless all views commit together.
+ * Returns the curves of a streaming cluster's view ages: one for the oldest materialized view that no command has affected, and one for the
+ * affected views. If all views commit together, there is no such split.
  */
 function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster): DesignCurve[] {
   const { state, now, colours } = context;
@@ -128,8 +128,8 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
 }
 
 /**
- * Returns the caption of a curve of several views as "oldest of", because views that commit separately differ in age. A single view has its
- * name.
+ * Returns the caption of a view age curve. For several views it says "oldest of", because views that commit separately differ in age. For
+ * one view it is the view's name.
  */
 function labelOfOldest(views: readonly Pick<ViewRow, 'name'>[]): string {
   return views.length > 1 ? say.designs.charts['view-age'].oldest(views.length) : (views[0]?.name ?? '');

@@ -53,7 +53,7 @@ async function newestReceipt(engine: Pick<EngineCalls, 'trace'>, frame: Frame): 
     if (event.kind !== 'check.violated' || !TOPICS.has(receiptTypeForViolation(event.says))) continue;
     const records = await recordsOf(at, receiptTraceKindsFor(event.says));
     const receipt = evaluateReceiptQuery(receiptQueryForViolation(event.says, at, records), frame, records);
-    // The trace may have dropped the write by now.
+    // The trace may no longer contain the expected write. Show nothing in that case.
     return receipt?.form === 'value' && receipt.holds === false && receipt.told.value !== null
       ? receipt
       : null;

@@ -21,7 +21,7 @@ export function useLoadingState(): LoadingState | null {
     opening: state.opening,
     isStarting: state.phase === 'loading',
     seekTo: state.pendingSeek?.to ?? null,
-    // A run up to a condition shows its own progress.
+    // Show no busy indicator during "Run until", which displays its own progress.
     working: state.working && state.waiting === null,
   }));
   const isLong = useLasting(seekTo !== null);

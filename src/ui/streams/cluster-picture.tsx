@@ -142,7 +142,7 @@ function Pipe({
   const height = step.y - GAP_Y;
   const x = to.column * step.x + gap;
   const y = to.row * step.y + height * share;
-  // On a short card, a join's upper pipe has no label, since the lower pipe's flags would cover it.
+  // If a join view's card is short, its upper input pipe gets no label, since the barrier flags on the lower pipe would cover it.
   const hasLabel = isLong && (share >= 0.5 || height / to.view.inputs.length >= LABELLED_PIPE_PX);
   let way = `M${x - gap} ${y}`;
   if (from !== undefined) {

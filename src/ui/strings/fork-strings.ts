@@ -14,7 +14,7 @@ export interface ForkFormatters {
   readonly entry: number;
   /** True if a Region splits or merges in this history, so that cards should say which Region a write goes to. */
   readonly hasRegions: boolean;
-  /** Formats a key. A key shown as letters only is introduced as a key. */
+  /** Formats a key. If it is shown as letters only, the word "key" is put before it. */
   key(key: string): string;
   ts(ts: Ts): string;
   /** Formats one timestamp of a granted batch: the last if the violation names it, or else the first. */
@@ -22,7 +22,7 @@ export interface ForkFormatters {
   value(value: string | null): string;
   /** Names a transaction T1, T2 and so on, in the order of first mention. */
   txn(startTs: Ts): string;
-  /** Formats the row whose key the violation names, or else the first two rows. */
+  /** Formats a transaction's rows: only the row whose key the violation names, or else the first two. */
   rows(keys: readonly string[], values: readonly (string | null)[]): string;
   /** Returns the key and timestamp of the delivered change that the violation names, or else of the first change. */
   change(arrival: TargetWriteEvent): readonly [key: string, ts: string];
@@ -57,7 +57,7 @@ export interface HistoryStrings {
     readonly 'leads-pd': string;
     replicates(key: string): string;
   };
-  /** For each state, the label of a bar that ends early in the run that has the rule on. */
+  /** For each state, the label of its bar if the state ends early in the run with the safety rule on. */
   readonly ends: { readonly [State in RaceStateId]?: string };
   readonly noAnswer: string;
   readonly withRule: string;

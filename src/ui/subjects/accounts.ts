@@ -89,7 +89,7 @@ export function accountsPictureAt(
     if (record.at > at) break;
     if (event.kind === 'txn.read') {
       const { keys, values } = event;
-      // If the records begin in the middle of a run, reads supply the earlier balances.
+      // If the trace records begin in the middle of a run, take the earlier account balances from reads.
       keys.forEach((key, i) => {
         if (cluster === 'upstream' && !held.has(key))
           held.set(key, { ts: event.startTs, value: values[i] ?? null });

@@ -24,11 +24,14 @@ export interface TimestampClock {
   /** True if this process stamps the key's writes, or is PD's leader. */
   readonly leads: boolean;
   readonly ts: Ts;
-  /** True if the clock would hand out a timestamp older than one already used. A store that does not lead may trail by `CACHED_MAX`. */
+  /**
+   * True if the clock would hand out a timestamp older than one already used. The clock of a store that is not the leader may lag by up to
+   * `CACHED_MAX` without counting as behind.
+   */
   readonly isBehind: boolean;
   /** The clock's value before it last jumped ahead, on becoming leader or after a merge; null if it has not jumped. */
   readonly jumpedFrom: Ts | null;
-  /** For a hybrid clock only: the size of its last jump. `tag` is the max ts known to the store's replica of the key's Region. */
+  /** Set only for a hybrid logical clock: the size of its last jump, in ms. `tag` is the max ts of this store's replica of the key's Region. */
   readonly jumpMs?: number;
   readonly tag?: {
     readonly store: StoreId;
@@ -87,7 +90,7 @@ export function clocksPictureAt(
       isBehind: key !== null && clockTs < pastTs - (id === leader ? 0 : CACHED_MAX),
       jumpedFrom: jumps.get(id) ?? null,
       boundTs: null,
-      // A jump says nothing about versions that were stamped long after it.
+      // Show the clock's jump only if it was large, and the latest timestamp in use is still close to where it landed.
       ...(lifted &&
         pastTs - lifted.to <= JUMP_MIN &&
         lifted.to - lifted.from > JUMP_MIN && {
@@ -115,7 +118,8 @@ function tagOf(peer: PeerRow | undefined): Pick<TimestampClock, 'tag'> {
 
 /** Returns PD's largest granted timestamp, and for each store with a timestamp cache the value from which the cache last jumped. */
 function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts; jumps: Map<StoreId, Ts> } {
-  // A timestamp cache is used oldest first, so after a gap in its grants a store stays before that gap until it flushes.
+  // A store uses its cached timestamps oldest first. So after a gap in PD's grants to it, its clock stays before that gap until it flushes
+  // the cache.
   const grants = new Map<ProcessId, { readonly newest: Ts; readonly oldest: Ts; readonly gapEnd: Ts }>();
   const jumps = new Map<StoreId, Ts>();
   let granted = TS_ZERO;

@@ -82,7 +82,7 @@ function around(
   };
 }
 
-/** How a message with a row committed at `ts` carries the column that `job` adds. */
+/** Returns how a message about a row committed at `ts` includes the column that the DDL `job` adds. */
 function kindOf(text: string, ts: number, job: CommittedDdlJob | null): MessageColumnState {
   const column = job?.column ?? null;
   if (job === null || column === null || !text.includes(`"${column}":`)) return 'without';

@@ -109,7 +109,7 @@ function telling(replicas: readonly ReplicaLog[], oldest: number, newest: number
 }
 
 function differs(replicas: readonly ReplicaLog[], index: number): boolean {
-  // A store is assumed to have the entries that are older than its first record, or than its snapshot.
+  // Assume that a store has the log entries that are older than its first trace record, or than its snapshot.
   const states = replicas.flatMap(({ entries, lost, last }) => {
     const entry = entries.get(index);
     if (entry === undefined) return index > last ? ['none'] : [];

@@ -9,7 +9,7 @@ import { regionsById, upstreamRegions } from '../base/lookup.ts';
 /** The Region whose cells in the cluster diagram are expanded into its Raft log, and the trace records that the log is drawn from. */
 export interface ExpandedRaftLog {
   readonly region: RegionId;
-  /** When there was last a reason to show this log. */
+  /** The last time at which there was a reason to show this Region's Raft log. */
   readonly wantedAt: SimTime;
   readonly records: readonly TraceRecord[];
 }

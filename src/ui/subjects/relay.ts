@@ -31,7 +31,8 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
   const isUp = (store: StoreId) => stores.some(({ id, health }) => id === store && health !== 'down');
   const isCut = (from: StoreId, to: StoreId) =>
     frame.links.some((link) => link.cut && link.from === zoneOf(from) && link.to === zoneOf(to));
-  // The rates are those of the last second, but nothing flows now without a leader, or through a cut.
+  // The traffic rates are those of the last second. Drop those that cannot be current: without a leader, or across a network cut, nothing
+  // flows.
   const isLed = upstreamRegions(frame.regions).some(({ leader }) => leader !== 0);
   const recent = (isLed ? all : [])
     .filter(
@@ -40,7 +41,7 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
     )
     .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
   const leads = (store: StoreId) => store === region?.leader;
-  // Drop streams from a former leader or another Region's leader: they would be counted on top, and drawn as a follower's.
+  // Drop traffic from a former leader or another Region's leader: it would be counted twice, and drawn as if a follower sent it.
   const isReplaced = (from: StoreId, to: StoreId) =>
     !leads(from) && (leads(to) || recent.some((other) => other.to === to && other.from !== from));
   const relays = (id: StoreId) =>
@@ -57,7 +58,7 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
       stores.some(({ id, az }) => id !== store && az === zoneOf(store) && isUp(id));
     return peer.note === 'relaying' && isLed && hasTarget ? 'relay' : 'follower';
   };
-  // Without a leader the zones keep their places.
+  // The leader's zone is drawn first. While there is no leader, use the zone that sends the most, so that the zones keep their places.
   const home = zoneOf(region?.leader) ?? zoneOf(all.toSorted((a, b) => b.bytesPerS - a.bytesPerS)[0]?.from);
   const zones = zonesWithStores(frame)
     .toSorted((a, b) => Number(b.id === home) - Number(a.id === home))

@@ -28,7 +28,7 @@ export interface ReplicaLog {
   last: number;
   commit: number;
   readonly entries: Map<number, ReplicaLogEntry>;
-  /** By index, the newest entry that was overwritten or did not survive a crash. */
+  /** For each log index, the newest entry there that was overwritten or did not survive a crash. */
   readonly lost: Map<number, ReplicaLogEntry>;
 }
 
@@ -117,7 +117,7 @@ function append(
     const write = proposal === undefined ? null : { key: proposal.key, value: proposal.value };
     const kind = must(kinds[offset], 'the kind of an entry');
     replica.entries.set(index, { index, term, kind, write, appendedAt: at, onDiskAt: null });
-    // An entry that comes back from the leader was not lost.
+    // A log entry that was lost in a crash no longer counts as lost once the leader has sent it again.
     if (replica.lost.get(index)?.term === term) replica.lost.delete(index);
   }
   replica.last = from + terms.length - 1;

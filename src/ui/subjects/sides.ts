@@ -21,7 +21,7 @@ export interface DesignComparison {
   readonly baseline: (MeasuredRun & { readonly series: SeriesWindow }) | null;
 }
 
-/** Identifies one side of a design's comparison by what sets it apart. The UI strings have a name for each. */
+/** Identifies one of the compared runs or clusters (a side) by the feature that distinguishes it. The UI strings have a name for each id. */
 export type ComparisonSideId =
   | 'with-cdc'
   | 'without-cdc'
@@ -41,7 +41,10 @@ export type ComparisonSideId =
 
 /** One side of a design's comparison, which is one column of its table. */
 export interface ComparisonSide extends MeasuredRun {
-  /** What sets this side apart; null for all streaming clusters if two of them have the same checkpoint scope. */
+  /**
+   * The feature that distinguishes this side of the comparison. Null for every streaming cluster if two of them have the same checkpoint
+   * scope.
+   */
   readonly id: ComparisonSideId | null;
   readonly stream: StreamSummary | null;
   readonly figures: FigureValues;
@@ -58,8 +61,8 @@ export function comparisonSidesOf({ design, own, baseline }: DesignComparison): 
     const ids = runs.map((run) =>
       comparisonSideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline),
     );
-    // Say that the baseline also lacks the run's redo log, which may have held the sink back. That is obvious only when the run's side is
-    // named `redo`.
+    // The baseline's name must say that it has no redo log either, since that log may have slowed this run's sink. This is implied if this
+    // run is itself named `redo`.
     if (ids[1] === 'undo' && ids[0] !== 'redo' && hasRedoLog(own.scenario)) ids[1] = 'undo-alone';
     return runs.map((run, i) => ({ ...run, id: ids[i] ?? null, stream: null, figures: run.summary.figures }));
   }
@@ -89,7 +92,7 @@ export function comparisonSideIdOf(
   }
 }
 
-/** The recovery method that was used, else the best that is prepared. */
+/** Returns the disaster recovery method that was used, or else the best one that the scenario has prepared for. */
 function methodOf(scenario: ScenarioDoc, way: string | null | undefined): ComparisonSideId {
   if (way === 'undo' || way === 'redo' || way === 'flashback') return way;
   if (hasRedoLog(scenario)) return 'redo';

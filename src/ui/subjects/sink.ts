@@ -41,7 +41,7 @@ export interface SinkTarget extends Pick<TargetRow, 'process' | 'kind' | 'health
 }
 
 export interface SinkPicture {
-  /** The captures. `waiting` counts a capture's rows in the sorter and in the sink. */
+  /** The TiCDC captures that feed the sink. `waiting` is the number of rows in a capture's sorter and sink. */
   readonly senders: readonly {
     readonly process: ProcessId;
     readonly health: ProcessHealth;
@@ -87,7 +87,10 @@ type Placed = { -readonly [Field in keyof ArrivedItem]: ArrivedItem[Field] } & {
   partition: number | null;
 };
 
-/** Records a row change. If the change was seen before, its item becomes a `repeat`, and the item that first had it an `original`. */
+/**
+ * Records that a row change has arrived in the item `tile`. If the change was seen before, that item becomes a `repeat`, and the item that
+ * first carried it an `original`.
+ */
 function noteChange(firsts: Map<string, Placed>, change: string, tile: Placed): void {
   const first = firsts.get(change);
   if (first === undefined) firsts.set(change, tile);
@@ -111,7 +114,8 @@ function tapesOf(records: readonly TraceRecord[], partitions: readonly (number |
       if (partition !== null && last?.is !== 'watermark') tiles.push({ ...blank, is: 'watermark' });
     }
     for (const changes of groupsOf(event)) {
-      // Label a change with its account number, which explains its partition; a row for the whole topic needs no labels.
+      // Label a change with its account number, which explains why it is in this partition. A row that shows the whole topic needs no
+      // labels.
       const key =
         event.kind === 'queue.appended' && partition !== null ? accountNumber(changes[0]?.[0] ?? '') : '';
       const tile: Placed = { ...blank, is: 'new', key, rows: changes.length };

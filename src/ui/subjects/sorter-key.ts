@@ -4,7 +4,10 @@ import { rangeContains, rangesOverlap } from '../../model/region.ts';
 import { regionsById } from '../base/lookup.ts';
 import { processOfRef, regionOfRef } from '../base/refs.ts';
 
-/** A user key of the span whose sorter is shown: that of the selected capture or Region, else the `shown` one, else the slowest. */
+/**
+ * Returns a user key that identifies the span whose sorter to show: the span of the selected capture or Region, else the one with the key
+ * `shown`, else the slowest.
+ */
 export function keyOfSorterToShow(
   frame: Frame,
   changefeed: string,
@@ -25,7 +28,7 @@ export function keyOfSorterToShow(
       ? span.process === processOfRef(selection, frame)
       : rangesOverlap(span, rangeOf(region)),
   );
-  // The owner still knows the span of a dead capture.
+  // Use the TiCDC owner's list of spans, which still includes those of a dead capture.
   const known = frame.changefeeds.find(({ id }) => id === changefeed)?.spans.map(rangeOf) ?? [];
   const wanted = chosen.length > 0 ? chosen : known;
   if (shown !== undefined && (wanted.length === 0 || wanted.some((span) => rangeContains(span, shown))))

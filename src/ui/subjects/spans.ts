@@ -71,7 +71,7 @@ export function spansPictureAt(
   );
   const spans = new Map([...(row?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
   const catalogue = frame.tables?.catalogue;
-  // Without an owner nobody names the tables of a dead capture, but they have not gone away.
+  // While there is no TiCDC owner, nobody lists the tables of a dead capture. They still exist, so take them from the table catalogue.
   const unheld =
     catalogue === undefined || row === undefined || row.spans.length > 0
       ? []
@@ -137,7 +137,7 @@ export function withoutThroughput(picture: SpansPicture): SpansPicture {
   return { ...picture, captures };
 }
 
-/** The batches that were lately refused for their fencing token. */
+/** Returns the write batches that were recently refused because of their fencing token. */
 function fencedAt(records: readonly TraceRecord[], now: SimTime) {
   const past = records.filter(({ at }) => at <= now);
   const requests = new Set(

@@ -11,7 +11,7 @@ export type Subject =
   | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies' | 'accounts' | 'spans'> }
   /** The spans of a changefeed. With `isFenced`, the target refuses the writes of a span's former capture. */
   | { readonly is: 'spans'; readonly isFenced?: true }
-  /** A bank's accounts. Downstream's accounts are shown after a disaster, or with `isDownstream` throughout. */
+  /** The picture of a bank's accounts. It shows the downstream cluster's accounts after a disaster, or always if `isDownstream` is set. */
   | { readonly is: 'accounts'; readonly isDownstream?: true }
   | HistoriesSubject
   /** The keys upstream and their copies downstream. With `isCounted`, every key is put twice, and must end with its second value. */

@@ -34,7 +34,7 @@ export function paintCauseLine(
   taken: Rect[],
 ): void {
   const colour = context.colours.accent;
-  // Draw only one line to PD: a second line across all zones would only hide them.
+  // If the root cause is at PD, draw only one line to it: further lines would cross all zones and hide them.
   const isFar = pdMemberBoxes(context.layout, context.frame).some(({ id }) => hold.ends.includes(id));
   const points = (isFar ? starts.slice(0, 1) : starts).map(({ column, y }) => {
     const cells = cellExtentOf(column);
@@ -133,7 +133,7 @@ function paintLockLeg(
     { colour, width: 2 },
   );
   drawDot(context, { x: to, y: bottom }, 3.5, colour);
-  // Keep the label between the two ends: fault notes use this strip too, at its left end and below the lock.
+  // Keep the label between the line's two ends: notes about faults are drawn in the same strip, at its left end and below the lock.
   const between = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
   const tag = tagOf(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
   if (tag !== null && y - bottom >= 11) paintTag(context, tag);

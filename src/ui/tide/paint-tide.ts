@@ -33,7 +33,7 @@ const WAVE_PX = 46;
 /** The most lines that are drawn from a stuck timestamp to its cause. More would hide the cluster, and mostly end at the same cause. */
 export const CAUSE_LINES_MAX = 2;
 
-/** One column's resolved ts, drawn as a water level. `ageUs` is eased, so that the level rises instead of jumping. */
+/** The resolved ts of one column of the key axis, drawn as a water level. `ageUs` is animated, so that the level rises instead of jumping. */
 export interface ResolvedTsColumn {
   readonly column: KeyAxisColumn;
   readonly ts: Ts;
@@ -80,7 +80,8 @@ export function paintTide(
   paintSinking(context, waters, yOf, checkpointY ?? box.y + box.h);
   if (context.hasDetail) for (const water of waters) paintHolders(context, water, yOf);
   paintCheckpoints(context, box, yOf, checkpointY);
-  // Skip the age label of a column held by a drawn transaction: the labels of its locks already say for how long.
+  // Skip the age label of a resolved ts that a drawn transaction holds back: the labels of that transaction's locks already say for how
+  // long.
   const held = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
   const labels = stuck
     .filter(({ column }) => !column.regions.some((id) => held.includes(id)))
@@ -88,7 +89,8 @@ export function paintTide(
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   paintLines(context, box, stuck, yOf, checkpointY, labels);
-  // Show this hint only while its strip is free: faults and countdowns use the same strip.
+  // Show the hint about the sinking write only while the strip above the resolved-ts view is free: notes about faults and timers use the
+  // same strip.
   if (
     context.narrative.followed !== null &&
     state.episode === null &&
@@ -101,8 +103,8 @@ export function paintTide(
 }
 
 /**
- * Paints the lines to the cause of the shown changefeed's lag. They start at the resolved-ts levels that the cause holds back, or else at
- * the checkpoint.
+ * Paints lines to the root cause of the shown changefeed's lag. They start at each resolved ts that the cause holds back, or else at the
+ * checkpoint.
  */
 function paintLines(
   context: PaintContext,
@@ -112,11 +114,12 @@ function paintLines(
   checkpointY: number | null,
   labels: Rect[],
 ): void {
-  // A cause line ends at a server, so there is none while the cluster is hidden.
+  // The line to a root cause ends at a server, so draw none while the servers are hidden.
   if (context.hidden.has('cluster')) return;
   const { frame, changefeed } = context;
   const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
-  // A committing transaction needs no cause line: its locks are drawn on the resolved-ts level, with its name.
+  // If a committing transaction holds back the resolved ts, draw no line to that cause: its locks and its name are already drawn at the
+  // resolved ts.
   const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
   if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
   const isHeld = (id: RegionId) => {
@@ -130,14 +133,15 @@ function paintLines(
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
   const column = columnOfCause(cause, context);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
-  // Omit the line's label if locks are drawn, since their labels take its place. The target's bar names the same cause.
+  // Omit the label of the line to the root cause if locks are drawn, since their labels take its place. The bar of the changefeed's target
+  // names the same cause.
   const hold = lineToRootCause(frame, cause);
   paintCauseLine(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
 }
 
 /**
- * Returns the column at which a cause's line starts: that of the Region in the cause's chain, or else the last column that does not end
- * beyond the cause's span.
+ * Returns the column at which the line to a root cause starts: that of the Region in the cause's chain, or else the last column that ends
+ * within the cause's span.
  */
 function columnOfCause(cause: Cause, context: PaintContext): KeyAxisColumn | undefined {
   const { frame, changefeed, axis } = context;
@@ -182,7 +186,7 @@ function paintWorstLag(
   checkpointY: number,
 ): void {
   const { frame, changefeed } = context;
-  // Skip the mark while the lag has a current cause, whose label takes the same place. The chart shows the peak too.
+  // Do not mark the worst lag while the lag has a current cause, whose label takes the same place. The chart still shows the peak.
   if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
   const worstUs = highlightedWorstLagUs(context);
   if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;

@@ -23,7 +23,8 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
     const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
     return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
   });
-  // Skip an unnamed transaction's hold that overlaps an earlier hold: a dead client leaves several at once, and their shading would add up.
+  // Skip a period in which an unnamed transaction held back the resolved ts if it overlaps an earlier period. A dead client leaves several
+  // at once, and their shading would add up.
   const apart = holds.filter(
     ({ life, from }, i) => life.name !== null || holds.slice(0, i).every(({ to }) => to <= from),
   );
@@ -35,7 +36,8 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
     opacity: 0.11,
   }));
   const ofNamed = bands.filter((_, i) => apart[i]?.life.name !== null);
-  // The last hold's label goes at the bottom of the latency plot or, for an unnamed transaction, at the top of the lag plot.
+  // Label the last period in which a transaction held back the resolved ts. The label goes at the bottom of the latency plot or, for an
+  // unnamed transaction, at the top of the lag plot.
   const last = apart.at(-1);
   const noteIn = (box: Rect, words: string, y: number) => {
     const x = xOfTime(axis, last?.to ?? 0) - 4;

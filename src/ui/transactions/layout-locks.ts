@@ -28,7 +28,7 @@ export interface LockMark {
   readonly isPrimary: boolean;
   readonly bar: Extent | null;
   readonly label: { readonly words: string; readonly x: number; readonly w: number } | null;
-  /** The horizontal range that the mark and its label cover in the replica's cell. */
+  /** The horizontal range that the lock's icon and label cover in the replica's cell. */
   readonly extent: Extent;
 }
 

@@ -19,7 +19,10 @@ import { TimeLine } from './time-line.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import './transactions.css';
 
-/** The height of the short lock legend, which is at the bottom of the strip on a phone, and below the chart in a short window. */
+/**
+ * The height of the short legend of lock icons. It is at the bottom of the transaction strip on a phone, and below the chart in a short
+ * window.
+ */
 const LEGEND_PX = 20;
 
 type Props = StageRowProps & { readonly txns: TxnRenderState };

@@ -5,8 +5,9 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 /**
- * Buttons for a story about a rule: run it again without the rule, or search for another failing run. The first becomes the main action
- * once the script is over. A broken run offers to explain why, and a run opened from such an explanation offers the way back.
+ * Buttons for a story about a safety rule: run it again without the rule, or search for another failing run. The first button is
+ * highlighted once the scripted commands are over. A run with a violation offers an explanation, and a run opened from such an explanation
+ * offers the way back.
  */
 export function BreakRuleButtons({ isWanted }: { isWanted: boolean }) {
   const { store } = usePage();

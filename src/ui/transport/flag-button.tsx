@@ -138,7 +138,10 @@ function commitDraft({ store, controller }: Page, button: HTMLElement | null): v
   });
 }
 
-/** Focuses the timeline flag of the first of these commands that has one beside `button`. A command that continues the run has no flag. */
+/**
+ * Moves the focus to the timeline flag of the first of `commands` that has one among the siblings of `button`. A `continueRun` command has
+ * no flag.
+ */
 function focusFlag(button: HTMLElement | null, ...commands: number[]): void {
   const flags = commands.map((command) =>
     button?.parentElement?.querySelector<HTMLElement>(`[data-command="${command}"]`),

@@ -19,14 +19,14 @@ const ENDS_US = [2, 5, 10, 15, 20, 30, 45, 60, 100, 150, 200, 300, 450, 600, 900
 /** The timeline strip's track and time range: all that is needed to convert between times and x. */
 export interface StripAxis {
   readonly track: Rect;
-  /** The time at the right end of the strip. */
+  /** The time at the right end of the timeline strip. */
   readonly horizonUs: SimTime;
 }
 
 export interface StripFlag {
   readonly flag: Flag;
   readonly x: number;
-  /** The left edge of the flag's label; null if the whole label does not fit. */
+  /** The left edge of a timeline flag's label; null if the whole label does not fit. */
   readonly labelX: number | null;
 }
 
@@ -47,7 +47,7 @@ export function stripEndTimeOf(run: {
   return Math.min(run.untilUs, ENDS_US.find((end) => wanted <= end) ?? run.untilUs);
 }
 
-/** Returns the x of a time on the strip, clamped to the track. */
+/** Returns the x of a time on the run's timeline, clamped to the timeline's track. */
 export function stripXOf({ track, horizonUs }: StripAxis, at: SimTime): number {
   return track.x + clamp(at / Math.max(1, horizonUs), 0, 1) * track.w;
 }
@@ -57,8 +57,8 @@ export function timeAtStripX({ track, horizonUs }: StripAxis, x: number): SimTim
 }
 
 /**
- * Places each flag's label right of the flag, or else left of it. A label never covers another flag, another label or the time at the
- * strip's end.
+ * Places the label of each timeline flag right of the flag, or else left of it. A label never covers another flag, another label or the
+ * time at the timeline's end.
  */
 export function layoutStripFlags(
   axis: StripAxis,

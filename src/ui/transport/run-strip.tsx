@@ -20,7 +20,10 @@ import { useTimelineFlags } from './use-flags.ts';
 
 const NO_MARKS: readonly TimeAxisMark[] = [];
 
-/** Returns the run that the strip shows. While a run is being opened, that is its script, up to the moment at which it will open. */
+/**
+ * Returns the run that the timeline shows. While a run is being opened, that is its scripted commands, with progress up to the moment at
+ * which it will open.
+ */
 function runOf(state: UiState) {
   const { opening, pendingSeek, untilUs, newest, commands, marks } = state;
   if (opening === null) return { untilUs, newest, commands, marks };
@@ -53,10 +56,10 @@ const still = () => [];
 /** The whole run as one line: the playhead, a frame around what the chart shows, and a flag to drag for each command. */
 export function RunTimelineStrip() {
   const pane = useRef<HTMLDivElement>(null);
-  /** The index of the command whose flag is the strip's only Tab stop. */
+  /** The index of the command whose flag is the timeline's only Tab stop. */
   const [stop, setStop] = useState(0);
   /**
-   * The strip's end time, frozen during a drag: dragging to the end computes more of the run, and the strip must not grow under the
+   * The timeline's end time, frozen during a drag: dragging to the end computes more of the run, and the timeline must not grow under the
    * pointer.
    */
   const [heldUs, hold] = useState<SimTime | null>(null);

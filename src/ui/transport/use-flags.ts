@@ -26,7 +26,7 @@ export function useTimelineFlags(
   return useMemo(
     () =>
       flagsOf({
-        // A continued run keeps writing, so its “no writes in flight” mark no longer holds.
+        // If the user has continued the run past its end, writes resume, so drop the "no writes in flight" mark.
         marks: commands.some(isContinueRun) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
         commands,
         draft,

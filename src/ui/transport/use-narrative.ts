@@ -55,8 +55,8 @@ export function useShownState(): UiState {
 function withClick(state: UiState): NarrationInput {
   const { clicked, cursor, episode, scenario } = state;
   const at = Math.floor(cursor);
-  // A second click either joins the first click's sentence or replaces it. That is known only once the engine has answered, so add no
-  // placeholder.
+  // Add no placeholder sentence for a second click: only the engine's answer shows whether that click joins the first click's sentence or
+  // replaces it.
   if (
     clicked === null ||
     scenario === null ||

@@ -30,7 +30,7 @@ export function lagRowName({ cause }: LagRow, names: Names): string {
   return /^[a-z]+ /.test(words) && !cause.says[0].startsWith('cause.view') ? sentenceCase(words) : words;
 }
 
-/** Returns the note beside a row of the lag's breakdown: the innermost thing that waits for the row's cause. */
+/** Returns the note beside one row of a lag's waterfall chart: the last link in the chain that waits for that row's cause. */
 export function lagRowReason({ cause }: LagRow, { of }: LagWaterfall, names: Names): string {
   const { lag } = waterfallStrings();
   if (cause === null) return lag.usually[of];

@@ -39,7 +39,7 @@ function reasonOf(write: Waterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;
   const words = waterfallStrings();
   const us = write.to - write.at;
-  // For a write that fails at once, omit how long it met the obstacle: that short time would be misread as the length of the outage.
+  // For a write that fails at once, omit how long it was blocked: that short time would be misread as the length of the outage.
   const failsAtOnce = error !== null && us < WAIT_THRESHOLD_US;
   if (obstacle !== null && obstacle.us >= TELLING_SHARE * us)
     return words.hindered(

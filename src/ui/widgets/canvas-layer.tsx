@@ -132,7 +132,7 @@ export function CanvasLayer({
     everyone.add(redraw);
     askForFonts();
     look(store.getState());
-    // A resized canvas is empty until painted: do it before the browser shows it.
+    // Resizing clears a canvas, so repaint it now, before the browser shows it empty.
     if (isResized) {
       cancelPaint(draw);
       draw();

@@ -19,7 +19,7 @@ export const TimestampSourceSwitch = memo(function TimestampSourceSwitch() {
     const isSwitched = await rerun(controller, (open) => ({
       config: { ...open.config, causalTs: { ...open.config.causalTs, generation } },
     }));
-    // Show the toast only if no later click has switched back.
+    // Explain the new timestamp source in a toast, unless a later click has already switched back.
     if (isSwitched && controller.store.getState().scenario?.config.causalTs.generation === generation)
       controller.toast('info', words.differs[generation], 'rawkv-cdc');
   };

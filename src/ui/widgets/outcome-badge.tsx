@@ -65,7 +65,7 @@ export function RunBadge({ inHeader = false }: BadgeProps) {
     scenario: state.scenario,
     isEmbedded: state.embed !== null,
   }));
-  // Show no badge until the checks have started, a moment after the run appears.
+  // Show no result badge until the run's checks have started, a moment after the run appears.
   if (shown === null || scenario === null || shown.checks.length === 0) return null;
   const showChecks = () => {
     // Switch to the run's screen first, since the scenario builder has no tool panel.

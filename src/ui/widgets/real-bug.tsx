@@ -49,7 +49,7 @@ export function NextBugButton({ bug }: { bug: RealBug }) {
   );
 }
 
-/** A button that plays a real bug's story as written, that is with the rule that fixes the bug. */
+/** A button that plays a real bug's story as written, that is with the safety rule that fixes the bug. */
 export function PlayFixedButton({ bug: { story, rule } }: { bug: RealBug }) {
   const page = usePage();
   return (

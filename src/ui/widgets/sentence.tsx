@@ -4,7 +4,7 @@ import { firstTrue } from '../base/first-true.ts';
 import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { widthInLetters } from '../strings/format.ts';
 
-/** The factor by which the sentence may be higher than its box, since line spacing may stick out. */
+/** The factor by which the headline may be taller than its box before its font shrinks. Line spacing may stick out without harm. */
 const OVERHANG = 1.06;
 const LEAST_PX = 11;
 
@@ -42,7 +42,7 @@ export function HeadlineSentence({ words, children }: { words: string; children?
  */
 function keepFitted(box: HTMLElement): () => void {
   const fit = () => shrinkToFit(box);
-  // The observer's first callback comes before the next paint.
+  // No initial call of `fit` is needed: a ResizeObserver calls back once before the next paint.
   const observer = new ResizeObserver(fit);
   observer.observe(box);
   document.fonts.addEventListener('loadingdone', fit);

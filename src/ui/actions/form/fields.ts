@@ -40,7 +40,7 @@ export function faultKindOfDraft(draft: DraftAction) {
   return draft.do === 'fault' ? FAULTS.find(({ id }) => id === draft.fault) : undefined;
 }
 
-/** Returns the draft's kind of action or, for a fault, its kind of fault. */
+/** Returns an unfinished action's kind or, if it starts a fault, the kind of fault. */
 export function actionOrFaultKind(draft: DraftAction): string {
   return faultKindOfDraft(draft)?.id ?? draft.do;
 }
@@ -60,7 +60,7 @@ export function formFieldsForAction(draft: DraftAction): readonly FormField[] {
 function paramsOf(draft: DraftAction): readonly Omit<FormField, 'label' | 'ifEmpty' | 'unit'>[] {
   if (draft.do === 'fault')
     return faultKindOfDraft(draft)?.params.map((param) => ({ ...param, optional: false })) ?? [];
-  // The engine fills in the only parameter of `continueRun`.
+  // The form for `continueRun` has no fields: the engine fills in that action's only parameter.
   if (draft.do === 'continueRun') return [];
   return Object.entries<Param>(ACTION_DECLARATIONS[draft.do].params).map(([name, param]) => ({
     ...param,

@@ -73,8 +73,8 @@ function linesIn(fork: HTMLElement, arrows: readonly CardArrow[]): Line[] {
 }
 
 /**
- * Returns the line of a message, which leaves a card for the receiver's lane and follows that lane. Empty if the line would cross a card,
- * or if the two cards are neighbours on one lane.
+ * Returns the line for a message between two event cards. It goes from the sender's card to the receiver's lane, and along that lane. Empty
+ * if it would cross another card, or if the two cards are neighbours on one lane.
  */
 function messageLine(from: DOMRect, to: DOMRect, between: readonly DOMRect[], text: string): Line[] {
   const y = to.top + to.height / 2;

@@ -25,7 +25,7 @@ import { shortTs } from '../../strings/format.ts';
 
 export interface DescribedEventCard extends EventCard {
   readonly lane: string;
-  /** The sentence that says what the process does wrong without the rule; '' except on the card of the step where the rule would act. */
+  /** The sentence that says what the process does wrong without the safety rule; '' except on the card of the step where the rule would act. */
   readonly lapse: string;
   readonly text: string;
 }
@@ -43,7 +43,7 @@ export const forkStrings = (): ForkStrings => lazyStrings('fork', forkEn);
 
 export const formatSeconds = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 
-/** Returns the texts of an explanation (a fork) in the page's language. */
+/** Returns the texts that explain a failure (a fork), in the page's language. */
 export function describeFailureFork(fork: Fork, both: BrokenRuleResult) {
   const rule = both.rule?.id ?? '';
   const quotes = new KeyValueFormatter(both, fork);
@@ -87,8 +87,8 @@ const isRequest = (command: ScenarioCommand): boolean =>
   command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
 
 /**
- * Describes the commands that the failure needs and no event card shows. Client requests always go in the collapsed section, since the
- * cards show their outcome.
+ * Describes the commands that are needed to cause the failure but appear on no event card. Client requests always go in the collapsed
+ * section, since the cards already show their results.
  */
 function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
@@ -137,11 +137,13 @@ function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
   const { events, messages, appliedAt, isStep } = card;
   const index = cards.indexOf(card);
   const sender = messages.at(-1)?.from ?? '';
-  // Behind a slow link every message is late, so only those on an arrow to this card, or before the rule's step, are mentioned.
+  // Behind a slow link every message is late. So mention a delay only for the messages on an arrow to this card, and for the one that
+  // triggers the step at which the safety rule would act.
   const late = (arrows.find(({ to }) => to === index)?.messages ?? (isStep ? messages.slice(-1) : [])).filter(
     isSlowMessage,
   );
-  // A proposed write reads as if it were done, which misleads if the next card comes before the write is applied.
+  // A card for a proposed write reads as if the write were done. If the next card comes before the write is applied, add when it was
+  // applied.
   const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
   return [
     isOvertaken ? applied(formatSeconds(appliedAt)) : '',
@@ -152,8 +154,8 @@ function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
 }
 
 /**
- * Describes the violation in the headline, if the event cards lead only to an earlier or smaller case of it; else null. A crash between the
- * two is mentioned, since it may be what made the loss permanent.
+ * Describes the headline's violation if the event cards explain only an earlier or smaller instance of it; else null. A crash between the
+ * two instances is mentioned, since it may have made the loss permanent.
  */
 function laterIn(
   { damage, receipt, receiptAt, crashes }: BrokenRuleResult,

@@ -26,8 +26,9 @@ interface ForkProps {
 }
 
 /**
- * The explanation of a failure: event cards on a lane for each process, and the outcomes with and without the rule. For a race on a wide
- * screen the cards are above the lanes, which show states as bars. Below the pictures of both runs the cards form a single row.
+ * Explains a failure step by step: a card for each event, on a lane for each process, then the outcomes with and without the safety rule.
+ * For a race on a wide screen, the cards are above the lanes, and the lanes show states as bars. If pictures of both runs are shown, the
+ * cards form a single row below them.
  */
 export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   const { title, leadUp, open, step: stepLabel } = forkStrings();

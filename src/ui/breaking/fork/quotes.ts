@@ -28,17 +28,17 @@ export const stripQuoteMarks = (text: string): string =>
     .replaceAll(MARKUP_BOUNDARY, '');
 
 /**
- * Formats the keys and values of one explanation, so that all its sentences agree. `fork` is null for the headline, which appears before
- * the search ends.
+ * Formats the keys and values in the explanation of one failure, so that all its sentences agree. `fork` is null for the headline, which is
+ * shown before the explanation has been computed.
  */
 export class KeyValueFormatter {
   /**
-   * A letter for each long key of the violation or of a card's event, in that order, until the letters run out. No letter is itself a key
-   * of the run's commands or cards.
+   * A letter that abbreviates each long key, assigned first to the violation's keys and then to those of the event cards, until the letters
+   * run out. A letter that the run itself uses as a key is skipped.
    */
   readonly letters: ReadonlyMap<string, string>;
   private readonly keys: readonly string[];
-  /** The strings in the violations' statements, which include the values that they quote. */
+  /** The string parameters of the violations' messages. They include the values that those messages quote. */
   private readonly quoted: readonly string[];
   private readonly values: readonly string[];
 
@@ -78,21 +78,24 @@ export class KeyValueFormatter {
     return `${/^[a-z]+$/i.test(this.name(key)) ? 'key ' : ''}${verbatim(this.name(key))}`;
   }
 
-  /** Formats a key for use before `=`, or in a sentence that was written for the log. Only a letter gets "key" before it there. */
+  /**
+   * Formats a key for use before `=`, or in a sentence that was written for the log. The word "key" is added only if the key is abbreviated
+   * to a letter.
+   */
   bareKey(key: string): string {
     return this.letters.has(key) ? this.key(key) : verbatim(this.spelt(key));
   }
 
   value(text: string | null): string {
     if (text === null) return say.breaking.nothing;
-    // Two rows with the same balance may look alike on cards, but a violation that compares two rows must show how they differ.
+    // A bank row is normally shortened to its balance. But if a violation compares two rows with the same balance, show how they differ.
     const compared = this.quoted.includes(text) ? this.quoted : [];
     return shortenToBalance(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
   }
 
   /**
-   * Formats a violation with the log's wording, with its keys formatted by `bareKey`. If a value equals its key, the first occurrence is
-   * the key.
+   * Formats a violation in the log's wording, with its keys formatted by `bareKey`. If a key occurs twice among the parameters, the second
+   * occurrence is a value and stays as it is.
    */
   tell([id, ...about]: AnyStatement): string {
     const isKey = (part: unknown, i: number): part is string =>

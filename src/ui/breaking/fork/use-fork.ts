@@ -8,10 +8,7 @@ const BUDGET_MS = 100;
 /** Caches the explanations found, so that returning to the screen does not repeat the search. */
 const found = new WeakMap<BrokenRuleResult, Fork>();
 
-/**
- * Returns the explanation (fork) of a broken run, or the search's progress from 0 to 1 until it is found. Leaving the screen ends the
- * search.
- */
+/** Returns the explanation of a failing run or, until that is found, the search's progress from 0 to 1. Leaving the screen ends the search. */
 export function useFailureForkSearch(both: BrokenRuleResult | null): Fork | number {
   const page = usePage();
   const [state, setState] = useState<Fork | number>(0);

@@ -25,7 +25,7 @@ interface Props {
   readonly title: string;
   readonly tone: 'water' | 'accent';
   readonly curve: StepCurve;
-  /** The total, shown after the count as "of N". */
+  /** The total that the chart's count is out of, shown as "of N". */
   readonly of: number;
   /** `top` is the count at the chart's top edge. `goal` is the count that gets a dashed line. */
   readonly top: number;

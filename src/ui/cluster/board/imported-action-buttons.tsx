@@ -27,8 +27,8 @@ export function ImportedActionButtons() {
   if (shown === null) return <div />;
   const { scenario, frame } = shown;
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
-  // Without a selection, the target store is chosen by the document and not by its health, so that an action and its opposite hit the same
-  // store.
+  // Without a selection, choose the store from the scenario and not by its current health, so that an action and its reverse act on the
+  // same store.
   const store =
     stores.find(({ id }) => id === storeOfRef(selection)) ??
     stores.find(({ az: zone }) => refTo.zone(zone) === selection) ??

@@ -40,8 +40,8 @@ export function ImportedCharts() {
           title={titleOf(scenario)}
           tone="water"
           curve={done}
-          // Balancing picks Regions at random and may move more replicas than planned, so the total can grow. The goal line stays as
-          // planned.
+          // PD's balancing picks Regions at random and may move more replicas than planned, so the total shown can grow. The chart's goal
+          // line stays at the planned number.
           of={Math.max(planned, counts.done)}
           top={Math.max(planned, ...done.map(({ value }) => value))}
           goal={planned}

@@ -39,7 +39,8 @@ export function PlanSection(props: Props) {
     setText(next);
     pastedClusterStore.setState({ plan: next.trim() });
   };
-  // A new step replaces the plan's text if that is a restart, which cannot be combined with other steps, or could not be parsed.
+  // Append a step to the planned change. Replace the plan instead if it cannot be parsed, or is a restart, which cannot be combined with
+  // other steps.
   const append = (step: string) =>
     ask(plan?.ok === true && plan.value.restart === null ? `${asked}; ${step}` : step);
   const removed = plan?.ok === true ? plan.value.change.remove : [];
@@ -168,8 +169,8 @@ function Answer({
 }
 
 /**
- * The simulation notes that concern only a planned change. The other notes hold for every run of the cluster, and are at the end of the
- * dialog.
+ * The notes on how the simulation differs from the real cluster that apply only to a planned change. The other notes apply to every run,
+ * and are shown at the end of the dialog.
  */
 const REHEARSAL_NOTES: readonly string[] = [
   'run.clock',

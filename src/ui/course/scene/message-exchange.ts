@@ -41,8 +41,8 @@ export function messageExchangeAt(
 }
 
 /**
- * Returns the newest election round of a running candidate. A round that has ended counts only if its winner leads now, or if no store won
- * it and none leads.
+ * Returns the newest election round of a candidate that is up. If the round has ended, it counts only if its winner leads now, or if nobody
+ * won and nobody leads.
  */
 function electionIn(frame: Frame, leader: PeerRow | undefined): QuorumRoundRow | undefined {
   const [round] = frame.rounds

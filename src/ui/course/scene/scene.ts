@@ -12,7 +12,7 @@ import { writeProgressAt, type WriteProgress } from './writes.ts';
 export interface ElectionTimer {
   /** The fraction of the election timeout that is left, from 0 to 1. */
   readonly share: number;
-  /** The frame's row for this election timer; undefined until a heartbeat is overdue. */
+  /** The engine's record of this election timer; undefined until a heartbeat is overdue. */
   readonly overdue: TimerRow | undefined;
 }
 

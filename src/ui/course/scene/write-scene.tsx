@@ -141,7 +141,10 @@ function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: numb
   );
 }
 
-/** The tally of stores towards a majority. While it counts the disks of a committed write, it also draws the OK's path back to the client. */
+/**
+ * Shows how many stores count towards a majority. When it counts the disks that hold a committed write, it also draws the reply's path back
+ * to the client.
+ */
 function Count({ scene: { count, puts }, put }: { scene: BasicsScene; put: WriteProgress }) {
   const words = say.course.scene.counts[count.of];
   const { dots } = count;

@@ -16,7 +16,7 @@ import { followUserWrite } from '../../narration/write-steps.ts';
 const ARROWS = { least: 3, most: 48 };
 const LANES_MAX = 10;
 
-/** The last of the commands that are narrated together (an episode), with the title and the steps that the narration gives it. */
+/** The last command of a group that is narrated together, with its title and protocol steps from the narration. */
 export interface DescribedAction {
   readonly title: string;
   /** The steps that have happened, in the order of `spec.steps`, followed by the steps that are still expected. */
@@ -48,7 +48,8 @@ export function describeLastAction(
 ): DescribedAction | null {
   const told = describeEpisode(episode, experiment, moment);
   const write = followUserWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
-  // After a later click, the sentence keeps showing the steps of the user's write, but the flow must follow the click.
+  // After a later action, the narration keeps showing the steps of the user's earlier write. The sequence diagram must show the later
+  // action instead.
   const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
   const command = episode.commands.at(-1);
   if (command === undefined || all.length === 0 || isBeyondRule(command)) return null;

@@ -31,7 +31,7 @@ export type FlowColumn = Timed &
     | { readonly is: 'step'; readonly lane: number | null; readonly words: string; readonly number: number }
     /** Messages that share a line: a single message, a broadcast, or the replies to a broadcast. */
     | { readonly is: 'arrows'; readonly words: string; readonly arrows: readonly LaneArrow[] }
-    /** A pause that ends at `at`. `lines` holds its duration, and the name of the timer that ends it, if one does. */
+    /** A column for a wait that ends at `at`. `lines` holds the wait's duration and, if a timer ends the wait, that timer's name. */
     | { readonly is: 'wait'; readonly lines: readonly string[] }
   );
 

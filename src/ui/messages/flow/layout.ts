@@ -36,8 +36,8 @@ const labelAt = (words: string, x: number, y: number): PlacedLabel => ({
 });
 
 /**
- * Lays out a flow with its columns in order of time, but not to scale. Arrows are vertical and a broadcast is one line with several heads,
- * so no two arrows cross.
+ * Lays out a sequence diagram with its columns in order of time, but not to scale. Arrows are vertical and a broadcast is one line with
+ * several heads, so no two arrows cross.
  */
 export function layoutFlow(
   told: FlowDiagram,

@@ -11,7 +11,7 @@ function escaped(text: string): string {
 
 /** Returns the steps that have happened and their messages as the source of a Mermaid sequence diagram. */
 export function flowToMermaid({ title, lanes, columns }: FlowDiagram): string {
-  // Before its first message a flow may have no lane. A Mermaid note needs a participant, so write only the title.
+  // Before its first message, a sequence diagram may have no lane. A Mermaid note needs a participant, so write only the title.
   if (lanes.length === 0) return `sequenceDiagram\n  title ${escaped(title)}\n`;
   const ids = lanes.map(({ id }) => id.replaceAll(/\W/g, '_'));
   const everyLane = [...new Set([ids[0], ids.at(-1)])].join();

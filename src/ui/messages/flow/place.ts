@@ -43,7 +43,7 @@ export function laneGapsCrossed(column: FlowColumn): number[] {
 class Row {
   readonly placed: PlacedColumn[] = [];
   private x = LANE_NAMES_PX;
-  /** The x from which the row of step labels, each lane, and the gap below each lane are free again. */
+  /** The x from which the row of step labels is free. `laneFree` and `gapFree` hold the same for each lane, and for the gap below it. */
   private headFree = 0;
   private readonly laneFree = new Map<number | null, number>();
   private readonly gapFree = new Map<number, number>();
@@ -89,8 +89,8 @@ class Row {
   }
 
   /**
-   * Returns the x at which a role's bar begins: at the step with the same time, if there is one, but not before the label of the lane's
-   * previous bar ends.
+   * Returns the x at which the bar for a process's role begins: at the protocol step with the same time, if there is one, but after the
+   * label of the lane's previous bar.
    */
   private placeRole({ at, lane, words }: FlowColumn & { is: 'role' }): number {
     const step = this.placed.findLast(({ column }) => column.is === 'step' && column.at === at);
@@ -102,8 +102,8 @@ class Row {
   }
 
   /**
-   * Picks the gap for an arrow's label: the one that the next three columns of arrows leave free for longest or, among equals, the one
-   * nearest to the receiver.
+   * Picks the gap between lanes in which to put an arrow's label: the gap that the next three columns of arrows leave free for longest.
+   * Ties go to the gap nearest to the receiver.
    */
   private quietest(gaps: readonly number[], i: number, receiver: number): number {
     const next = this.told.columns

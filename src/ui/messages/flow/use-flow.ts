@@ -16,14 +16,14 @@ import type { DescribedAction } from './action.ts';
 
 const BUDGET_MS = 12;
 /**
- * When the sequence diagram itself asks the engine to run with and without a command (an experiment), the runs go up to this far beyond the
- * time shown.
+ * When the sequence diagram has to request the runs with and without a command itself, it asks for this much simulated time beyond the time
+ * shown.
  */
 const AHEAD_US = 400_000;
 
 /**
- * The state of the flow diagram. `none`: no action with narrated steps. `too-little`: the last action has no flow worth drawing.
- * `isBehind`: a newer result is being computed.
+ * The state of the sequence diagram of the last action. `none`: no action has protocol steps. `too-little`: the diagram is not worth
+ * drawing. `isBehind`: a newer result is being computed.
  */
 export type FlowState = { readonly isBehind: boolean } & (
   | { readonly is: 'none' | 'pending' | 'too-little' }
@@ -38,7 +38,10 @@ interface Question<T> {
   readonly ask: (engine: EngineCalls) => Promise<T | 'pending'>;
 }
 
-/** Returns the message flow of the last action before the playhead. While an update is computed, the previous flow of the same action stays. */
+/**
+ * Returns the sequence diagram of the last action before the playhead. While an update is computed, the previous diagram of the same action
+ * stays.
+ */
 export function useLastActionFlow(): FlowState {
   const state = useShownState();
   const { scenario, frame, marks, cursor: now, ownWrite, commands } = state;
@@ -90,8 +93,8 @@ function experimentQuestion(
 }
 
 /**
- * Returns the group of commands that is being narrated (the episode), and the result of running with and without them (the experiment). For
- * a command with a written caption the page's state has neither, so the hook finds and requests them itself.
+ * Returns the group of commands that is being narrated (the episode), and the comparison of the runs with and without them (the
+ * experiment). The page's state has neither for a command that has a written caption, so this hook then computes them.
  */
 function useEpisode({ original, scenario, commands, cursor, episode, experiment }: UiState) {
   const episodes = useMemo(

@@ -38,8 +38,8 @@ function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId
 }
 
 /**
- * Returns the button that restarts a dead store of the Region, or null. Its label says "store", because a frame does not say whether the
- * store was an agent or the leader.
+ * Returns the button that restarts a dead store of the Region, or null. Its label says "store", because a frame does not say whether that
+ * store was a replication agent or the leader.
  */
 function restartVerb({ stores }: Frame, region: RegionRow | undefined): Verb | null {
   const down = stores.find(

@@ -42,8 +42,8 @@ function recoverVerb(id: Verb['id'], way: RecoveryMethod, { scenario, frame }: V
 }
 
 /**
- * Returns the time to rewind to before a recovery can start; null if one can start now. A second recovery method starts at the same time as
- * the first did.
+ * Returns the time to rewind to so that a disaster recovery can start; null if one can start now. A second recovery method is tried from
+ * the same moment as the first.
  */
 function wayBackToRecover(
   { way, disasterAtMs, phases }: RecoveryReport,

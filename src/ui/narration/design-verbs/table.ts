@@ -21,7 +21,7 @@ export function verbButtonsForDesign(design: DesignId | null, context: VerbConte
   if (design === null) return context.usual;
   const verbs = VERBS_OF[design](context);
   const wayBack = rewindTargetOf(context.frame);
-  // The recovery buttons are meant to be used after a disaster, so a disaster does not make them rewind.
+  // Action buttons normally rewind a run that a disaster has ended. The recovery buttons do not, since they are meant to be used after one.
   if (wayBack === null || (design === 'undo' && wayBack.why === 'disaster')) return verbs;
   return verbs.map(({ id }) => rewindingVerb(id, wayBack));
 }

@@ -73,7 +73,7 @@ function isUp(process: string, { processes }: Frame): boolean {
 
 function nodeVerb(placed: Placed, copies: readonly Placed[], { processes }: Frame): Verb {
   const healthOf = (id: string) => processes.find((row) => row.id === id)?.health ?? 'up';
-  // A node that its views have left can still be restarted.
+  // If the view has moved off a failed compute node, the button still targets that node, so that it can be restarted.
   const nodeFor = ({ stream, view: { process: own, movedFrom } }: Placed) => {
     const former = movedFrom === undefined ? own : computeProcessOf(stream.id, movedFrom);
     return healthOf(own) === 'up' && healthOf(former) !== 'up' ? former : own;

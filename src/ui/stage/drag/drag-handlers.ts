@@ -15,7 +15,7 @@ import { say } from '../../strings/index.ts';
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-/** Returns the handlers that begin, move and end a drag on the stage. `choose` asks the user which of several actions is meant. */
+/** Returns the handlers that begin, move and end a drag on the cluster diagram. `choose` asks the user which of several actions is meant. */
 export function dragHandlers(
   { store, controller }: Page,
   layout: StageLayout,
@@ -71,7 +71,7 @@ export function dragHandlers(
   };
   const pickUp = (event: KeyboardEvent): boolean => {
     const ref = event.target instanceof Element ? event.target.getAttribute('data-ref') : null;
-    // With the dock closed, P is the shortcut that opens the dock, and picks nothing up.
+    // P picks up a replica only while the tool panel is open. Otherwise P is the shortcut that opens that panel.
     if (event.code !== 'KeyP' || ref === null || !isInDetailMode(store.getState())) return false;
     const first = drops(ref)[0];
     if (first === undefined) return false;

@@ -14,7 +14,7 @@ import type { DragState } from './drag-state.ts';
 import { zonesAtDragEnds, linkBetweenZones, zoneDragAction, storeRowRect } from './drag-state.ts';
 import { say } from '../../strings/index.ts';
 
-/** The overlay during a drag on the stage: what is dragged, where it can be dropped, and what a drop there would do. */
+/** The overlay during a drag on the cluster diagram: what is dragged, where it can be dropped, and what a drop there would do. */
 export function DragOverlay({ grab, frame, layout }: { grab: DragState; frame: Frame; layout: StageLayout }) {
   return (
     <div className="pointer-events-none absolute inset-0 z-10" data-grab={grab.what}>

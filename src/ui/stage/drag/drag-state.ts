@@ -19,9 +19,9 @@ export type DragState =
       readonly at: Point | null;
       readonly over: StoreId | null;
     }
-  /** A stroke from one zone to another, which cuts the link between them. */
+  /** A line that the user draws from one zone to another, to cut the network link between them. */
   | { readonly what: 'stroke'; readonly from: Point; readonly at: Point }
-  /** A zone's name, pulled down to take the zone down or up to bring it back. */
+  /** A zone's name being dragged: down to stop the zone, or up to restart it. */
   | { readonly what: 'zone'; readonly zone: ZoneId; readonly pulled: number };
 
 /** A zone must be dragged at least this many pixels for the release to take effect. */

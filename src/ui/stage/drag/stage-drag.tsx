@@ -21,14 +21,14 @@ interface Press {
 }
 
 /**
- * Dragging on the stage: a replica onto another store, a stroke from zone to zone, a zone by its name. Keys carry a replica too: P picks
- * it up, the arrows choose the store, Enter lets go, and Escape puts it back.
+ * Handles drags in the cluster diagram: a replica onto another store, a line from zone to zone, or a zone by its name. The keyboard can
+ * move a replica too: P picks it up, the arrows choose the store, Enter drops it, and Escape cancels.
  */
 export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | null>; layout: StageLayout }) {
   const page = usePage();
   const [grab, hold] = useState<DragState | null>(null);
   const frame = useUi((state) => (grab === null ? null : state.shown));
-  /** The drop of a replica that could mean several actions, while the user chooses one. */
+  /** Set while the user chooses an action, after dropping a replica on a store where the drop could mean several. */
   const [drop, setDrop] = useState<DropTarget | null>(null);
   const { begin, move, letGo, pickUp, carry } = dragHandlers(page, layout, hold, setDrop);
   const press = useRef<Press | null>(null);
@@ -49,7 +49,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
       dragged.current = null;
       const { target, button, isPrimary, pointerType } = event;
       if (button !== 0 || !isPrimary || !(target instanceof Element)) return;
-      // A touch on a zone's background scrolls the page, and starts no stroke.
+      // Dragging from a zone's background draws a line that cuts a link, but not by touch: a touch there scrolls the page.
       const isStroke = target.matches('.stage-band') && pointerType !== 'touch';
       if (isStroke || target.closest('.stage-cell, .stage-zone') !== null)
         press.current = { at: pointOf(event), ref: entityRefOfEvent(event), pointer: event.pointerId };
@@ -89,7 +89,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
     true,
   );
 
-  // Listen for Escape on the window, since the focus may be outside the stage during a pointer drag.
+  // Listen for Escape on the window, since the focus may be outside the cluster diagram during a pointer drag.
   const isHeld = grab !== null;
   useEffect(() => {
     if (!isHeld) return undefined;

@@ -13,7 +13,7 @@ export const bugsEn = {
   basedOn: 'based on',
   next: 'Next bug',
   playFixed: 'Play with the fix',
-  /** The button's label if the fix is a rule that the real systems do not have. */
+  /** The label of the button that plays a bug's story with the fix, if that fix is a rule that the real systems do not have. */
   playOwnFix: 'Play with Raftide’s own fix',
   noBrokenRun: (why: string) => `This bug has no broken run here: ${why}`,
   noRule,

@@ -84,7 +84,7 @@ function barExtent(
   };
 }
 
-/** Returns a mark's extent. The pill begins at its dot, or ends there if it would cross the right edge. */
+/** Returns the horizontal extent of an event's mark. Its label begins at the event's dot, or ends there if it would cross the right edge. */
 function markExtent(x: number, w: number, width: number): HorizontalExtent {
   const length = w === 0 ? 2 * DOT_PX : 2 * DOT_PX + w + 2 * PADDING_PX;
   const isFlipped = x - DOT_PX + length > width - 2;

@@ -16,7 +16,7 @@ import { briefDuration } from '../../../strings/format.ts';
 import type { BarFormatters, ForkFormatters } from '../../../strings/fork-strings.ts';
 import { toDisplayText, processLaneName, forkStrings } from '../describe-fork.ts';
 
-/** The style of a bar. `owed` is for something that should have happened by now. */
+/** The style of a state bar in the diagram of a race. `owed` marks something that should have happened by now. */
 export type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
 
 const LOOKS: Readonly<Record<RaceStateId, BarStyle>> = {
@@ -42,7 +42,7 @@ const LOOKS: Readonly<Record<RaceStateId, BarStyle>> = {
   },
 };
 
-/** For events that only end a state, the state that they end. Such a card is drawn as a dot on that state's bar. */
+/** Maps each kind of event that only ends a state to that state. Such an event is drawn as a dot on the state's bar. */
 const ENDED_BY: { readonly [Kind in CardEventKind]?: RaceStateId } = {
   'process.resumed': 'frozen',
   'pd.stepped-down': 'leads-pd',
@@ -63,12 +63,12 @@ export interface LabelledBar {
 export interface LabelledMark {
   readonly lane: ProcessId;
   readonly at: SimTime;
-  /** The index of the mark's card; null for a mark of the run with the rule. */
+  /** The index of the event card that describes this mark; null if the mark belongs to the run with the safety rule on. */
   readonly card: number | null;
   readonly look: 'event' | 'step' | 'harm' | 'saved' | 'absent';
-  /** The mark's label. With '' the mark is only a dot. */
+  /** The label of an event in the diagram of a race. With '' the event is drawn only as a dot. */
   readonly label: string;
-  /** The index of the bar that this mark begins or ends, and is drawn on; else null. */
+  /** The index of the state bar whose start or end this event marks, and on which it is drawn; null if there is none. */
   readonly bar: number | null;
 }
 
@@ -80,11 +80,14 @@ export interface LabelledRaceHistory {
   readonly marks: readonly LabelledMark[];
   readonly flights: readonly (HistoryMessage & { readonly label: string })[];
   readonly overlaps: readonly (ForbiddenOverlap & { readonly label: string })[];
-  /** The marks that show what happens differently in the run with the rule on. */
+  /** The marks that show what happens differently in the run with the safety rule on. */
   readonly saved: readonly LabelledMark[];
 }
 
-/** If the violation is reported this soon after the last card, that card is drawn as the violation, unless it is the rule's step. */
+/**
+ * If the violation is reported within this time after the last event card, that card is drawn as the violation. The card of the step at
+ * which the safety rule would act is excepted.
+ */
 const AT_ONCE_US = 100_000;
 
 /** Returns the diagram of a race with all its labels in the page's language, ready for layout. */
@@ -196,7 +199,7 @@ function joined(bars: readonly RaceBar[], labels: readonly string[]): LabelledBa
   });
 }
 
-/** Returns a message's label. Only a slow message has one, since a quick one is drawn just to show its sender. */
+/** Returns the label of a message's arrow. Only a slow message has one, since a quick message is drawn just to show who sent it. */
 function flightLabel(flight: HistoryMessage): string {
   const { history, messages } = forkStrings();
   const name = [flight.kind, ...flight.types]

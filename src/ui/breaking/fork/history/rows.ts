@@ -31,7 +31,7 @@ export interface LaneRowsLayout {
     readonly box: Rect;
     readonly text: PlacedLabel;
   })[];
-  /** The green strip that shows what differs with the rule on; null if no difference can be drawn. */
+  /** The green strip that shows what happens differently with the safety rule on; null if no difference can be drawn. */
   readonly saved: { readonly box: Rect; readonly marks: LaneRowsLayout['marks'] } | null;
 }
 
@@ -51,7 +51,7 @@ export function layoutLaneRows(told: LabelledRaceHistory, width: number, room: n
   );
   const savedRows = savedExtents.length === 0 ? 0 : packRows(rows, savedExtents);
   const total = counts.reduce((sum, count) => sum + count, savedRows);
-  // An overlap's label goes in a wider gap, below the upper of its two lanes.
+  // Widen the gap below a lane if one of its bars overlaps in time with a bar on a lower lane, to make room for the overlap's label.
   const laneOf = (bar: number) => lanes.findIndex(({ id }) => id === told.bars[bar]?.lane);
   const widened = new Set(told.overlaps.map((each) => Math.min(...each.bars.map(laneOf))));
   const gapsPx = (lanes.length + Math.sign(savedRows)) * LANE_GAP_PX + widened.size * WORDS_PX;

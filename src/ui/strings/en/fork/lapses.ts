@@ -1,4 +1,4 @@
-/** By rule id, what a process does wrong when the rule is off. Each clause is printed after the process's name. */
+/** By rule id, what a process does wrong when the safety rule is off. Each clause is printed after the process's name. */
 export const lapses: Readonly<Record<string, string>> = {
   'R-TSO-SYNC-FIRST': 'takes timestamps from its own clock, to serve them without reading the saved bound',
   'R-TSO-CLEAR': 'keeps its old timestamps in memory when it steps down',

@@ -9,7 +9,7 @@ export interface StoryTranslation {
   readonly title: string;
   /** The story's translated summary. */
   readonly shows: string;
-  /** The story's translated captions, by the id of each `Beat`. */
+  /** The story's translated captions, by caption id. */
   readonly beats: Readonly<Record<string, string>>;
 }
 
