@@ -30,7 +30,7 @@ export interface EngineOptions {
   readonly history: boolean;
   /** How many trace records are retained. A replay regenerates older ones. */
   readonly recordsMax?: number;
-  /** Records of these kinds are retained for the whole run, except that only about the newest 40,000 of them are kept. */
+  /** Trace records of these kinds are kept however old they are, up to about 40,000 of the newest. */
   readonly keptKinds?: readonly TraceKind[];
   /** The memory budget at which the run stops; 1 GB by default. */
   readonly memoryBytes?: number;
@@ -84,7 +84,9 @@ export interface TraceFilter {
   readonly process: ProcessId | null;
   /** A substring of the record's English line or of its kind. */
   readonly text: string;
-  /** If set, the worker includes the cells of message-queue messages. By default it sends the UI none of the bytes that a sink wrote. */
+  /**
+   * If set, records of messages sent to a queue keep their rows' column values. By default the UI gets no bytes that a sink wrote.
+   */
   readonly cells?: true;
 }
 
@@ -93,7 +95,7 @@ export interface TraceWindow {
   readonly records: readonly TraceRecord[];
   /** The total number of matches, including those beyond the limit. */
   readonly matched: number;
-  /** The ordinal of the oldest retained record; 0 when none was dropped, or only records before the filter's `since`. */
+  /** The sequence number of the oldest trace record still stored; 0 if none was dropped, or only records before the filter's `since`. */
   readonly oldestKept: number;
 }
 
@@ -130,12 +132,12 @@ export interface Engine {
   readonly atRest: boolean;
   /** True if an `expectRecovery` command has begun checking that the cluster recovers, and has no verdict yet. */
   readonly owesRecovery: boolean;
-  /** Upstream Regions whose replicas do not all hold the same log and data at the cursor; none after a disaster. */
+  /** Upstream Regions whose replicas do not all hold the same log and data at the current time; none after a disaster. */
   readonly unequalRegions: readonly RegionId[];
   /** The number of items of the simulation's event queue handled up to the current time. */
   readonly events: number;
   readonly traceLength: number;
-  /** A hash of the whole trace up to the cursor, as sixteen hex digits. */
+  /** A hash of the whole trace up to the current time, as sixteen hex digits. */
   readonly fingerprint: string;
   readonly refusals: readonly Refusal[];
   readonly violations: readonly Violation[];
@@ -158,7 +160,7 @@ export interface Engine {
   advance(until: SimTime, itemsMax?: number, sparse?: boolean): AdvanceResult;
   /** Handles one queue item or command, or runs through the next message delivery or the next Raft tick. */
   step(what: 'event' | 'message' | 'tick'): void;
-  /** Moves the cursor, and runs on if `at` lies beyond `newest`. Going back needs `history`. */
+  /** Moves the run to the time `at`, simulating further if that is beyond the latest time computed. Going back needs the `history` option. */
   seek(at: SimTime): void;
   /**
    * Like `advance`, but stops after the item or sample that makes `condition` true. Earlier events do not count. `met` describes
@@ -170,15 +172,18 @@ export interface Engine {
     itemsMax?: number,
   ): AdvanceResult & { readonly met: string | null };
   /**
-   * Replaces the document's commands, which may be given in any order. Results are kept up to the first difference, and a cursor
-   * beyond it moves back there. Times outside the run are refused.
+   * Replaces the scenario's commands, which may be given in any order. Results are kept up to the first changed command; if the current
+   * time is later, the run seeks back there. Times outside the run are refused.
    */
   rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement>;
-  /** Carries `action` out at the cursor, or says why that is impossible. Acting in the past discards everything after the cursor. */
+  /**
+   * Carries `action` out at the current time, or says why that is impossible. After a seek back, this discards everything later than the
+   * current time.
+   */
   act(action: Action): Result<null, RefusalStatement>;
   /**
-   * Declares that more actions will come, which keeps the run from draining. An action on a drained run makes the engine recompute it from
-   * where it drained, or from the start without history, so a caller that acts often should call this first.
+   * Declares that more actions will come, which keeps the run from counting as finished (drained). A caller that acts often should call
+   * this first: an action on a drained run makes the engine recompute it from where it drained, or from the start without history.
    */
   expectCommands(expects: boolean): void;
   /** Why `action` is impossible now, null when it is possible. */
@@ -187,19 +192,19 @@ export interface Engine {
   freezesAt(region: RegionId): SimTime | null;
 
   frame(): Frame;
-  /** The marks of the timeline up to `newest`, even when the cursor is earlier. */
+  /** Returns the marks on the time axis up to the latest time computed (`newest`), even after a seek back. */
   marks(): readonly TimeAxisMark[];
   caption(): Caption;
-  /** Latencies, lags and rates up to `newest`, even when the cursor is earlier. */
+  /** Returns latencies, lags and rates up to the latest time computed (`newest`), even after a seek back. */
   series(from: SimTime, to: SimTime, points: number): SeriesWindow;
-  /** A heat map of the key space over time, up to `newest`; empty without `history`. */
+  /** Returns a heat map of the key space over time, up to the latest time computed; empty without the `history` option. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow;
   trace(filter: TraceFilter): TraceWindow;
-  /** Writes and checkpoints between two moments, up to `newest`; needs `history`. */
+  /** Returns the writes and checkpoints between two times, at most up to the latest time computed. Needs the `history` option. */
   journal(from: SimTime, to: SimTime): JournalWindow;
   /**
-   * Returns the Raft messages that arrived or were lost after `after` and up to the cursor; empty without `history`. A large run gives only
-   * a sample.
+   * Returns the Raft messages that arrived or were lost after `after` and up to the current time; empty without `history`. A large run
+   * gives only a sample.
    */
   delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[];
   /** Compares the run with and without some commands, on two copies; needs `history`. */
@@ -219,13 +224,13 @@ export interface Engine {
   clientHistory(): { observe(record: TraceRecord): void; lines(): string[] };
   /** The transactions that an SQL database has executed after `since`; null if `process` is no such database. */
   committed(process: ProcessId, since: SqlHistoryPosition): SqlHistory | null;
-  /** The metrics that Prometheus would scrape from all servers now. The cursor must be at `newest`. */
+  /** The metrics that Prometheus would scrape from all servers now. The run must be at the latest time computed (`newest`). */
   scrape(): Scrape;
   /** Returns the trace fingerprint that a shared link carries, up to `until` or as far as the run has been computed. */
   print(until: SimTime): LinkFingerprint;
   /**
-   * The time by which this run has diverged from the one that `print` was made of; the divergence may be a little earlier. Null if
-   * they agree as far as has been computed. The comparison ends at the first command that was changed after loading.
+   * Compares this run with the fingerprint from a link (`print`). Returns a time by which the two have diverged, possibly a little after
+   * they did; null if they agree as far as has been computed. The comparison ends at the first command that was changed after loading.
    */
   differsFrom(print: LinkFingerprint): SimTime | null;
 }

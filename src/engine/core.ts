@@ -280,7 +280,7 @@ export class EngineCore implements Omit<
       const { handled } = this.run.world;
       if (!this.run.step()) break;
       if (what === 'event') break;
-      // A command or a sample that is due at the same time may come first, and is no message or tick.
+      // Stop only if the message or tick was really handled: a command or a metric sample due at the same time may have come first.
       const isIt =
         what === 'message' ? next?.type === 'deliver' : next?.type === 'timer' && next.timer?.kind === 'tick';
       if (isIt && this.run.world.handled > handled) break;
@@ -313,7 +313,8 @@ export class EngineCore implements Omit<
       ...(wasHeldByScript && { script: 'unfinished' }),
     };
     this.setCommands(commands.toSpliced(executed, 0, command));
-    // The document now has a command left at the moment when the run drained, so its replay will not drain there.
+    // If the run had already finished (drained), recompute it from there: with the new command still to come, a replay would not finish at
+    // that point.
     if (drained && keepsRunFromFinishing(command)) this.redo(lastQuietAt ?? 0, executed + 1);
     else if (this.ended) this.redo(this.at, executed + 1);
     else run.performNext();
@@ -340,7 +341,8 @@ export class EngineCore implements Omit<
     const differsAt = firstDifferingTime(document.commands, sorted);
     const { at } = this;
     this.setCommands(sorted);
-    // The time of the last command decides when the run drains, so a change to it can change earlier records.
+    // Changing the time of the last command can change earlier trace records, because that time decides when the run counts as finished
+    // (drained).
     const [lastBefore, last] = [lastCommandAt(document), lastCommandAt(this.document)];
     const drainsAt =
       lastBefore === last
@@ -353,7 +355,7 @@ export class EngineCore implements Omit<
       : Infinity;
     const from = Math.min(differsAt, drainsAt, endsAt);
     if (from > this.newestAt) return ok(null);
-    // Everything before the first difference is kept; the whole moment of that difference is recomputed.
+    // Keep the run's history up to just before the first changed command, and recompute from there.
     this.restore(from - 1);
     if (from > 0) this.advance(from - 1);
     this.cut();
@@ -447,7 +449,7 @@ export class EngineCore implements Omit<
   /** Returns the trace records that match `filter`. Without `describe`, the filter's text is matched only against event kinds. */
   search(filter: TraceFilter, describe?: DescribeEvent): TraceWindow {
     if (this.history === null) return { records: [], matched: 0, oldestKept: this.traceLength };
-    // Leave out records at the cursor's own time that the run has not reached yet.
+    // Leave out trace records of the current microsecond that the run has not reached yet.
     const end = filter.before <= this.at ? this.traceLength : Infinity;
     const { keyframes, trace } = this.history;
     return trace.window({ ...filter, describe }, end, (n, at) =>
@@ -486,7 +488,7 @@ export class EngineCore implements Omit<
   }
 
   followWrite(from: SimTime, region: RegionId): NextWriteLookahead {
-    // The copy that follows the write computes beyond the newest moment in slices, so that the main run does not wait for it.
+    // The write is followed on a copy of the run, which computes ahead in time slices, so that the main run does not wait for it.
     return new NextWriteLookahead(
       this.copyAt(Math.min(from, this.newestAt)),
       this.past.journal,
@@ -578,7 +580,7 @@ export class EngineCore implements Omit<
   /** Returns a copy of the run at `at`, or before its first item if `at` is −1. No checks run on the copy. */
   copyAt(at: SimTime): Run {
     const copy = this.past.keyframes.nearest(at, this.document);
-    // While it replays, the copy repeats the violations that were found, so that its records keep their numbers.
+    // Replay the copy with the violations that the first pass found, so that its trace records get the same sequence numbers.
     if (at >= 0) this.givenUp(copy).advance(Math.min(at, this.newestAt), Infinity);
     copy.witness = null;
     if (at > this.newestAt) copy.advance(at, Infinity);
@@ -594,7 +596,10 @@ export class EngineCore implements Omit<
     this.listen();
   }
 
-  /** Recomputes the run from just before `from` up to the current time, at which `executed` commands are done. The servers behave as before. */
+  /**
+   * Recomputes the run from just before `from` up to the current time, by which `executed` commands are done. Used when a new command moves
+   * the run's end but changes nothing that the servers did.
+   */
   private redo(from: SimTime, executed: number): void {
     const { at, newestSometimes, onRecord, options } = this;
     const { expectsCommands, world } = this.run;
@@ -632,7 +637,10 @@ export class EngineCore implements Omit<
     return this.waiting !== null && this.waiting.met !== null;
   }
 
-  /** Call after advancing. If the run is at its newest moment, records that, and saves a keyframe if one is due. */
+  /**
+   * Call after advancing. If the run has got further than ever before, records the new limit, and saves a state snapshot (keyframe) if one
+   * is due.
+   */
   private note(spacing = KEYFRAME_SPACING): void {
     const { world } = this.run;
     if (world.handled < this.newestHandled || world.now < this.newestAt) return;
@@ -646,7 +654,7 @@ export class EngineCore implements Omit<
     this.analysisHistory.maybeKeep();
   }
 
-  /** If the cursor is in the past, discards everything computed beyond it, including the commands there. */
+  /** After a seek back, discards everything computed beyond the current time, including the later commands. */
   private dropFuture(): void {
     const { history, run } = this;
     const isPast = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
@@ -655,7 +663,7 @@ export class EngineCore implements Omit<
     this.cut();
   }
 
-  /** Discards everything computed beyond the cursor, which becomes the newest moment. */
+  /** Discards everything computed beyond the current time, which becomes the latest time computed. */
   cut(): void {
     const { history, run } = this;
     this.prints.truncate(run.sampledAt);

@@ -5,8 +5,8 @@ import { parseStopCondition, WATCHED_LAGS } from './condition.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
 
 /**
- * The checks of arguments that the package and `window.raftide` share. They use no schema library, which would add 5 kB to the page's
- * first load. Loading them later would let a call without arguments overtake an earlier one.
+ * Argument validators shared by the package and `window.raftide`. They use no schema library, which would add 5 kB to the page's first
+ * load. Loading them lazily would let a call without arguments overtake an earlier call.
  */
 
 /** A validator: returns the parsed argument, or one line that says what is wrong with it. */
@@ -93,7 +93,7 @@ const region = nullableValidator(wholeNumberValidator(1, 1_000_000_000));
 
 const millis = makeValidator('milliseconds or a time such as "1.5s"', (input) => {
   if (typeof input === 'number') return input >= 0 ? input : undefined;
-  // A text needs a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
+  // A duration given as text must have a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
   const us = typeof input === 'string' && !/\d\s*$/.test(input) ? parseDuration(input) : null;
   return us === null ? undefined : us / US_PER_MS;
 });

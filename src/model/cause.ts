@@ -41,11 +41,11 @@ export const WAIT_END_KINDS = {
   restart: 'action',
   resume: 'action',
   heal: 'action',
-  /** Healing a fault that only delays work and blocks nothing. */
+  /** The wait ends when the user heals a fault that only delays work and blocks nothing. */
   'heal-delay': 'action',
   recovery: 'action',
   change: 'action',
-  /** Ending a transaction that a user began with `txnBegin` and left idle. */
+  /** The wait ends when the user ends a transaction that they began with `txnBegin` and left idle. */
   commit: 'action',
   unknown: 'unknown',
 } as const;
@@ -81,7 +81,7 @@ export function innermostChainLink<K extends WaitChainLink[0]>({ chain }: Pick<C
 export interface Wait {
   readonly what: WaiterStatement;
   readonly cause: Cause;
-  /** True if the writes fail at once instead of waiting, while their store waits. */
+  /** True if the writes fail at once instead of waiting. It is then their store that waits. */
   readonly refused?: true;
 }
 

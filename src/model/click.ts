@@ -1,4 +1,4 @@
-/** How an action from the page changes a run's later commands and its end, apart from being added. */
+/** Options for an action that a user performs on the page: what happens to the run's later commands, and whether the run is extended. */
 export interface UserActionOptions {
   /**
    * Which of the run's future commands are kept when a user acts: all, the scenario's `script`, or none. An action in the past discards the

@@ -10,8 +10,8 @@ export type ActionOf = {
 };
 
 /**
- * What a person can do to the system, as data: the `do` of a timed command in a RunSpec. Keys are user keys.
- * Each becomes what an operator of the real system would send: a PD operator, a signal to a process, an API call.
+ * What a user can do to the system, as data: a scenario's command without its time. Keys are user keys. Each action becomes what an
+ * operator of the real system would send: a PD operator, a signal to a process, an API call.
  */
 export type Action = ActionOf[ActionKind];
 

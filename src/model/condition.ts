@@ -29,7 +29,7 @@ export type Condition =
 export function toRunCondition(given: Condition): RunCondition | null {
   if (typeof given === 'string') return parseStopCondition(given);
   if (given.on !== 'lag' || typeof given.aboveMs !== 'string') return given as RunCondition;
-  // A text needs a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
+  // A duration given as text must have a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
   const aboveUs = /\d\s*$/.test(given.aboveMs) ? null : parseDuration(given.aboveMs);
   return aboveUs === null ? null : { ...given, aboveMs: aboveUs / US_PER_MS };
 }

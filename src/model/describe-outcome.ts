@@ -232,8 +232,8 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
 }
 
 /**
- * Describes the first damage to data that is not a loss of upstream writes, and the first thing that the checks could not judge, other than
- * unfinished work.
+ * Describes at most two warnings: the first damage to data (other than lost upstream writes), and the first thing that the checks could not
+ * judge (other than unfinished work).
  */
 function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
   const damaged = damage.find((says) => !isUpstreamWriteLoss(says));

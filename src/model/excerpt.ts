@@ -10,8 +10,8 @@ export function textsDiffer(a: string, b: string): boolean {
 }
 
 /**
- * Returns at most `max` characters, plus ellipses of a text, with `…` added at each cut: its beginning, or, if one of `others` begins the same, the part
- * where they differ.
+ * Shortens a text to at most `max` characters, plus a `…` at each cut. Keeps the beginning, or, if one of `others` begins the same way, the
+ * part where the two differ.
  */
 export function excerpt(text: string, max: number, others: readonly (string | null)[] = []): string {
   if (text.length <= max) return text;

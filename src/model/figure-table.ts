@@ -8,10 +8,7 @@ export interface RangeMeasurements {
   readonly writes: {
     /** The latencies of the writes that took no longer than network distance explains. */
     readonly quick: QuantileSketch;
-    /**
-     * The latencies of the `quick` writes and of all slower ones, whether answered, failed or pending. A write that failed at once has no
-     * latency.
-     */
+    /** The latencies of all writes, quick or slow, whether answered, failed or pending. A write that failed at once has no latency. */
     readonly latency: QuantileSketch;
     readonly answered: number;
     readonly failed: number;

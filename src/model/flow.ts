@@ -17,7 +17,7 @@ export interface MessageContent {
 
 export type MessageFact = 'region' | 'term' | 'index' | 'commit' | 'ts' | 'key';
 
-/** Requests the sequence diagram of a command: its action, and the steps of its narration that have been found in the trace. */
+/** A request for the sequence diagram of a command: its action, and the protocol steps that were found for it in the trace. */
 export interface FlowSpec {
   readonly action: Action;
   readonly from: SimTime;
@@ -25,7 +25,7 @@ export interface FlowSpec {
   readonly steps: readonly { readonly at: SimTime; readonly record?: number }[];
 }
 
-/** An item of a sequence diagram. If a pause precedes it, `timer` is the kind of timer that ended the pause, or ''. */
+/** An event in a sequence diagram. If the event follows a pause that a timer ended, `timer` is that timer's kind; otherwise ''. */
 export interface FlowEvent {
   readonly at: SimTime;
   readonly timer: string;

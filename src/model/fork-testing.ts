@@ -29,8 +29,9 @@ export interface TestTrace {
 }
 
 /**
- * Parses lines of `[MARK] TIME[#ITEM] PROCESS KIND FIELD=VALUE…`. The mark `*` puts a record on a card, and `!` on the card of the
- * rule's step. The process `-` is the simulator itself. By default, a record's queue item is its line number, from 1.
+ * Parses a test trace, with lines of `[MARK] TIME[#ITEM] PROCESS KIND FIELD=VALUE…`. The mark `*` shows the record in the violation's
+ * explanation, and `!` shows it as the step at which the disabled rule matters. The process `-` is the simulator itself. By default, a
+ * record's queue item is its line number, from 1.
  */
 export function parseTestTrace(text: string): TestTrace {
   const cards: EventCard[] = [];

@@ -126,19 +126,19 @@ export interface SentMessage {
 /** One card in the explanation of a violation ("Why it broke"): the events of one process at one moment. */
 export interface EventCard {
   readonly at: SimTime;
-  /** The process in which the events shown on the card happened; empty for a fault that affects no single process. */
+  /** The process in which this card's events happened, in a violation's explanation; empty for a fault that affects no single process. */
   readonly process: ProcessId;
   /**
-   * The trace events shown on the card. The card for the step at which the disabled rule mattered may have none, since an omission leaves
-   * no record. Simultaneous faults share a card.
+   * The trace events on this card of a violation's explanation. The card for the step at which the disabled rule mattered may have none,
+   * since an omission leaves no record. Simultaneous faults share a card.
    */
   readonly events: readonly CardEvent[];
   readonly isStep: boolean;
-  /** When the faults shown on the card ended, if that was before the violation. */
+  /** When the faults on this card of a violation's explanation were healed; null unless that was before the violation. */
   readonly healedAt: SimTime | null;
-  /** When the store applied the write whose proposal the card shows. */
+  /** When the store applied the write, if this card of a violation's explanation shows a write's proposal. */
   readonly appliedAt: SimTime | null;
-  /** The messages that led to the card's events, oldest first. */
+  /** The messages that led to this card's events in a violation's explanation, oldest first. */
   readonly messages: readonly SentMessage[];
 }
 
@@ -161,8 +161,9 @@ export interface Fork {
   readonly cards: readonly EventCard[];
   readonly arrows: readonly CardArrow[];
   /**
-   * The commands needed for the violation, as indexes in the document: `all` of them, and the `commands` that no card shows. If `isProved`
-   * is false, the search hit its limit, and these are only the commands that it has not ruled out.
+   * The commands needed to cause the violation, as indexes in the scenario. `all` has every one, and `commands` those that the
+   * explanation's cards do not show. If `isProved` is false, the search hit its limit, and these are only the commands that it has not
+   * ruled out.
    */
   readonly needs: {
     readonly all: readonly number[];
@@ -185,8 +186,8 @@ export interface Fork {
 /** Which disabled rule would have prevented a violation, as found by rerunning with each rule switched on. */
 export interface PreventingRuleResult {
   /**
-   * The run's first violation, or else the first that a command made expected (damage). Null if it has neither, or if the caller named the
-   * rule.
+   * The run's first violation, or else the first violation of a guarantee that a command had voided (damage). Null if there is neither, or
+   * if the caller named the rule.
    */
   readonly first: TimedViolation | null;
   /** The disabled rule that, switched on, prevents the run's `first` violation; null if none of the `tried` rules does. */
@@ -196,11 +197,11 @@ export interface PreventingRuleResult {
   readonly tried: readonly string[];
   /** The number of disabled rules that were not tried, because the search hit its limit. */
   readonly untried: number;
-  /** The rules that prevent the violation together, if no single rule does. */
+  /** The disabled protocol rules that prevent the violation when switched on together, if no single rule does. */
   readonly together?: readonly string[];
   /**
-   * If the run's `first` violation was expected after a command (damage), the first such violation of each check. The run's trace has no
-   * record of these.
+   * If the `first` violation is of a guarantee that a command had voided (damage), the first such violation of each check. The run's trace
+   * has no record of these.
    */
   readonly forfeited?: readonly TimedViolation[];
 }

@@ -35,8 +35,8 @@ import type { QuorumRoundRow, TimerRow } from './waits.ts';
 import type { ReadClientsState } from './read-rows.ts';
 
 /**
- * Everything the page needs to draw any instant in `[at, validUntil)`, as rows of ids, numbers and short strings. Besides frames,
- * a view may use only trace windows, series and inspections.
+ * A snapshot of the run: everything the page needs to draw any instant in `[at, validUntil)`, as rows of ids, numbers and short strings.
+ * Besides frames, the UI may use only trace windows, series and inspections.
  */
 export interface Frame {
   readonly at: SimTime;
@@ -194,8 +194,8 @@ export interface PeerRow {
   /** The peer's special state, if any. `relaying`: it forwards its leader's entries to other replicas in its zone. */
   readonly note: '' | 'snapshot' | 'merging' | 'syncing-ts' | 'hibernated' | 'transferring' | 'relaying';
   /**
-   * This replica's own encoded range and epoch version, during a split or merge. Absent if they match its Region's row, and while it waits
-   * for its first snapshot. Present if its Region has no row.
+   * This replica's own encoded range and epoch version, if they differ from its `RegionRow` (during a split or merge) or there is no such
+   * row. Absent while the replica waits for its first snapshot.
    */
   readonly own?: { readonly startKey: string; readonly endKey: string; readonly version: number };
 }
@@ -603,8 +603,8 @@ export interface UndoRow {
   readonly since: SimTime;
   readonly total: number;
   /**
-   * The undo recovery's inverse transactions around the one being written, each with its first rows. `ts` is that of the first commit that
-   * it undoes.
+   * The undo recovery's inverse transactions just before and after the one being written, each with its first rows. `ts` is the timestamp
+   * of the first commit that the transaction undoes.
    */
   readonly inverses: readonly {
     readonly number: number;

@@ -32,7 +32,7 @@ export interface RaceStateEvents {
   readonly stamped: EventOf<'raw.stamped'>;
   readonly request: EventOf<'client.invoked'>;
   readonly lock: EventOf<'txn.prewrite-proposed' | 'txn.locked'>;
-  /** A lost pessimistic lock. Its bar has the event of the lock, and begins where the lock's bar ends. */
+  /** A lost pessimistic lock. In the race diagram its bar begins where the held lock's bar ends, and refers to the same `txn.locked` event. */
   readonly 'lost-lock': EventOf<'txn.locked'>;
 }
 
@@ -41,12 +41,12 @@ export type RaceStateId = keyof RaceStateEvents;
 export interface RaceBarOf<State extends RaceStateId> {
   readonly state: State;
   readonly event: RaceStateEvents[State];
-  /** The process in whose lane the bar is drawn; empty for a fault that affects no single process. */
+  /** The process in whose lane of the race diagram this state is drawn; empty for a fault that affects no single process. */
   readonly lane: ProcessId;
   readonly from: SimTime;
-  /** When the state ended; null if it lasts until the violation. */
+  /** When the process left this state; null if the state lasts until the violation. */
   readonly to: SimTime | null;
-  /** For the bar of an incremental scan or a subscription: its capture, or its changefeed if there are several. */
+  /** For an incremental scan or a subscription in a race diagram: the subscribing capture, or the changefeed if there are several. */
   readonly subscriber?: string;
 }
 
@@ -69,7 +69,10 @@ export type RaceMarkEvent = CardEvent | EventOf<'client.failed'>;
 
 /** One way in which a race diagram changes if the disabled protocol rule is switched on. Bars and event cards are referred to by index. */
 export type RuleDifference =
-  /** An event that happens only with the protocol rule on: one from `Fork.instead`, or a different answer to the affected request. */
+  /**
+   * An event that happens only with the protocol rule on: either one from the explanation's `instead`, or a different answer to the
+   * request that the violation is about.
+   */
   | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: RaceMarkEvent }
   | { readonly is: 'no-event'; readonly card: number }
   | { readonly is: 'no-answer'; readonly card: number }

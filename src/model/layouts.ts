@@ -40,8 +40,8 @@ export interface FailureRun {
   /** The time without write service; null if an operator has to act, since the outage then has no end. */
   readonly withoutServiceMs: number | null;
   /**
-   * The number of Regions that had an outage, and the total. If an operator has to act, the first counts the Regions that served no write
-   * in the last 20 s before `LAYOUT_OBSERVED_UNTIL`.
+   * The number of Regions that had an outage (`stoppedRegions`), and of all Regions. If an operator has to act, `stoppedRegions` counts
+   * those that served no write in the last 20 s before `LAYOUT_OBSERVED_UNTIL`.
    */
   readonly stoppedRegions: number;
   readonly regions: number;

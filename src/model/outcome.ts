@@ -39,8 +39,8 @@ export interface Outcome {
 }
 
 /**
- * True if a check found a guarantee broken, even one that a command such as a lying disk gave up. Rows that a second changefeed overwrote
- * do not count: their damage entry already names the writer.
+ * True if a check found a guarantee broken, even a guarantee that an injected fault (such as a lying disk) had voided. Rows that a second
+ * changefeed overwrote do not count: their entry in `damage` already names the writer.
  */
 export function hasBrokenGuarantee({ safety, damage }: Outcome): boolean {
   const isFinding = ([name, check]: CaveatStatement) =>
@@ -49,7 +49,7 @@ export function hasBrokenGuarantee({ safety, damage }: Outcome): boolean {
 }
 
 export interface UnfulfilledCommand {
-  /** The command's index in the document. Null for an order that the run itself gives, such as a changefeed that starts later. */
+  /** The command's index in the scenario. Null for a request that the run makes by itself, such as creating a changefeed that starts later. */
   readonly command: number | null;
   readonly atMs: number;
   readonly says: ActionStatement;
@@ -59,7 +59,10 @@ export interface UnfulfilledCommand {
    */
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
-  /** Why the command is late; null while it is on time. After it has failed: what stopped it, if that persists, otherwise null. */
+  /**
+   * Why the command has not taken effect yet; null while it is on time. For a failed command, what stopped it; null if that no longer
+   * applies.
+   */
   readonly cause: Cause | null;
 }
 
@@ -223,10 +226,13 @@ export interface Delivery {
   readonly lost: number;
   /** The server that a changefeed writes to; null for a view and for a blackhole. */
   readonly target: ProcessId | typeof DOWNSTREAM_TARGET | null;
-  /** Since when the changefeed or view has been stopped, failed or in error, and the reason for that or for being behind. Otherwise null. */
+  /**
+   * `sinceMs` is when the changefeed or view stopped, failed or entered an error state. `why` is the reason for that, or for being behind.
+   * Each is null if it does not apply.
+   */
   readonly sinceMs: number | null;
   readonly why: DeliveryReason | CauseStatement | null;
-  /** Why the changefeed or view is waiting now; null while it is on time. A cause is known long before the state is `behind`. */
+  /** Why the changefeed or view is waiting now; null while it is on time. This is set long before `state` becomes `behind`. */
   readonly cause: Cause | null;
   /** How often the changefeed or view has restarted since its state was last normal. */
   readonly restarts: number;
@@ -268,8 +274,8 @@ export interface Effect {
     | 'viewsRestarted'
     | ReadClientMetric;
   /**
-   * What the metric belongs to: a changefeed or view (lag), a check (violation), a reader, a streaming cluster, or `region:6` or `regions`
-   * (the latency of the Regions that were named). Otherwise null.
+   * What the metric was measured for: a changefeed or view (lag), a check (violation), a read client, a streaming cluster, or `region:6` or
+   * `regions` (the latency of particular Regions). Otherwise null.
    */
   readonly subject: string | null;
   /** The metric's value: `a` without the action or in variant a, and `b` with the action or in variant b. */

@@ -30,10 +30,10 @@ export interface RaftideApi {
    */
   runUntil(condition: Condition): Promise<Result<Moment & { readonly met: string }>>;
   /**
-   * Plays at the run's speed, and stops exactly at a condition, at a time such as `12.5s`, or at `outcome`: when the page has measured what
-   * the last action cost. Resolves with what made the condition true, otherwise with the page's sentence. At `outcome` it also returns the
-   * `effects`, where `a` is the run without the action; they are empty if the action made no difference beyond chance, and absent if that
-   * could not be measured.
+   * Plays at the run's speed, and stops exactly at `goal`: a condition, a time such as `12.5s`, or `outcome`, which is when the page has
+   * measured the last action's effects. `met` is what made the condition true, or else the page's description of the run. With `outcome`
+   * the result also has `effects`, in which `a` is the run without the action. They are empty if no difference was beyond chance, and
+   * absent if that could not be measured.
    */
   playUntil(
     goal: Condition | number,

@@ -21,8 +21,8 @@ export function isCheckpointRefuted({ safety }: Outcome, delivery: Delivery | un
 }
 
 /**
- * True if a changefeed's target has every change up to its checkpoint right now. It is also false while some keys wait for a newer version
- * that replaced such a change (`overtaken`).
+ * True if a changefeed's target has every change up to the checkpoint right now. False also while such a change was skipped in favour of a
+ * newer version that has not arrived yet (`overtaken`).
  */
 export function isCompleteToCheckpoint(outcome: Outcome, delivery: Delivery | undefined): boolean {
   return delivery?.overtaken === undefined && !isCheckpointRefuted(outcome, delivery);

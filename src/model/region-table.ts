@@ -3,9 +3,8 @@ import type { Region } from './region.ts';
 import { rangeContains, rangesOverlap } from './region.ts';
 
 /**
- * Regions as PD's cache or a client's routes know them, in key order, without overlaps. Newer epochs win: a row that
- * overlaps a known one of a newer version is stale and is refused; what else it overlaps is replaced. Rows are frozen and
- * shared by clones.
+ * A cache of Regions, as PD or a client keeps it: in key order, without overlaps. A new row is refused as stale if it overlaps a row with a
+ * newer epoch version; otherwise it replaces the rows that it overlaps. Rows are frozen and shared by clones.
  */
 export class RegionTable<Row extends { readonly region: Region }> {
   /** The rows, ascending by `startKey`. Their ranges are disjoint, and may leave holes. */

@@ -4,11 +4,11 @@ import type { SimTime } from './time.ts';
 export interface RehearsalSpec {
   /** How many seconds in the real cluster one second of the run stands for. */
   readonly speedup: number;
-  /** The real replicas that the plan copies to other stores. */
+  /** The number of replicas that the maintenance plan copies to other stores in the real cluster. */
   readonly replicas: number;
-  /** The real replicas that the plan removes without a replacement. */
+  /** The number of replicas that the maintenance plan removes from the real cluster without a replacement. */
   readonly dropped: number;
-  /** The least time that the plan takes in the real cluster, in seconds. */
+  /** The minimum time that the maintenance plan takes in the real cluster, in seconds. */
   readonly leastS: number;
 }
 
@@ -26,6 +26,6 @@ export interface RehearsalProgress {
   readonly crossZoneBytes: number;
   /** The number of stores that were restarted. */
   readonly restarted: number;
-  /** When the latest move, removal or restart finished. */
+  /** When the maintenance plan's latest replica move, replica removal or store restart finished. */
   readonly lastAt: SimTime;
 }

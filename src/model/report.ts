@@ -163,8 +163,8 @@ export interface ReplicationReport {
    */
   readonly agents: Readonly<Record<string, number>>;
   /**
-   * The number of messages within stores that told peers which zone each store is in. They are needed if each peer keeps its own table of
-   * zones.
+   * The number of messages inside stores that told Raft peers which zone each store is in. Such messages are needed only if each peer keeps
+   * its own table of zones.
    */
   readonly zoneNews: number;
   /** The number of store-to-zone entries that are kept, summed over all stores' or peers' tables of zones. */

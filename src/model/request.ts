@@ -22,7 +22,10 @@ export type RequestEvent =
       /** The first user key of the write. */
       readonly key: string;
     }
-  /** One RPC of a statement that needs several was answered, so the write counts as being served however long it takes. */
+  /**
+   * One of a statement's several RPCs was answered. The write is making progress, so it does not count as time without service, however
+   * long it takes.
+   */
   | { readonly is: 'write-advanced'; readonly request: number }
   /** A write ended. Only the first end after a beginning counts: a transaction is answered before its thread is free. */
   | { readonly is: 'write-ended'; readonly request: number; readonly how: WriteEnding }

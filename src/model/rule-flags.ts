@@ -11,7 +11,8 @@ export function ruleFlags<Table extends RuleTable>(
   table: Table,
   extra: readonly string[] = [],
 ): RuleFlags<Table> {
-  // The flags start as a copy of the table, to share its hidden class. Adding the fields one by one would make a slower dictionary.
+  // Start the flags as a copy of `table`, to share its V8 hidden class. Adding the fields one by one would make a slower dictionary-mode
+  // object.
   const flags: Record<string, unknown> = { ...table };
   for (const [name, id] of Object.entries(table))
     flags[name] = (extra.includes(id) ? extraRuleOn : ruleOn)(rules, id);
@@ -20,8 +21,8 @@ export function ruleFlags<Table extends RuleTable>(
 }
 
 /**
- * If the run switches one of the table's protocol rules on in mid-run, turns that rule's flag into a getter that asks the switch at every
- * read.
+ * If the run switches one of the protocol rules in `table` on in mid-run, turns that rule's flag into a getter that asks the switch at
+ * every read.
  */
 export function bindFlagsToSwitch(flags: object, { switch: live }: RunRules, table: RuleTable): void {
   if (live === undefined) return;

@@ -29,7 +29,10 @@ export interface SeriesWindow {
   readonly t: Float64Array;
   /** The values of each series: milliseconds (lags and latencies), operations per second, or bytes per write in the last second. */
   readonly values: Readonly<Record<ChartLineId | ReadSeriesId, Float64Array>>;
-  /** An imported cluster's counts of unavailable Regions and finished steps, over the whole run whatever the chart's window. */
+  /**
+   * For a cluster imported from a real one: the number of unavailable Regions and of finished maintenance steps over time. Covers the whole
+   * run, whatever the chart's window.
+   */
   readonly census?: readonly OutageProgressPoint[];
   /** The commands and faults to mark on the chart's time axis. */
   readonly marks: readonly TimeAxisMark[];
@@ -40,7 +43,7 @@ export interface TimeAxisMark {
   readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
   /** The text of a mark on the chart's time axis: plain text for a caption, otherwise a translatable message. */
   readonly says: string | MarkStatement;
-  /** The index in the document of the command that caused the mark; null if none did. */
+  /** The index of the scenario's command that caused this mark on the time axis; null if no command did. */
   readonly command: number | null;
   /** The id of the caption, if this mark on the time axis is one. */
   readonly beat?: string;

@@ -15,7 +15,7 @@ export function balanceOf(value: string | null): number | null {
   return found === null ? null : Number(found[1]);
 }
 
-/** Formats a change as SQL short enough for a picture, with only the first column, which is the one that matters. Null for a raw key. */
+/** Formats a row change as SQL short enough for a diagram, showing only the first column. Null for a raw key. */
 export function shortSql(
   { key, value, oldValue }: ReadableChange,
   catalogue: Catalogue = ACCOUNTS_ONLY_HISTORY,

@@ -207,8 +207,8 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
   const protocol = given.get('protocol')?.toLowerCase();
   if (protocol !== 'canal-json' && protocol !== 'csv')
     return fail(unknownProtocol(protocol, 'canal-json or csv'));
-  // A value out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval that is not
-  // a duration: it keeps the default, and `whySinkUriRefused` in sink-advice.ts refuses it in a new action.
+  // An out-of-range flush interval or file size becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). An interval that is
+  // not a duration keeps the default, so that saved runs still open; `whySinkUriRefused` in sink-advice.ts refuses it in a new action.
   const flushIntervalUs = parseGoDurationUs(given.get('flush-interval') ?? '') ?? 5 * US_PER_S;
   const fileSize = given.get('file-size') || String(64 * MIB);
   if (!/^[+-]?\d{1,18}$/.test(fileSize))

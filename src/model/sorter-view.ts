@@ -44,7 +44,7 @@ export interface SorterRow {
 
 export interface SentCommit {
   readonly ts: Ts;
-  /** The first few of the released commit's `count` rows. A row with null `text` was not released with the others. */
+  /** The first few rows of a commit that the sorter has released, out of `count`. A row with null `text` was not released with the others. */
   readonly rows: readonly { readonly key: string; readonly text: string | null }[];
   readonly count: number;
 }

@@ -10,8 +10,8 @@ export interface SqlTarget {
   /** The database server, as a process of the run. */
   readonly server: ProcessId;
   /**
-   * True if a new server at this address would be TiDB; an existing server keeps its own kind. TiDB builds an index without keeping its
-   * client waiting, and takes the new values of several rows in one UPDATE.
+   * True if a server created for this address is TiDB rather than MySQL; an existing server keeps its kind. TiDB builds an index without
+   * blocking its client, and updates several rows in one UPDATE.
    */
   readonly tidb: boolean;
   /** The number of connections that write concurrently. */

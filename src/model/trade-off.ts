@@ -12,7 +12,7 @@ export const PLOTTED_FIGURES = {
   opsPerS: { share: 0.1, least: 1, grows: false },
   writeP50Ms: { share: 0.1, least: 0.3, grows: false },
   writeP99Ms: { share: 0.25, least: 2, grows: false },
-  // The tolerance is wide because an election timeout is drawn from one to two times its setting.
+  // The tolerance for time without service is wide, because an election timeout is drawn from one to two times its setting.
   withoutServiceMs: { share: 0.5, least: 100, grows: true },
   medianLagMs: { share: 0.1, least: 150, grows: false },
   // The tolerance is a fifth, because random backoffs change a long lag by that much.
@@ -80,8 +80,8 @@ export function isFigureLowerBound(id: PlottedFigureId, status: PointStatus): bo
 }
 
 /**
- * Returns which of the worst lag, the time without service and the other views' age are lower bounds because a chart point's run did not
- * finish. Those that are zero or `shown` anyway are left out.
+ * Returns the metrics of a trade-off chart's point that are only lower bounds because its run did not finish. Considers the worst lag, the
+ * time without service and the other views' age, except those that are zero or plotted anyway (`shown`).
  */
 export function hiddenLowerBounds(
   { status, figures }: Omit<PointResult, 'why'>,
@@ -99,8 +99,8 @@ interface FigureRange {
 }
 
 /**
- * Why a trade-off curve shows no effect of its setting. The range is that of the metric that changes most: among the two shown if
- * `undecided`, otherwise among those that change beyond chance.
+ * Why a trade-off curve shows no effect of its setting. The value range is that of the metric that changes most: one of the two plotted for
+ * `undecided`, and one that changes beyond chance for `otherFigure`.
  */
 export type FlatCurveReason =
   | { readonly is: 'unmeasured' | 'identical' }
@@ -126,7 +126,7 @@ export function flatCurveReasonOf(
   if (line.some(({ status }) => status !== 'ok') || plotted.some(moves) || plotted.some(hasGap)) return null;
   const [widest] = plotted;
   if (widest === undefined) return { is: 'unmeasured' };
-  // The trace does not record every byte, so equal fingerprints alone do not make the figures equal.
+  // Compare the metrics too: the trace does not record every byte, so runs with equal fingerprints can still differ in them.
   if (
     new Set(line.map(({ fingerprint }) => fingerprint)).size === 1 &&
     ranges.every((each) => changeOf(each) === 0)

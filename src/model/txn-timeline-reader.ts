@@ -61,8 +61,8 @@ export class TxnTimelineReader {
   private last: TraceRecord | undefined;
 
   /**
-   * Returns the timelines of the newest transactions begun with `txnBegin`, of the newest that held the resolved ts back for long, and of
-   * the one whose id is `followed`; oldest first. `records` are those of `TXN_TIMELINE_FILTER` up to `now`.
+   * Returns transaction timelines, oldest first: of the newest transactions begun with `txnBegin`, of the newest that held the resolved ts
+   * back for long, and of the one whose id is `followed`. `records` must be the result of `TXN_TIMELINE_FILTER` up to `now`.
    */
   upTo(now: SimTime, records: readonly TraceRecord[], followed: string | null): TxnTimeline[] {
     const read = this.last === undefined ? -1 : records.lastIndexOf(this.last);
@@ -83,7 +83,7 @@ export class TxnTimelineReader {
       .filter((draft) => wanted.has(draft))
       .map((draft) => {
         const { life } = draft;
-        // Once the records no longer reach back to the transaction's commit, the earlier result is kept.
+        // Keep the transaction's earlier delivery status if the given trace records no longer reach back to its commit.
         if ((records[0]?.at ?? 0) <= (life.end?.at ?? 0)) Object.assign(life, deliveryOf(draft, records));
         if ((records[0]?.at ?? 0) <= life.from) life.changes = changesOf(draft, records);
         return { ...life, rows: draft.keys.size };
@@ -239,7 +239,10 @@ function failedStepOf({ life, hasSentPrewrites }: Draft): TxnStepKind {
   return hasSentPrewrites || life.mode === 'optimistic' ? 'prewrite' : 'lock';
 }
 
-/** Adds the first step of a workload's transaction. Its request for a start ts leaves no record, but its latency shows when that was sent. */
+/**
+ * Adds the request for a start ts as the first step of a workload's transaction. The request leaves no trace record, but the transaction's
+ * latency shows when it was sent.
+ */
 function addFirstTrip({ life }: Draft, askedAt: SimTime): void {
   if (life.name !== null || askedAt >= life.from) return;
   const [first, ...rest] = life.steps;
@@ -356,7 +359,8 @@ function deliveryOf(
       );
   }
   const passed = [...spans.values()].filter((at) => at !== null);
-  // A span that has been split reports no more, but a row at the sink proves that the resolved ts has passed the commit.
+  // The resolved ts has passed the commit if every span says so, or if a row has reached the sink. The second test is needed because a span
+  // that has been split reports no more.
   const hasPassed = passed.length > 0 && (passed.length === spans.size || copies.size > 0);
   return {
     passedAt: hasPassed ? Math.max(...passed) : null,
@@ -376,7 +380,7 @@ function changesOf(
   if (keys.size > CHANGES_MAX) return [];
   const reached = new Map<string, TxnChange['reached']>([...keys].map((key) => [key, 'store']));
   const reach = (key: string, isOwn: boolean, place: TxnChange['reached']) => {
-    // A new subscription resends rows that the target already has, which must not move them back.
+    // Keep a row marked as having reached the target, even if a new subscription sends it again.
     if (isOwn && reached.has(key) && reached.get(key) !== 'target') reached.set(key, place);
   };
   for (const { at, event } of records) {

@@ -95,7 +95,10 @@ export type TxnEnd = { readonly at: SimTime } & (
 /** What one changefeed has written of a transaction. */
 export interface TxnReplication {
   readonly changefeed: ChangefeedId;
-  /** The target SQL database, and its transactions that carried the rows. Null and empty for other targets. */
+  /**
+   * The SQL database that the changefeed writes to (`database`), and the downstream transactions that carried the rows (`pieces`). Null and
+   * empty for other targets.
+   */
   readonly database: ProcessId | null;
   readonly pieces: readonly { readonly at: SimTime; readonly rows: number }[];
   /** When the target had all rows of the transaction. */

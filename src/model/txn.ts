@@ -8,8 +8,8 @@ export const TXN_MODES = ['optimistic', 'pessimistic'] as const;
 export type TxnMode = (typeof TXN_MODES)[number];
 
 /**
- * How a newly installed TiDB runs a transaction. Workloads cannot default to these values, since saved scenarios omit the existing
- * defaults.
+ * How a newly installed TiDB runs a transaction. These cannot become the workloads' defaults: saved scenarios omit fields that have the
+ * current defaults, and would change.
  */
 export const TIDB_DEFAULTS = { mode: 'pessimistic', asyncCommit: true, onePc: true } as const;
 

@@ -4,7 +4,7 @@
  */
 
 const WHOLE_MAX = 16_384;
-/** The length of the beginning that an abbreviated value keeps: more than the page ever shows, and more than TiKV keeps within a lock. */
+/** How many leading characters an abbreviated value keeps: more than the page ever shows, and more than TiKV stores within a lock. */
 const HEAD = 256;
 const MARK = '⋯';
 const LEFT_OUT = /⋯(\d{5,8})⋯/;

@@ -16,7 +16,7 @@ export interface Caveat {
   /** The command that damaged the data. Null if the scenario's settings did, and for a warning that something was not judged. */
   readonly cause: CausingCommand | null;
   readonly size: number;
-  /** The unit of `size`. `findings` counts how often the check would have been violated. */
+  /** The unit of `size`. With `findings`, `size` is the number of times that the check would have been violated. */
   readonly unit:
     | 'keys'
     | 'rows'
@@ -49,7 +49,7 @@ export interface Caveat {
 export const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', 'check'] as const;
 export type WhyNotJudged = (typeof WHY_NOT_JUDGED)[number];
 
-/** True if the reported damage is the loss of acknowledged writes themselves, not of their copies in a changefeed's target. */
+/** True if this warning reports the loss of acknowledged writes themselves, not of their copies in a changefeed's target. */
 export function isUpstreamWriteLoss([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
 }

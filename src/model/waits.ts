@@ -1,7 +1,10 @@
 import type { ProcessId, RegionId, StoreId } from './ids.ts';
 import type { SimTime } from './time.ts';
 
-/** What the cluster waits for: timers that run out, and majorities that are being counted. A healthy cluster has neither in its frame. */
+/**
+ * What the cluster is waiting for: running timers, and quorums that are being collected. The snapshot (frame) of a healthy cluster lists
+ * neither.
+ */
 
 /** The length from which a wait counts as long. Shorter waits are part of a healthy run. */
 export const LONG_WAIT_US = 100_000;
@@ -17,13 +20,13 @@ export type TimerKind = 'election' | 'lease' | 'vote-ban' | 'session' | 'lock' |
 export interface TimerRow {
   readonly what: TimerKind;
   /**
-   * The process by whose clock the timer runs. A session has two rows: its holder's and etcd's. A lock's TTL runs by PD's clock, but is
-   * listed under its leader's store.
+   * The process by whose clock the timer runs. An etcd session is listed twice, for its holder and for etcd. A lock's TTL runs by PD's
+   * clock, but is listed under its leader's store.
    */
   readonly owner: ProcessId;
   /** What the timer belongs to: the holder of an etcd session, the key of a lock, or the process of a silent store; otherwise ''. */
   readonly of: string;
-  /** The timer's Region; 0 for a session or a store. */
+  /** The Region that the timer belongs to; 0 for the timer of an etcd session or a store. */
   readonly region: RegionId;
   readonly leftUs: number;
   /** The longest that a timer of this kind runs, so that all its progress bars share a scale. */
@@ -45,7 +48,7 @@ export type VoterRefusalReason =
 
 export interface VoterAnswer {
   readonly store: StoreId;
-  /** When the voter decided. For a yes outside an election, when the round began. */
+  /** When the voter decided on its answer. For a yes outside an election, this is the start of the quorum round instead. */
   readonly at: SimTime;
   /** Why the voter refused; null for a yes. */
   readonly refusal: VoterRefusalReason | null;
@@ -66,7 +69,7 @@ export interface QuorumRoundRow {
   readonly what: QuorumRoundKind;
   readonly region: RegionId;
   readonly asker: StoreId;
-  /** The round's term. For a pre-vote, the term that it would begin; for a `commit`, the term of its entry. */
+  /** The Raft term of the quorum round. For a pre-vote, the term that it would begin; for a `commit`, the term of the entry. */
   readonly term: number;
   /** For a quorum round of the kind `commit`, the index of the log entry being committed; otherwise 0. */
   readonly index: number;

@@ -21,7 +21,7 @@ import { whyProcessIsNotUp, whyNoCapture, whyNoOwner } from './refusals.ts';
 
 /** The plans for requests that `cdc cli` sends to the capture cluster: how each is sent, and how its effect is detected. */
 export const CAPTURE_ORDER_PLANS = {
-  /** `jobs` is the number of schema changes that had been submitted when the order was given. */
+  /** Creates a changefeed. `jobs` is the number of schema changes that had been submitted when it was requested. */
   create: (spec: ChangefeedSpec, jobs: number) =>
     withSchemaCopy(
       creation(spec),
@@ -40,8 +40,8 @@ export const CAPTURE_ORDER_PLANS = {
 };
 
 /**
- * Creates a changefeed that the document declares. Commands given to the changefeed before its start time wait for the creation, so the
- * creation must not queue behind them.
+ * Returns the plan that creates a changefeed declared in the scenario. It does not queue behind other requests for that changefeed, because
+ * those made before its start time are waiting for the creation.
  */
 function begin(spec: ChangefeedSpec): OrderPlan {
   const plan = creation(spec);
@@ -59,7 +59,8 @@ function creation(spec: ChangefeedSpec): OrderPlan {
     ...{ subject: subjectOf(id), repeats: true },
     send({ world, progress }) {
       progress.expectChangefeed(id);
-      // Only one capture gets the request: a second attempt could bring the changefeed back after its removal.
+      // Send the request to create the changefeed only if no capture is working on it: a second attempt could bring the changefeed back
+      // after its removal.
       const isInHand = captures(world).some(
         (each) => each.health !== 'down' && captureActor(each).creates(id),
       );
@@ -124,7 +125,7 @@ function remove(changefeed: ChangefeedId): OrderPlan {
       return waits === null ? 'done' : { waits };
     },
     onDone({ world, progress }) {
-      // Trace the removal here if no owner has: the changefeed never existed, or its owner died just then.
+      // Trace the changefeed's removal here if no owner has done so, because the changefeed never existed or its owner died just then.
       const reason = ['feed.set-by-operator', 'removed'] as const;
       if (progress.expectsRemoval(changefeed))
         world.trace('', { kind: 'changefeed.state-changed', changefeed, state: 'removed', reason });

@@ -114,7 +114,8 @@ export const CHANGEFEED_HANDLERS = {
       if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
       if ((sink ?? targetTs ?? filter) === undefined) return ['no.change'];
       if (sink === undefined) return null;
-      // A redo log or syncpoints would continue, although the downstream cluster that they are for would get no more writes.
+      // Refuse to move a changefeed with a redo log or syncpoints to another target: those would continue, although the downstream cluster
+      // that they are for would get no more writes.
       if (
         !sameDownstream(sink, sinkOfChangefeed(changefeed, at.world)) &&
         hasSyncpointsOrRedo(infoOfChangefeed(changefeed, at.world) ?? {})

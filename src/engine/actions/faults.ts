@@ -81,7 +81,10 @@ function whyNoSubject(
   return zone === null ? whyNoProcess(value, world) : whyNoZone(zone, zones);
 }
 
-/** Refuses a write-refusal fault unless its process is a target that can return this error for this kind of write. */
+/**
+ * Returns why a fault that makes a changefeed's target reject writes is impossible: the process is no such target, or cannot return this
+ * error for this kind of write. Null if it is possible.
+ */
 function whyNoError(
   { process, error, on }: WriteRefusal & { readonly process: ProcessId },
   world: World,

@@ -22,7 +22,7 @@ export interface ActiveFault {
   readonly since: SimTime;
 }
 
-/** The state that the commands so far have produced: active faults, existing changefeeds, open orders and so on. */
+/** The state that the commands so far have produced: active faults, existing changefeeds, pending admin requests and so on. */
 export interface CommandState {
   faults: readonly ActiveFault[];
   changefeeds: ReadonlySet<ChangefeedId>;
@@ -34,7 +34,7 @@ export interface CommandState {
   jobs: readonly (DdlJob | CommittedDdlJob)[];
   /** The named transactions begun so far. `isEnded` is true once a commit or rollback was sent. */
   txns: ReadonlyMap<string, { readonly process: ProcessId; readonly isEnded: boolean }>;
-  /** The operator's requests to servers (orders) that have not taken effect. */
+  /** The admin requests to servers (orders) that have not taken effect. */
   readonly orders: OrderTracker;
   /** The rolling restart in progress; null if there is none. */
   rolling: RollingRestart | null;
@@ -55,7 +55,7 @@ export interface ActionSituation {
   readonly standing: Readonly<CommandState>;
 }
 
-/** The state that an action may change, and the means to give orders to servers. */
+/** What an action's handler works with: the state that it may change, and functions that send admin requests to servers. */
 export interface ActionContext extends ActionSituation {
   readonly standing: CommandState;
   /** Tracks what the run still expects. The run is drained only when every expected changefeed has caught up. */
@@ -77,8 +77,8 @@ export interface ActionHandler<K extends ActionKind> {
   /** Why the action cannot be carried out now; null if it can. */
   readonly whyNot: (action: ActionOf[K], at: ActionSituation) => RefusalStatement | null;
   /**
-   * Why a user may not give this action now, although a document may contain it: saved links have such actions, and must replay. The report
-   * mentions the reason.
+   * Why a user may not perform this action now. A scenario may still contain it, because saved links have such actions and must replay; the
+   * report then mentions the reason.
    */
   readonly whyNotAnew?: (action: ActionOf[K], at: ActionSituation) => RefusalStatement | null;
   /** Does what an operator of the real system would do. Call only if `whyNot` returned null, and inside `world.external`. */

@@ -38,7 +38,10 @@ export const MESSAGE_HANDLERS = {
   },
 } satisfies Partial<ActionHandlers>;
 
-/** Refuses a message that is not in flight or will be lost anyway. `judge` can refuse a message that will arrive. */
+/**
+ * Returns why an action cannot target this message: it is not in flight, or will be lost anyway. `judge` may add a reason of its own. Null
+ * if the action can.
+ */
 function whyNoFlight(
   message: number,
   world: World,

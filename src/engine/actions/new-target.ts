@@ -41,8 +41,8 @@ export function sinkAndFilterAfterUpdate(
 }
 
 /**
- * Returns the timestamp of a schema copy made now; null if none is made. The changefeed must start there, because a schema change between
- * the copy and the owner's "now" would be lost.
+ * Returns the timestamp as of which table definitions would now be copied to a changefeed's new target; null if no copy is made. The
+ * changefeed must start there, because a schema change between the copy and the owner's "now" would be lost.
  */
 export function schemaCopyTs(target: SinkAndFilter, at: ActionSituation): Ts | null {
   const { tso } = pdOf(at.world).status();
@@ -60,8 +60,8 @@ export function resumeTsOf(changefeed: ChangefeedId, world: World): Start {
 }
 
 /**
- * Wraps `plan` so that it first adds the sink's server and copies the table definitions. The copy waits for the first `begun` schema
- * changes, as a read would.
+ * Wraps the plan of a changefeed request so that it first adds the sink's server, and copies the upstream table definitions to it. Like a
+ * read, the copy waits until the first `begun` schema changes have committed.
  */
 export function withSchemaCopy(
   plan: OrderPlan,

@@ -37,8 +37,8 @@ export interface UnfinishedOrder extends OrderOrigin {
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
 /**
- * Tracks each order until it takes effect. A server can lose an order at any step: it has no owner or leader, dies, or cannot save. So this
- * class does what a careful operator would:
+ * Tracks each admin request (an order) until it takes effect. A server can lose a request at any step: it may have no owner or leader, die,
+ * or fail to save. So this class does what a careful operator would:
  *
  *     wait for earlier orders on the subject ──▶ send ──▶ look ──done──▶ forget it
  *                                                 ▲        ├──fails──▶ the outcome names it
@@ -74,11 +74,14 @@ export class OrderTracker {
     const added: OpenOrder = { order, subject, giver, sentAt: null, nextAt: Infinity, heard: null };
     this.openNow = [...this.openNow, added];
     if (earlier === undefined) this.send(added, on);
-    // The earlier order may have ended since it was last checked, so check it now.
+    // Check the earlier request about the same subject now, since it may have ended after its last check.
     else this.update(earlier, { nextAt: on.world.now });
   }
 
-  /** Passes a trace event to the open requests, and returns true if it ended one. An answer ends only the oldest request that it matches. */
+  /**
+   * Passes a trace event to the pending admin requests, and returns true if it ended one. An answer ends only the oldest request that it
+   * matches.
+   */
   hear(event: TraceEvent, now: SimTime): boolean {
     for (const open of this.openNow) {
       const heard =
@@ -90,7 +93,7 @@ export class OrderTracker {
     return false;
   }
 
-  /** Checks one order that is due, and repeats, completes or fails it. Returns false if no order is due. */
+  /** Checks one pending admin request that is due, and resends it or marks it as done or failed. Returns false if none is due. */
   lookAfterNext(on: ActionContext): boolean {
     const { world } = on;
     const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
@@ -137,7 +140,7 @@ export class OrderTracker {
     return new OrderTracker(this.openNow, this.failed);
   }
 
-  /** Marks the order as sent before sending it, because a server may answer during the call. */
+  /** Sends an admin request. It is marked as sent first, because a server may answer during the call. */
   private send(open: OpenOrder, on: ActionContext): void {
     const { now } = on.world;
     this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
@@ -150,8 +153,8 @@ export class OrderTracker {
 }
 
 /**
- * Returns an order's status. Success seen in the cluster's state overrides a traced failure: PD may cancel an operator whose last step then
- * succeeds.
+ * Returns an admin request's status. Success seen in the cluster's state overrides a traced failure: PD may cancel an operator whose last
+ * step then succeeds.
  */
 function statusOf({ order, sentAt, heard }: OpenOrder, at: ActionSituation): OrderStatus {
   if (heard === 'done') return heard;

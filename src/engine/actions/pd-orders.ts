@@ -49,8 +49,8 @@ export const PD_ORDER_PLANS = {
 };
 
 /**
- * A plan that changes a PD setting. It is done once PD has saved the setting; if the leader dies first, the request is sent to the next
- * leader.
+ * Returns the plan for an admin request that changes a PD setting. The request is done once PD has saved the setting; if the leader dies
+ * first, it is sent to the next leader.
  */
 function setting(
   subject: string,
@@ -86,8 +86,8 @@ function leave(store: StoreId, leaving: boolean): OrderPlan {
 }
 
 /**
- * A plan that adds a PD operator. An operator exists only in the memory of PD's leader; like `pd-ctl`, the plan does not add it again if it
- * is lost.
+ * Returns the plan for an admin request that adds a PD operator. The operator exists only in the memory of PD's leader. If it is lost, it
+ * is not added again, just as with `pd-ctl`.
  */
 function operator(before: Region, step: Step | Order): OrderPlan {
   const { id } = before;
@@ -105,7 +105,7 @@ function operator(before: Region, step: Step | Order): OrderPlan {
       const away = whyNoPd(world);
       if (hasHappened(before, step, world)) return 'done';
       if (away === null && pdOf(world).state.operators().some(isKnown)) return { waits: ['no.operator-end'] };
-      // A store may still carry out the step that it was given.
+      // Although PD has lost the operator, keep waiting until it would time out: a store may still carry out the step that it was given.
       const mayHappen = ageUs < scenario.config.pd.operatorTimeoutUs;
       return mayHappen ? { waits: away ?? ['no.operator-kept'] } : { fails: ['no.operator-kept'] };
     },

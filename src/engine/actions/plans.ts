@@ -5,12 +5,15 @@ import { REQUEST_PLANS } from './requests.ts';
 
 const PLANS = { ...CAPTURE_ORDER_PLANS, ...PD_ORDER_PLANS, ...REQUEST_PLANS };
 
-/** An operator's request to a server, as the name of a plan and its arguments. It is plain data, because keyframes store the open orders. */
+/**
+ * An admin request to a server (an order), as the name of an `OrderPlan` and its arguments. It is plain data, because state snapshots store
+ * the pending requests.
+ */
 export type OperatorOrder = {
   [K in keyof typeof PLANS]: readonly [K, ...Parameters<(typeof PLANS)[K]>];
 }[keyof typeof PLANS];
 
-/** Caches the plan of each order, because an open order is consulted for every trace record. */
+/** Caches the plan of each admin request, because the plan of a pending request is consulted for every trace record. */
 const made = new WeakMap<OperatorOrder, OrderPlan>();
 
 export function planOfOrder(order: OperatorOrder): OrderPlan {

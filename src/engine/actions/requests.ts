@@ -35,7 +35,10 @@ export const REQUEST_PLANS = {
     ),
 };
 
-/** A plan for one request, which fails when the process's `incarnation` ends. If `incarnation` is null, the request survives restarts. */
+/**
+ * Returns the plan for sending one request and awaiting its answer. The request fails if the process's `incarnation` ends first; with a
+ * null `incarnation` it survives restarts.
+ */
 function request(
   process: ProcessId,
   message: Message,

@@ -44,8 +44,8 @@ export const RUN_HANDLERS = {
 } satisfies Partial<ActionHandlers>;
 
 /**
- * Returns a prefix whose raw keys all lie in the range; undefined if neither of two candidates fits. Changefeeds often begin at `a`, so a
- * prefix that starts there is preferred.
+ * Returns a key prefix whose raw keys all lie in `range`; undefined if neither of the two prefixes tried fits. `a!hot` is tried first,
+ * since changefeeds often begin at `a`.
  */
 function prefixIn(range: KeyRange): string | undefined {
   return ['a!hot', `${decodeRawKey(range.startKey)}!hot`].find((prefix) =>

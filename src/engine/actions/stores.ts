@@ -80,7 +80,7 @@ export const STORE_HANDLERS = {
       const order: RemoveFailedStores = {
         ...{ kind: 'pd.remove-failed-stores', bytes: ORDER_BYTES, stores: idsOf(stores) },
       };
-      // The request is not tracked: the outcome already reports an unsafe recovery that has not finished.
+      // Send this request without tracking it: the run's outcome already reports an unsafe recovery that has not finished.
       tell(pdLeader(world), order, world);
     },
   },

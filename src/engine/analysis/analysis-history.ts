@@ -14,25 +14,25 @@ import type { Run, RunChecker } from '../run/run.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import { snapshotIndexToDrop } from '../history/thinning.ts';
 
-/** The number of trace records between two saved copies of the analysis. Checking this many records again takes well under a second. */
+/** The number of trace records between two snapshots of `RunAnalysis`. Checking this many records again takes well under a second. */
 const RECORDS_BETWEEN = 8_000;
 /**
- * The memory budget of all copies of the analysis. The sizes below estimate a copy that is far from its neighbours, measured on 9 stores
- * with 400 peers after one minute and after ten.
+ * The memory budget for all snapshots of `RunAnalysis`. The sizes below estimate a snapshot taken far from its neighbours; they were
+ * measured on 9 stores with 400 peers, after one minute and after ten.
  */
 const COPIES_BYTES_MAX = 45_000_000;
 const BYTES_PER_PEER = 6_500;
-/** The memory that a copy of the analysis needs per trace record, for written keys and their versions. */
+/** The memory that a snapshot of `RunAnalysis` needs per trace record, for written keys and their versions. */
 const BYTES_PER_RECORD = 1;
 /**
- * The smallest allowed limit on the number of saved copies of the analysis: the empty first one, the two newest, and one in between, which
- * a lower limit would always drop.
+ * The lowest limit on the number of `RunAnalysis` snapshots: the empty first one, the two newest, and one in between, which a lower limit
+ * would always drop.
  */
 const COPIES_MIN = 4;
 const COPIES_MAX = 400;
 /**
- * Events after which the check results are recorded at once. The page shows these events in slow motion, when the next sample is seconds
- * away.
+ * Events after which the check results are recorded at once, not at the next sample. The page plays these events in slow motion, so the
+ * viewer would wait seconds for that sample.
  */
 const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
   'run.drained',
@@ -53,7 +53,7 @@ const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
 export class AnalysisHistory implements RunChecker {
   private now: RunAnalysis;
   private readonly findings = new CheckResultLog();
-  /** Copies of the analysis, oldest first; the first has read no record. Empty if the run keeps no history. */
+  /** Snapshots of `RunAnalysis`, oldest first; the first has read no trace record. Empty if the run keeps no history. */
   private readonly copies: RunAnalysis[] = [];
   private readonly peers: number;
 
@@ -69,7 +69,7 @@ export class AnalysisHistory implements RunChecker {
     this.noteStanding(0);
   }
 
-  /** The analysis up to the newest record, wherever the playhead is. */
+  /** The check results and measurements up to the newest trace record, even after a seek back. */
   get analysis(): RunAnalysis {
     return this.now;
   }
@@ -119,7 +119,7 @@ export class AnalysisHistory implements RunChecker {
     };
   }
 
-  /** Saves a copy of the analysis if it has read enough records since the newest copy. */
+  /** Saves a snapshot of `RunAnalysis` if it has read enough trace records since the last snapshot. */
   maybeKeep(): void {
     const { copies, now } = this;
     const newest = copies[copies.length - 1];
@@ -135,7 +135,10 @@ export class AnalysisHistory implements RunChecker {
       );
   }
 
-  /** Returns the analysis at the run's current position. For a position in the past, it is recomputed by a replay from the nearest copy. */
+  /**
+   * Returns the check results and measurements as of the run's current position. After a seek back, they are recomputed by a replay from
+   * the nearest snapshot.
+   */
   chronicleAt(run: Run, keyframes: Keyframes): RunAnalysis {
     const length = run.world.traceLength;
     if (this.now.length === length && this.now.sampledAt === run.sampledAt) return this.now;
@@ -143,7 +146,7 @@ export class AnalysisHistory implements RunChecker {
     while (place > 0 && !isBefore(this.copies[place] as RunAnalysis, run)) place--;
     const analysis = (this.copies[place] as RunAnalysis).clone();
     const { findings } = this;
-    // Of two keyframes at the same record, start from the one that precedes the analysis's next sample.
+    // If two state snapshots (keyframes) are at the same trace record, replay from the one before the next sample that the analysis needs.
     const samplesNextAt = analysis.sampledAt + SAMPLE_INTERVAL_US;
     const replay = keyframes.before(
       analysis.length + 1,
@@ -179,7 +182,10 @@ export class AnalysisHistory implements RunChecker {
   }
 }
 
-/** How many copies of the analysis fit the memory budget, for a run with this many peers and records. */
+/**
+ * How many snapshots of the checks' and metrics' state (`RunAnalysis`) fit the memory budget, for a run with this many peers and trace
+ * records.
+ */
 export function maxAnalysisCopies(peers: number, records: number): number {
   const oneBytes = peers * BYTES_PER_PEER + records * BYTES_PER_RECORD;
   return Math.min(COPIES_MAX, Math.max(COPIES_MIN, Math.floor(COPIES_BYTES_MAX / oneBytes)));

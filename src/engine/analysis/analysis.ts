@@ -56,8 +56,8 @@ import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
 
 /**
- * The most timeline marks and incidents kept. More fit on no timeline, and later ones are still in the trace. Records of commands and
- * faults are exempt from the limit on incidents.
+ * The most time-axis marks and incidents that a run keeps. No time axis has room for more, and later ones are still in the trace. Commands
+ * and faults are exempt from the limit on incidents.
  */
 const MARKS_MAX = 2_000;
 const INCIDENTS_MAX = 500;
@@ -184,7 +184,7 @@ export class RunAnalysis {
       this.writes.observe(event, (write) => this.onEffective(write, at));
       this.losses.observe(at, event);
     } else if (this.losses.acked.database !== null) this.losses.observe(at, event);
-    // The mark holds the caption's id rather than its text, because the text may change.
+    // Store the caption's id in its time-axis mark rather than its text, because the text may change.
     for (const { id } of this.beats.observe(record)) this.mark(at, 'caption', id);
     this.measure(at, event);
     return this.judges.takeNews();
@@ -362,7 +362,8 @@ export class RunAnalysis {
     switch (event.kind) {
       case 'command.applied':
         this.command = placeOf(event.id);
-        // Faults get their marks from `fault.began` and `fault.healed`, which describe their effect. `continueRun` needs no mark.
+        // Add no time-axis mark for `fault` and `heal` commands, which get theirs from the events `fault.began` and `fault.healed`, or for
+        // `continueRun`.
         if (!['fault', 'heal', 'continueRun'].includes(event.action))
           this.mark(at, MARK_OF[event.action] ?? 'command', event.says, this.command);
         if (!TOLD_BY_EFFECT.includes(event.action)) this.incident(at, event);
@@ -384,7 +385,7 @@ export class RunAnalysis {
         this.incident(at, event);
         return;
       case 'run.drained':
-        // The timeline's flag gets a short label; the log has the whole sentence.
+        // Give the mark on the time axis a short label; the log has the whole sentence.
         this.mark(at, 'drained', ['mark.drained']);
         return;
       case 'process.started':
@@ -427,7 +428,7 @@ export class RunAnalysis {
   }
 }
 
-/** Actions whose command is not listed as an incident, because the record of their effect is listed and says as much. */
+/** Actions that are left out of the run's list of incidents, because the list already has the trace record of their effect. */
 const TOLD_BY_EFFECT: readonly string[] = ['fault', 'heal', 'kill', 'restart', 'pause', 'resume'];
 
 /** The kind of timeline mark for actions that break or repair a process. Any other action is marked as an operator's command. */

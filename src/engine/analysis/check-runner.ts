@@ -21,7 +21,7 @@ import type { MessageTexts } from '../../model/words/statement.ts';
 /** The most violations of one check that are traced and kept, since a broken rule can cause one per write. The rest are only counted. */
 const VIOLATIONS_KEPT_MAX = 50;
 
-/** Bit flags for what took effect with a record: a write, or a step of a transaction. */
+/** Bit flags for what a trace record made take effect: a write, or a step of a transaction. */
 const WRITE = 1;
 const TXN_STEP = 2;
 
@@ -36,8 +36,8 @@ interface Consequence {
 }
 
 /**
- * Runs the checks of a run and collects their findings. A check gets the kinds of record that it declares, and every record while its
- * `waits` is true.
+ * Runs the invariant checks of a run and collects their findings. Each check receives the kinds of trace record that it declares, or every
+ * record while its `waits` flag is set.
  */
 export class CheckRunner {
   readonly basis: SharedCheckState;
@@ -106,7 +106,7 @@ export class CheckRunner {
     return total;
   }
 
-  /** Returns the damage that the user's actions caused, and what the checks could not judge. */
+  /** Returns the run's warnings: data that the user's own actions lost or corrupted (damage), and what the checks could not judge. */
   caveats(now: SimTime): readonly Caveat[] {
     const findings = this.consequences.map(({ first: { check, says }, cause, count }): Caveat => ({
       ...{ id: `${check}/${cause.command}`, kind: 'damage', check, cause },
@@ -172,7 +172,10 @@ export class CheckRunner {
     });
   }
 
-  /** False once `check` has found anything, even damage that an action caused. True otherwise, also if it had nothing to judge. */
+  /**
+   * True if the invariant check `check` has found nothing, even if it had nothing to judge. Damage that a user's action caused counts as a
+   * finding.
+   */
   holds(check: string): boolean {
     const at = this.checks.findIndex(({ id }) => id === check);
     return (this.counts[at] ?? 0) === 0 && this.consequences.every(({ first }) => first.check !== check);

@@ -66,7 +66,10 @@ interface Stood {
 export class CheckResultLog {
   private found: RecordViolations[] = [];
   private stood: Stood[] = [];
-  /** For each saved check result in `stood`, the counts of all checks: evaluations, then violations. */
+  /**
+   * For each entry of the saved check results (`stood`), a list of every check's number of evaluations, followed by every check's number of
+   * violations.
+   */
   private counts = new DeltaLists();
   private titles: readonly Pick<CheckRow, 'id' | 'title' | 'noticeable'>[] = [];
 
@@ -95,7 +98,7 @@ export class CheckResultLog {
     return this.found.flatMap(({ n, violations }) => (n < length ? violations : []));
   }
 
-  /** Returns the latest check results noted within the first `length` records. */
+  /** Returns the check results as they were last recorded within the first `length` trace records. */
   standing(length: number): CheckResults {
     const place = placeBefore(this.stood, (each) => each.length <= length);
     const counts = place < 0 ? [] : this.counts.at(place);

@@ -10,7 +10,10 @@ import { TS_ZERO } from '../../model/ts.ts';
 
 /** The initial simulated time per column of the heat map. */
 const COLUMN_US = 250_000;
-/** At this many columns, adjacent pairs are merged into columns twice as long, since no picture has more pixels. Must be even. */
+/**
+ * When the heat map reaches this many time columns, adjacent pairs are merged into columns twice as long, since no display has more pixels.
+ * Must be even.
+ */
 const COLUMNS_MAX = 1_200;
 
 interface Row {
@@ -70,8 +73,8 @@ export class HeatMapRecorder {
   }
 
   /**
-   * Adds a column when one is due. Call at an interval of simulated time that divides a column's length. `lagMs` returns the age of a
-   * timestamp.
+   * Adds a time column to the heat map when one is due. Call at an interval of simulated time that divides a column's length. `lagMs`
+   * returns the age of a timestamp.
    */
   sample(now: SimTime, lagMs: (ts: Ts) => number): void {
     if (now < (this.columns.length + 1) * this.columnUs) return;
@@ -160,7 +163,10 @@ export class HeatMapRecorder {
   }
 }
 
-/** Merges columns into one, with the Regions and leaders of the last, the sum of the writes, and the largest lag. */
+/**
+ * Merges several time columns of the heat map into one, with the Regions and leaders of the last, the sum of the writes, and the largest
+ * lag.
+ */
 function merged(columns: readonly Column[]): Column {
   const last = columns[columns.length - 1];
   if (last === undefined || columns.length === 1) return last ?? { rows: [] };
@@ -181,7 +187,7 @@ function merged(columns: readonly Column[]): Column {
   };
 }
 
-/** Returns all Region boundaries in the columns, evenly thinned to at most `bandsMax`. */
+/** Returns the heat map's key boundaries: the Region start keys of all its columns, evenly thinned to at most `bandsMax`. */
 function bandsOf(columns: readonly Column[], bandsMax: number): string[] {
   const all = new Set(['']);
   for (const { rows } of columns) for (const { startKey } of rows) all.add(startKey);

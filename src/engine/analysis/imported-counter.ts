@@ -14,15 +14,18 @@ import { regionExistsAmong, regionsOf } from '../servers/regions.ts';
 import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
 
 /**
- * After this long without progress, PD is asked what blocks it, and then once a second, because the answer requires a check of every
- * Region.
+ * After a maintenance plan has made no progress for this long, PD is asked what blocks it. It is asked again only once a second, because
+ * answering checks every Region.
  */
 const PATIENCE_US = 2 * US_PER_S;
 
 /** Counts the Regions, replicas and leaders of an imported cluster at every sample. */
 export class ImportedRegionCounter {
   counts: ImportedRegionCounts;
-  /** The points of the progress curve, one for each change of the `stopped` or `done` count. */
+  /**
+   * The points of an imported cluster's progress chart: one for each change in the number of unavailable Regions (`stopped`) or finished
+   * steps (`done`).
+   */
   private points: OutageProgressPoint[] = [{ at: 0, stopped: 0, done: 0 }];
 
   constructor(
@@ -74,7 +77,7 @@ export class ImportedRegionCounter {
       doneAt,
       obstacle,
     };
-    // The counts of every sample are kept for seeking back, so unchanged counts reuse the previous object.
+    // Reuse the previous object if the counts are unchanged, to save memory: every sample's counts are kept for seeking back.
     if (!isDeepEqual(before, counts))
       this.counts = isDeepEqual(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
     const last = this.points.at(-1);

@@ -41,7 +41,8 @@ export function replicationReportOf(
       const crosses = from !== to;
       for (const [leader, { entries, bytes }] of traffic.relayed) {
         sum.relayed += entries;
-        // The saving is what the leader would have sent across zones. With a wrong label, the agent sends it across instead.
+        // Count as saved the bytes that the leader would have sent across zones. Subtract those that the relaying follower sent across
+        // instead, which happens if a store has a wrong zone label.
         sum.savedBytes += (zoneOf(leader) === to ? 0 : bytes) - (crosses ? bytes : 0);
       }
       if (crosses) {

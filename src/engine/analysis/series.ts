@@ -103,7 +103,8 @@ export class MetricSeries {
 
   /** Cross-zone bytes per write, over the second that ends with bucket `index`: a single bucket has too few writes for a steady value. */
   private crossZoneBytesAt(index: number): number {
-    // Heartbeats continue after the last write, and their bytes would be divided among ever fewer writes.
+    // Report no value for a bucket without writes: heartbeats continue after the last write, and their bytes would be divided among ever
+    // fewer writes.
     if (this.buckets[index]?.writes === 0) return NaN;
     const before = index - Math.ceil(US_PER_S / this.bucketUs);
     return bytesPerWrite(this.buckets[before]?.sent ?? null, this.buckets[index]?.sent ?? null) ?? NaN;

@@ -10,7 +10,7 @@ import type { Ts } from '../../model/ts.ts';
 import { abortReasonOf } from '../../model/txn.ts';
 import type { NamedTxnReport, TransactionsReport } from '../../model/txn.ts';
 
-/** A transaction that a command began under a name. A change replaces the record, so that copies of a run can share it. */
+/** A transaction that a `txnBegin` command began under a name. The object is replaced, never mutated, so that copies of a run can share it. */
 interface Named extends Omit<NamedTxnReport, 'heldMs'> {
   readonly client: ProcessId;
   readonly request: number;

@@ -65,8 +65,8 @@ export function runWarnings(run: Run, { delivery, notCarriedOut }: Outcome): str
 }
 
 /**
- * Warns of a slow store that keeps its leaders. A document has only the schedulers that it names, so a stock cluster might have ended this
- * outage.
+ * Warns of a slow store that keeps its leaders. A scenario runs only the PD schedulers that it names, so a cluster with PD's defaults might
+ * have ended this outage.
  */
 function slowStoreWarning({ world }: Run): string[] {
   const store = pdOf(world).state.unevictedSlowStore(world.now);

@@ -226,8 +226,8 @@ function ofHolder(
 }
 
 /**
- * Describes a held lock as an obstacle. A workload's transaction holds its locks for milliseconds, but a named transaction is a cause in
- * its own right.
+ * Describes a held lock as the obstacle of a wait. A workload's transaction holds its locks for milliseconds and counts as normal work, but
+ * one that a user began with `txnBegin` is a root cause.
  */
 function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimTime): WaitObstacle {
   const name = txn?.name ?? null;

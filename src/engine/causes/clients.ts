@@ -66,7 +66,7 @@ function refusingRegions(at: CauseSearchContext): Waiting[] {
     const leader = region === undefined ? null : regionLeadership(region, at).leader;
     if (region === undefined || leader === null) return [];
     const waits = replicaWaitsAt(leader, region.id, at);
-    // The list of refusals dates from the last sample, so check that the store still lacks timestamps.
+    // Check that the store still lacks timestamps, because the list of Regions that refuse writes is only as recent as the last sample.
     if (waits?.isOutOfTimestamps !== true) return [];
     const found =
       pdRequestObstacle(leader, waits.pd, at) ?? obstacleFrom(['cause.finding-pd', leader], [leader]);
@@ -84,7 +84,7 @@ function stoppedRegions(at: CauseSearchContext): Waiting[] {
     const since = stoppedAt.get(region.id);
     const { leader, lost } = regionLeadership(region, at);
     const found = leader !== null && since !== undefined ? writeObstacle(leader, region, at) : lost;
-    // The list of outages dates from the last sample, so require an obstacle that exists now.
+    // Require an obstacle that exists now, because the list of outages is only as recent as the last sample.
     return keepIfLateOrBlocking(
       since !== undefined && (found?.weightUs ?? 0) >= OBSTACLE_WEIGHT_US.work,
       found,

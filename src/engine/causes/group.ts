@@ -16,8 +16,8 @@ export interface RaftLeadership {
   /** The leader that a majority follows; null if the group has none. */
   readonly leader: ProcessId | null;
   /**
-   * Set only without a leader: `heirs` are the members that could win an election, and `lost` is what cost the group its leader or keeps it
-   * from a majority.
+   * Set only if the Raft group has no leader. `heirs` are the members that could win an election. `lost` is the obstacle that took the
+   * leader away, or that prevents a majority.
    */
   readonly heirs: readonly ProcessId[];
   readonly lost: MaybeObstacle;
@@ -56,7 +56,7 @@ export function quorumObstacle(
   at: CauseSearchContext,
   also: (voter: ProcessId) => MaybeObstacle = () => null,
 ): MaybeObstacle {
-  // The disk of a stopped process does not matter.
+  // If a voter's process is stopped, report that rather than its link or disk.
   const ofVoter = (voter: ProcessId) =>
     processObstacle(voter, at) ?? worstObstacle(roundTripObstacle(asker, voter, at), also(voter));
   return majorityObstacle(voters, ofVoter, isMajority);

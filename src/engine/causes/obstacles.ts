@@ -18,11 +18,11 @@ import type { CauseSearchContext } from './run-moment.ts';
 
 /** Functions that return what is wrong with one process, link, disk or worker, or null if nothing is. */
 
-/** Roughly how many times a request or a round of Raft passes through a slow link or disk. */
+/** Roughly how many times a request or a Raft round passes through a slow link or disk. It scales a fault's delay when causes are ranked. */
 const PASSES = 4;
 /**
- * The delay in µs that message loss is taken to explain, per part per million. A loss breaks a connection and causes a backoff, so 5 % loss
- * counts as a second.
+ * Converts a message loss rate (in parts per million) to an equivalent delay in µs, for ranking causes. A loss breaks a connection and
+ * causes a backoff, so 5 % loss counts as a second.
  */
 const LOSS_US_PER_PPM = 20;
 /** A fault that adds less delay than this is never named as the cause of a wait. */
@@ -114,7 +114,7 @@ export function workerObstacle(
 
 export function clockObstacle(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
   const offsetUs = Math.abs(at.world.conditions.clockOffsetUs(process, at.world.now));
-  // Timestamps continue from wherever the clock is, so a clock error explains a delay only if no recovery step does.
+  // Cap the weight of a clock error below that of a recovery step, since timestamps continue from wherever the clock is.
   const weightUs = Math.min(offsetUs, 2 * OBSTACLE_WEIGHT_US.work);
   return ofFaults([process], at, (effect) =>
     effect.type === 'clock-skew' && effect.process === process ? [['cause.clock', process], weightUs] : null,

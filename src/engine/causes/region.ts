@@ -153,8 +153,8 @@ export function replicaWaitsAt(
 }
 
 /**
- * Records that an eviction will end the obstacle, if it is on an upstream store with a stalled disk and PD has the evict-slow-store
- * scheduler.
+ * Marks an obstacle as one that PD will end by evicting leaders. That applies if the obstacle is on an upstream store with a stalled disk,
+ * and PD has the evict-slow-store scheduler.
  */
 export function markEndedByEviction(found: MaybeObstacle, at: CauseSearchContext): MaybeObstacle {
   const [store = ''] = found?.who ?? [];

@@ -37,7 +37,7 @@ export class CauseSearchContext {
     return this.known.get(key) as T;
   }
 
-  /** How far a timestamp is behind PD's clock; `otherwise` if that clock cannot tell. */
+  /** Returns how far a timestamp is behind PD's clock, in µs; returns `otherwise` if that is unknown. */
   ageUs(ts: Ts, otherwise = 0): number {
     const us = tsLagUs(
       this.once('pd time', () => pdTimeUs(this.world)),

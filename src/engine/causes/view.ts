@@ -41,8 +41,8 @@ export function viewObstacle(view: ViewPosition, at: CauseSearchContext): MaybeO
 }
 
 /**
- * If the obstacle is a compute node that meta cannot hear, records that a timeout will end it: meta drops the node, and moves its views if
- * it can reach another.
+ * If the obstacle is a compute node that the meta node cannot hear, marks it as ending by a timeout. The meta node then drops that node,
+ * and moves its views if it can reach another.
  */
 function untilMoved(
   found: MaybeObstacle,

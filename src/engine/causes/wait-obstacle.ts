@@ -7,7 +7,10 @@ import type { CauseStatement, WaitChainLink } from '../../model/words/causes.ts'
 
 /** An obstacle on the path of a wait, and so a candidate for the wait's cause. */
 export interface WaitObstacle extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
-  /** Roughly how much delay the obstacle explains. Of several on the path of a wait, the heaviest is the cause. */
+  /**
+   * Roughly how much delay the obstacle explains, in µs. Of several obstacles that one wait meets, the one with the largest weight is
+   * reported as the cause.
+   */
   readonly weightUs: number;
   readonly since: SimTime | null;
   readonly endsAt: SimTime | null;
@@ -16,8 +19,9 @@ export interface WaitObstacle extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
 export type MaybeObstacle = WaitObstacle | null;
 
 /**
- * The weights of three classes of obstacle. A `stop` blocks all progress. A `step` of a recovery outweighs a link or disk that is only
- * slightly slow. Normal `work` also happens in a healthy cluster, so it explains a delay only if nothing else does.
+ * How much each class of obstacle counts when the cause of a wait is chosen, as an equivalent delay in µs. A `stop` blocks all progress. A
+ * `step` of a recovery outweighs a link or disk that is only slightly slow. Normal `work` also happens in a healthy cluster, so it explains
+ * a delay only if nothing else does.
  */
 export const OBSTACLE_WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
 
@@ -47,24 +51,27 @@ export function blocksAllProgress(found: MaybeObstacle): boolean {
   return found?.weightUs === OBSTACLE_WEIGHT_US.stop;
 }
 
-/** Returns `found` if it blocks all progress, or if the path is late. An obstacle that is only slow or temporary does not count otherwise. */
+/**
+ * Returns the obstacle `found` if it blocks all progress, or if whatever it delays is already late (`isLate`). Otherwise null: slowness
+ * alone is not worth reporting.
+ */
 export function keepIfLateOrBlocking(isLate: boolean, found: MaybeObstacle): MaybeObstacle {
   return isLate || blocksAllProgress(found) ? found : null;
 }
 
-/** Returns the heaviest obstacle, for a wait that needs all of several things. Among equals the first wins. */
+/** Returns the most severe obstacle, for a wait that needs all of several things. Among equals the first wins. */
 export function worstObstacle(...all: readonly MaybeObstacle[]): MaybeObstacle {
   return all.reduce((best, each) => (isHeavier(each, best) ? each : best), null);
 }
 
-/** Returns the lightest obstacle, for a wait that needs any one of several things. */
+/** Returns the least severe obstacle, for a wait that ends as soon as any one of several things succeeds. */
 export function mildestObstacle(all: readonly MaybeObstacle[]): MaybeObstacle {
   return all.reduce((best, each) => (isHeavier(best, each) ? each : best), all[0] ?? null);
 }
 
 /**
- * Compares obstacles by weight. At equal weight, one that needs an operator is heavier because it lasts longer; then the older of two
- * stops, which has caused more of the delay.
+ * True if obstacle `a` is more severe than `b`, by weight. At equal weight, one that needs an operator wins, because it lasts longer. Of
+ * two that block all progress the older wins, having caused more of the delay.
  */
 function isHeavier(a: MaybeObstacle, b: MaybeObstacle): boolean {
   if (a === null || b === null) return a !== null;
@@ -74,8 +81,8 @@ function isHeavier(a: MaybeObstacle, b: MaybeObstacle): boolean {
 }
 
 /**
- * Returns what holds a majority back: the obstacle of the slowest member that the majority needs. A failure that alone would leave a
- * majority is named together with the older failures.
+ * Returns what keeps a group from reaching a majority: the obstacle of the slowest member that the majority needs. If that member's failure
+ * alone would leave a majority, the older failures are named with it.
  */
 export function majorityObstacle<M>(
   members: readonly M[],
@@ -93,7 +100,7 @@ export function majorityObstacle<M>(
   return together(found, others);
 }
 
-/** Returns what stops all of several members, when any one of them would be enough. */
+/** Returns what blocks a group in which any one member would be enough, such as the captures; null unless every member has an obstacle. */
 export function allMembersObstacle(obstacles: readonly MaybeObstacle[]): MaybeObstacle {
   return majorityObstacle(
     obstacles,
@@ -102,7 +109,7 @@ export function allMembersObstacle(obstacles: readonly MaybeObstacle[]): MaybeOb
   );
 }
 
-/** If `found` is a process that is down or paused, extends it to name all processes in that state. */
+/** If the obstacle `found` is a process that is down or paused, extends it to name every process in `all` that is in the same state. */
 function withAlike(found: MaybeObstacle, all: readonly MaybeObstacle[]): MaybeObstacle {
   const kind = found?.says[0];
   if (found === null || (kind !== 'cause.down' && kind !== 'cause.paused')) return found;
@@ -136,7 +143,10 @@ export function prependCauseLink(link: WaitChainLink, found: MaybeObstacle): May
   return found && { ...found, chain: [link, ...found.chain] };
 }
 
-/** If the obstacle `found` blocks all progress, records that the cluster gets around it by itself, by means of `end`. */
+/**
+ * Marks an obstacle that blocks all progress with the way in which the cluster will get around it by itself (`end`). Any other obstacle is
+ * returned unchanged.
+ */
 export function markEndedBy(
   end: WaitEndKind,
   found: MaybeObstacle,

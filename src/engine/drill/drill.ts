@@ -32,10 +32,10 @@ const COPIES = 20;
 const MISSING_MAX = 200;
 
 /**
- * A disaster recovery drill. Plays a document without its disaster, and lets a disaster happen on copies of the run:
+ * A disaster recovery drill. Plays a scenario without its disaster, and lets a disaster happen on copies of the run:
  *
- *     0 ──────┬──────┬──────┬──────▶   a prospect with each sample
- *             └─ copy ──▶ disaster ──▶ recover, as soon as nobody else writes ──▶ first commit      a rehearsal
+ *     0 ──────┬──────┬──────┬──────▶   at each sample, an estimate of the loss
+ *             └─ copy ──▶ disaster ──▶ recover, as soon as nobody else writes ──▶ first commit      a trial recovery
  */
 export class DisasterDrill {
   private readonly prospects: DisasterForecast[] = [];
@@ -75,7 +75,10 @@ export class DisasterDrill {
       : started;
   }
 
-  /** Plays the run until it drains or reaches the drill's time limit, and returns what a disaster would cost at each sample. */
+  /**
+   * Plays the run until it is finished (drained) or reaches the disaster drill's time limit. Returns what a disaster would lose at each
+   * sampled time.
+   */
   *survey(): YieldingWork<readonly DisasterForecast[]> {
     const { run, analysis } = this.calm;
     while (run.world.now < this.untilUs && !run.watch.rest.drained) {

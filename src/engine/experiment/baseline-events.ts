@@ -7,7 +7,10 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
  */
 const APART_MAX_US = US_PER_S;
 
-/** The elections and other recoveries in the run without the commands. An event that happens there too was not caused by the commands. */
+/**
+ * The elections and other recovery events in the baseline run, which omits the commands under test. An event that also happens there was
+ * not caused by those commands.
+ */
 export class BaselineEvents {
   private readonly moments = new Map<string, number[]>();
 

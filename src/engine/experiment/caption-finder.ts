@@ -8,7 +8,10 @@ export class CaptionFinder {
 
   constructor(private readonly copyAt: (at: SimTime) => Run) {}
 
-  /** Handles at most `itemsMax` items towards `until`. If a seek to `now` has overtaken the copy, a new copy is made. */
+  /**
+   * Advances the look-ahead copy of the run towards `until`, by at most `itemsMax` queue items. Makes a new copy first if the main run, at
+   * `now`, has overtaken it.
+   */
   advance(now: SimTime, until: SimTime, itemsMax: number): CaptionTimes {
     if (this.run === null || timesOf(this.run).reached < now - 1) this.run = this.copyAt(now);
     const { reached } = timesOf(this.run);
@@ -19,6 +22,6 @@ export class CaptionFinder {
 
 function timesOf({ scenario, state, world, watch: { beats } }: Run): CaptionTimes {
   const at = beats.moments(scenario.beats);
-  // More items may be due at the current time, so only the moment before counts as reached.
+  // Report the microsecond before now as reached, since more queue items may be due at the current time.
   return { at, reached: state === 'running' && at.includes(null) ? world.now - 1 : Infinity };
 }

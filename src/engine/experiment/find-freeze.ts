@@ -2,7 +2,10 @@ import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Run } from '../run/run.ts';
 
-/** Runs a copy ahead until a merge freezes the Region. Null if that takes longer than an election timeout. */
+/**
+ * Advances a copy of the run until the Region applies PrepareMerge, and returns that time. Null if it takes longer than an election
+ * timeout.
+ */
 export function findMergeFreeze(copy: Run, region: RegionId): SimTime | null {
   const { electionTicks, tickUs } = copy.scenario.config.raft;
   const end = copy.world.now + electionTicks * tickUs;

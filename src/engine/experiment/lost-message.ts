@@ -19,8 +19,8 @@ export class LostMessageWatcher {
   private isRepeated = false;
 
   /**
-   * Creates a watcher; null unless message `seq` is a Raft batch in flight. Within the batch it watches a vote, else an append with
-   * entries, else the first message.
+   * Creates a watcher for a dropped or delayed message; null unless message `seq` is a Raft batch in flight. Within the batch it watches a
+   * vote, else an append with entries, else the first message.
    */
   static of(seq: number, world: World): LostMessageWatcher | null {
     const flight = world.flight(seq);

@@ -40,7 +40,7 @@ export class WithAndWithoutRuns {
         : journal.window(run, Math.max(0, from - USUAL_OVER_US), from - 1).figures.writeP50Ms;
     this.tests = { keys, medianUs: medianMs === null ? null : medianMs * US_PER_MS };
     const ghost = run.clone();
-    // The copy without the commands may drain sooner, but must keep running.
+    // The copy of the run without the measured commands may finish its work sooner, but must keep running for the comparison.
     ghost.scenario = {
       ...scenario,
       stopWhenDrained: false,
@@ -74,8 +74,8 @@ export class WithAndWithoutRuns {
     const figures = { with: this.with.figuresAt(to), without: this.without.figuresAt(to) };
     const writesOf = ({ journal }: RunBranch) =>
       ranges.length + this.tests.keys.length === 0 ? [] : journal.writes.between(this.from + 1, to);
-    // Any action may shift cross-zone traffic a little. That is reported only under follower replication, where traffic is the user's
-    // question.
+    // Report a change in cross-zone traffic only under follower replication, whose purpose is to reduce it. Any action may shift that
+    // traffic a little.
     const isNews = ({ figure }: Effect) =>
       figure !== 'crossZoneBytes' || this.with.run.scenario.config.replication.mode !== 'leader';
     const twins = matchWritesAcrossRuns(writesOf(this.with), writesOf(this.without), ranges, this.tests);

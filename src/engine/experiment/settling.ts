@@ -16,8 +16,8 @@ import type { Run } from '../run/run.ts';
 /** The conditions under which the comparison of a run with and without some commands may end. */
 
 /**
- * The minimum length of a comparison with and without a fault (`LASTING_US`), which shows its effect only when a timeout or lease expires,
- * and of one with materialized views (`VIEWS_US`), which fall behind only over several barriers.
+ * The minimum times for which runs with and without a command are compared. `LASTING_US` is for a fault, whose effect shows only when a
+ * timeout or lease expires. `VIEWS_US` is for materialized views, which take several barriers to fall behind.
  */
 const LASTING_US = 3_000_000;
 const VIEWS_US = 6_000_000;
@@ -53,8 +53,8 @@ export class CatchUpTracker {
 }
 
 /**
- * True if the run without the commands is worse off, but not yet clearly enough to report. `isWaiting` is true if that run's writes are
- * waiting.
+ * True if the measured commands seem to improve the run, but not yet clearly enough to report. `isWaiting` is true if writes are waiting in
+ * the run without the commands.
  */
 export function isImprovementPending(
   { with: own, without, differences }: { with: Compared; without: Compared; differences: readonly Effect[] },
@@ -62,7 +62,8 @@ export function isImprovementPending(
 ): boolean {
   const differs = (figure: Effect['figure'], subject: string | null) =>
     differences.some((each) => each.figure === figure && each.subject === subject);
-  // Later pairs of runs elect a leader sooner or later than this pair, so a difference near the threshold would not repeat.
+  // Require a clear difference: repeated pairs of runs elect a leader sooner or later than this pair, so one near the threshold would not
+  // repeat.
   const isClear = differs('withoutService', null) && without.withoutServiceMs >= 2 * own.withoutServiceMs;
   if (isWaiting && !isClear) return true;
   if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;

@@ -60,13 +60,13 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'txn.locks-moved',
 ]);
 
-/** Keeps the protocol events of the run with an experiment's commands, and tracks the work that the commands began. */
+/** Records the protocol events of the run with the measured commands, and tracks the PD operators and DDL jobs that those commands started. */
 export class ProtocolStepLog {
   readonly records: TraceRecord[] = [];
   private readonly counts = new Map<TraceKind, number>();
   /** PD's operators that the commands created, and that have not ended. */
   private readonly operators = new Set<number>();
-  /** The versions of the commands' schema changes that no changefeed has finished yet. */
+  /** The schema versions of the DDL jobs that the measured commands submitted, and that no changefeed has finished yet. */
   private readonly jobs = new Set<number>();
 
   constructor(

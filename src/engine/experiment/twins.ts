@@ -7,8 +7,8 @@ import { hasWriteFailed } from '../../model/journal.ts';
 
 const TWINS_MAX = 400;
 /**
- * A probe write sent along with a command counts as slowed from this multiple of both its latency without the command and the median
- * latency. Jitter alone stays below this.
+ * A probe write sent along with a command counts as slowed if it takes at least this many times as long as it does without the command, and
+ * as the median write. Jitter alone stays below this.
  */
 const SLOWED_FACTOR = 1.5;
 

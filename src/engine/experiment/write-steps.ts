@@ -61,7 +61,7 @@ export class WriteStepTracker {
       found.resolvedAt ??= at;
     if (!('changefeed' in event) || event.changefeed !== this.changefeed) return;
     if (event.kind === 'sink.wrote' && event.ts === found.ts && event.key === this.key) {
-      // After a merge, another Region has resolved the write, so no earlier event matched.
+      // Fall back to this time for the write's resolved ts: after a merge, another Region has resolved it, so no earlier event matched.
       found.resolvedAt ??= at;
       found.copiedAt ??= at;
     }

@@ -92,8 +92,8 @@ export class ClientHistory {
   }
 
   /**
-   * Records the requests that a client has begun since the last trace record. Each invoke is thus in its exact order, and its time is never
-   * late.
+   * Records an `invoke` for each request that a client has begun since the last trace record. This keeps the invokes in their exact order,
+   * and their times are never too late.
    */
   private look(client: ClientActor): void {
     const from = this.unseen.get(client.process) ?? 0;
@@ -146,7 +146,7 @@ export class ClientHistory {
       const { operation: lost, slot } = open;
       if (open.carrier !== request || lost.f === 'read' || lost.f === 'txn' || lost.f === 'cas') continue;
       lost.ending = { type: 'info', error: errorOf(error), ...this.now() };
-      // Only one call of a batch was lost, and another may have written this key already, so keep the original invoke.
+      // For a batch, keep the original invoke time: only one of its calls was lost, and another may have written this key already.
       const invoked = 'items' in slot.spec ? lost.invoked : this.now();
       open.operation = { ...lost, invoked, ending: null };
       this.operations.push(open.operation);

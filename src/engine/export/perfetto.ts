@@ -33,7 +33,7 @@ export function formatPerfettoTrace(
   return writer.lines();
 }
 
-/** The fields that attach an arrow to a slice. A separate flow event would bind to any slice of the same microsecond. */
+/** Returns the Perfetto fields that attach a flow arrow to a slice. A separate flow event would bind to any slice of the same microsecond. */
 function arrow(seq: number, end: 'flow_out' | 'flow_in'): object {
   return { bind_id: `0x${seq.toString(16)}`, [end]: true };
 }

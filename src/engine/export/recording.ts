@@ -20,9 +20,9 @@ export interface ExportRecording {
   readonly ok: boolean;
 }
 
-/** The simulated time read back from the engine at once, which is a few thousand items. */
+/** The span of simulated time that an export reads from the engine at once, which is a few thousand queue items. */
 const WINDOW_US = 250 * US_PER_MS;
-/** The most steps in an export that a browser can still open. */
+/** The most handled queue items in an exported trace, so that a browser can still open it. */
 const STEPS_MAX = 400_000;
 
 /** Runs `scenario` to its end and records what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
@@ -71,8 +71,8 @@ export function recordForExport(scenario: ScenarioDoc): Result<ExportRecording> 
 }
 
 /**
- * Appends a window's items, except repeats: after a window was cut in the middle of the moment `at`, the next begins with that moment
- * again. The previous window begins at `steps[seen]`.
+ * Appends the queue items of one time window to `steps`, without duplicates. A window that was cut in the middle of the time `at` overlaps
+ * the next at that time. The previous window begins at `steps[seen]`.
  */
 function appendNew(steps: SpaceTimeItem[], items: readonly SpaceTimeItem[], at: SimTime, seen: number): void {
   for (const item of items) {

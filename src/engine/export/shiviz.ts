@@ -38,7 +38,7 @@ export function formatShivizLog(
   return lines;
 }
 
-/** Describes a step in one line; null if the step is not worth a line. */
+/** Describes one handled queue item as a line of the ShiViz log; null if the item has nothing to show. */
 function wordsOf({ item, records }: RecordedStep, kinds: ReadonlySet<string> | null): string | null {
   const shown = kinds === null ? records : records.filter((each) => kinds.has(each.event.kind));
   const said = shown.map((each: TraceRecord) => describe(each.event).replaceAll(/\s+/g, ' '));

@@ -12,7 +12,7 @@ export type ReachedTs = Pick<Checkpoint, 'ts' | 'ageUs'>;
 
 interface Step {
   readonly at: SimTime;
-  /** The timestamp and age reached at this step of the log; null if the changefeed or view ceased to exist. */
+  /** The checkpoint's timestamp and age after this advance; null if the changefeed or view ceased to exist. */
   readonly checkpoint: Checkpoint | null;
 }
 
@@ -61,8 +61,8 @@ export class CheckpointAgeLog {
   }
 
   /**
-   * True if, by `until` or its own end, the checkpoint has made only its start-up steps and has then waited for most of its life. False if
-   * it stalls after regular steps, since it has then completed a period.
+   * True if the checkpoint has not yet begun to advance regularly by `until` (or by its own end): it has made only its start-up advances,
+   * and has stood still for most of its life. A stall after regular advances does not count.
    */
   isInFirstPeriod(until: SimTime): boolean {
     const steps = this.steps.slice(0, this.indexAt(until) + 1);
@@ -82,8 +82,8 @@ export class CheckpointAgeLog {
   }
 
   /**
-   * Returns the lag log without the wait for the first checkpoint, which every run has. That wait is kept if it was delayed, or if no whole
-   * checkpoint period has followed it by `to`.
+   * Returns the lag log without the initial wait for the first checkpoint, which every run has. The wait is kept if the start was delayed,
+   * or if a second checkpoint has not come by `to`.
    */
   withoutUsualStart(to: SimTime): CheckpointAgeLog {
     const { steps } = this;
@@ -153,7 +153,7 @@ export class CheckpointAgeLog {
   }
 }
 
-/** The present, worst and median age over a range, using whichever log is oldest at each moment. */
+/** Returns the current, worst and median lag over a time range, taking the largest lag among `logs` at each moment. */
 export function lagStatsOf(logs: readonly CheckpointAgeLog[], from: SimTime, to: SimTime): LagStats {
   const sorted = worstLagSamples(logs, from, to)
     .map(({ us }) => us)
@@ -165,7 +165,7 @@ export function lagStatsOf(logs: readonly CheckpointAgeLog[], from: SimTime, to:
   };
 }
 
-/** The greatest age among the logs at each of the run's sampling times, or at longer intervals in a long range. */
+/** Samples the worst lag among all `logs`: at the run's sampling interval, or at longer intervals over a long range. */
 export function worstLagSamples(logs: readonly CheckpointAgeLog[], from: SimTime, to: SimTime): LagPoint[] {
   const everyUs = Math.max(SAMPLE_INTERVAL_US, Math.ceil((to - from) / SAMPLES_MAX));
   const samples: LagPoint[] = [];

@@ -3,8 +3,8 @@ import type { SimTime } from '../../model/time.ts';
 
 const BLOCK = 1_024;
 /**
- * How many of the newest blocks keep their exact values: about 4 MB. An older block keeps only its sketch, and counts in full for any range
- * that contains its last moment.
+ * How many of the newest blocks of samples keep their exact values (about 4 MB). An older block keeps only its quantile sketch, and is
+ * counted in full by any time range that contains its last sample.
  */
 const EXACT_BLOCKS = 256;
 

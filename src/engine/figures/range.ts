@@ -5,7 +5,7 @@ import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import { streamSummariesOf, measurementsInRange } from './summary.ts';
 import type { RunWithMeasurements } from './summary.ts';
 
-/** Measures the part of a range that lies before the run's cursor. */
+/** Measures the part of a time range that lies before the run's current time. */
 export function measureRange(recorded: RunWithMeasurements, range: TimeRange): RangeFigures {
   const { run, meter, analysis } = recorded;
   const to = Math.min(range.to, run.world.now);

@@ -13,10 +13,10 @@ import { maxIgnoringNulls, worstLagSamples } from './age-log.ts';
 import type { RunMeter } from './meter.ts';
 import { viewsHitByCommands } from '../../model/streaming/hit-views.ts';
 
-/** Views that checkpoint separately also restart separately, so one failure may leave several records within this time. */
+/** Restarts of views within this time count as one failure, since views that checkpoint separately also restart separately. */
 const ONE_FAILURE_US = US_PER_S;
 
-/** A run at its cursor, with the measurements of the whole run, so that measuring the past needs no replay. */
+/** A run at its current position, with the measurements of the whole run, so that measuring a past time range needs no replay. */
 export interface RunWithMeasurements {
   readonly run: Run;
   readonly meter: RunMeter;
@@ -60,7 +60,7 @@ function observedIn(
 ): NonNullable<RangeMeasurements['observed']> {
   const { answers, carried, replicated } = analysis.observations;
   const { beganAt, load } = analysis.totals;
-  // The last answer of the load phase may come at the very time at which the operation mix begins.
+  // Start counting 1 µs after YCSB's load phase, whose last answer may come at the very time at which the measured operations begin.
   const countedFrom = Math.max(from, load !== null && load.endedAt < to ? load.endedAt + 1 : beganAt);
   const answered = answers.between(countedFrom, to);
   const recovery = run.witness?.standing(run).recovery ?? null;
@@ -74,8 +74,8 @@ function observedIn(
     cdc: carried.between(from, to).sketch,
     replicaLag: replicated.between(from, to).sketch,
     atRisk: isPrepared ? analysis.losses.atRisk(from, to) : lag,
-    // With a redo log or syncpoints, the data loss is unknown until a recovery begins: before that the report counts what the downstream
-    // cluster lacks, not what the recovery method will lose.
+    // With a redo log or syncpoints, report no data loss until a recovery begins. Before that, the count is what the downstream cluster
+    // lacks, not what the recovery will lose.
     loss: isPrepared && recovery?.way === null ? null : recovery,
   };
 }
@@ -122,7 +122,8 @@ function peakOf(
   to: SimTime,
 ): LagPeak | null {
   if (medianUs === null || worstUs === null) return null;
-  // A healthy lag is a sawtooth whose peaks reach up to twice its median. A long stall raises the median, but is only one peak.
+  // Take the smaller of the median lag and the median peak as the normal lag: a long stall raises the median, but is only one peak. A
+  // healthy lag is a sawtooth whose peaks reach up to twice its median.
   const logs = [...meter.measuredLags(from, to).values()];
   const usualUs = Math.min(
     medianUs,
@@ -133,11 +134,12 @@ function peakOf(
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
   // Ignore a peak that is only the wait for the first checkpoint, with which every run begins.
   if (peak.us === peak.at) return null;
-  // The stall began at the checkpoint's last advance before the peak. The median alone cannot locate that, because a long stall raises it.
+  // Date the stall from the checkpoint's last advance before the lag's peak. Comparing with the median lag alone would miss that, because a
+  // long stall raises the median.
   const beganAt =
     samples.findLast(({ at, us }, i) => at < peak.at && us <= Math.min(medianUs, samples[i - 1]?.us ?? us))
       ?.at ?? from;
-  // A run may drain with the very step that ends the stall, after its last sample.
+  // Add the current lag as a final sample: a run may end with the very step that ends the stall, after its last regular sample.
   const last = { at: to, us: presentUs ?? Infinity };
   const end = [...samples, last].find(({ at, us }) => at > peak.at && us <= medianUs + LAG_DIFFERENCE_MIN_US);
   return { recoveredInUs: end === undefined ? null : end.at - beganAt };

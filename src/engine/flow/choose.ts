@@ -88,8 +88,8 @@ class Choice {
   }
 
   /**
-   * Chooses, for drawing, the messages on a queue item's chain of causes. `isOwn` is true if the item itself is known to belong to the
-   * command.
+   * Adds to the diagram the messages that led to a queue item. `isOwn` is true if the item itself is known to belong to the command that
+   * the diagram shows.
    */
   addCauses(seq: number, isOwn = false): void {
     // Iterate rather than recurse, since a chain can be longer than the stack is deep.
@@ -101,8 +101,8 @@ class Choice {
   }
 
   /**
-   * Chooses, for drawing, the messages that a process sends while it handles item `seq`, except periodic ones and those about other keys or
-   * Regions. A tick sends many, so from a tick only those that name the command's Regions, spans or key are chosen.
+   * Adds to the diagram the messages that a process sends while it handles queue item `seq`, except periodic ones and those about other
+   * keys or Regions. A tick sends many, so from a tick only those that name the command's Regions, spans or key are added.
    */
   addEffects(seq: number): void {
     const isTick = (this.items.get(seq)?.timer ?? 'poll') !== 'poll';
@@ -117,8 +117,8 @@ class Choice {
   }
 
   /**
-   * Chooses, for drawing, the first message of each label that names the command's Regions, spans or key, because queues and ticks break
-   * the chains of causes.
+   * Adds to the diagram, for each message label not drawn yet, the first message that names the command's Regions, spans or key. Following
+   * causes alone would miss some, because queues and ticks break the chain.
    */
   addFirstOfEachLabel(to: SimTime): void {
     const labels = new Set(this.parts.map(({ label }) => label));
@@ -131,8 +131,8 @@ class Choice {
   }
 
   /**
-   * Chooses the first round, with replies, of a periodic message that a process began to send during the flow, such as a new owner's
-   * heartbeat. A message that it had been sending all along appears within two periods of the command.
+   * Adds to the diagram the first round, with replies, of a periodic message that a process only began to send after the command, such as a
+   * new owner's heartbeat. A message that appears within two periods of the command counts as not new.
    */
   addNewRoutines(process: ProcessId, to: SimTime): void {
     const sent = this.all.filter(
@@ -158,7 +158,7 @@ class Choice {
     }
   }
 
-  /** Chooses the first reply to each chosen request, unless the reply is periodic or is sent after `to`. */
+  /** Adds to the diagram the first reply to each request that it draws, unless the reply is periodic or is sent after `to`. */
   addReplies(to: SimTime): void {
     for (const request of this.parts.filter((part) => part.call !== undefined && !isReply(part))) {
       const reply = this.all.find(
@@ -168,7 +168,7 @@ class Choice {
     }
   }
 
-  /** For each chosen append, also chooses every other replica's copy of the entry, and the first ack. */
+  /** For each Raft append that the diagram draws, adds the messages that bring the same entry to the other replicas, and the first ack. */
   addCopies(): void {
     const appends = this.parts.filter(isAppend);
     for (const entry of new Set(appends.map(entryOf))) {
@@ -183,7 +183,7 @@ class Choice {
     }
   }
 
-  /** For each chosen vote request, chooses the answers that decided it: the grants up to a majority, or else all answers. */
+  /** For each vote request that the diagram draws, adds the answers that decided the vote: the grants up to a majority, or else all answers. */
   addVotes(): void {
     for (const { raft, from, at } of this.parts.filter(({ label }) => label.endsWith('Vote'))) {
       const isOfRound = (part: MessagePart, type: string) =>
@@ -203,19 +203,22 @@ class Choice {
     }
   }
 
-  /** Chooses the messages that one item on a chain of causes contributes. Returns true if the chain continues. */
+  /**
+   * Adds to the diagram the messages of one queue item, while following causes backwards. Returns true if the item's own cause should be
+   * followed too.
+   */
   private visit(item: FlowItem, isOwn: boolean): boolean {
     const cause = this.items.get(item.cause);
     const { timer } = item;
     if (timer !== null) {
-      // The work of a store's poll or a capture's tick is also caused by the messages about the command's Regions, spans or key that
-      // arrived while its timer was pending.
+      // For a store's poll or a capture's tick, also follow the messages that arrived while its timer was pending, if they are about the
+      // command's Regions, spans or key. They caused its work too.
       for (const part of this.news) {
         const isMeanwhile = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
         if (part.to === item.process && part.fate === 'arrives' && isMeanwhile && reads(timer, part))
           this.addCauses(part.item.seq);
       }
-      // The chain ends at a periodic timer, which its own last round armed, and at a client's think time.
+      // Stop following causes at a periodic timer, which only its own previous round caused, and at a client's think time.
       const armedBy = cause === undefined ? [] : this.partsIn(cause);
       return cause?.timer !== timer && timer !== 'user.next' && !armedBy.some(({ isRoutine }) => isRoutine);
     }
@@ -227,13 +230,13 @@ class Choice {
     if (first === undefined) return false;
     const notable = wanted.filter(({ isRoutine }) => !isRoutine);
     for (const part of notable.length > 0 ? notable : [first]) this.take(part);
-    // Choose a reply's request too, even if the chain of causes leads elsewhere.
+    // If the message is a reply, draw its request too, even if the chain of causes leads elsewhere.
     const request = this.all.findLast((other) => isReplyTo(first, other) && other.dueAt <= first.at);
     if (request !== undefined) this.addCauses(request.item.seq, true);
     return true;
   }
 
-  /** Chooses a message, and the other messages of the same broadcast. */
+  /** Adds a message to those that are drawn, together with the other messages of the same broadcast. */
   private take(part: MessagePart): void {
     this.chosen.add(part);
     for (const sibling of (this.effects.get(part.item.cause) ?? []).flatMap((item) => this.partsIn(item)))
@@ -246,7 +249,7 @@ class Choice {
   }
 }
 
-/** Removes replies whose request is not drawn, and all acks but the first for each append. */
+/** Removes from a message diagram the replies whose request is not drawn, and all acks but the first for each append. */
 function withoutStrays(parts: readonly MessagePart[]): MessagePart[] {
   const unacked = new Set<string>();
   return parts.filter((part) => {

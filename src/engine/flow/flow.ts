@@ -10,7 +10,10 @@ import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
 
 /** How long messages are still recorded after a command's last step, whose immediate effects may first wait for a disk. */
 const TAIL_US = 20_000;
-/** If a command's message diagram has more arrows than this, it follows only each step's own trace record, and not similar records. */
+/**
+ * The most arrows for which a command's message diagram also traces events similar to each step. Beyond that it traces only each step's own
+ * event.
+ */
 const ARROWS_MAX = 32;
 /** A message that is sent more often than this between two steps is drawn once, with its count. */
 const REPEATS_MAX = 3;
@@ -25,7 +28,7 @@ export function flowRecordingEnd(spec: FlowSpec): SimTime {
 }
 
 export function buildMessageFlow(spec: FlowSpec, whole: MessageFlowRecording): Flow {
-  // The recording may extend further because of an earlier query; cut it, so that the result is always the same.
+  // Cut the message recording at a fixed time. An earlier query may have extended it, and the diagram must not depend on that.
   const until = flowRecordingEnd(spec);
   const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
   const recording = { ...whole, items };
@@ -53,7 +56,8 @@ function flowAlong(
   const anchors = [...own.filter((record) => record !== null), ...like];
   const parts = chooseMessages(items, subject, anchors, from, to).filter((part) => {
     const ends = [laneIds.get(part.from), laneIds.get(part.to)];
-    // Messages of streaming clusters name no Region, span or key, so `chooseMessages` cannot tell which belong to the flow.
+    // Leave out the messages of streaming clusters: they name no Region, span or key, so `chooseMessages` cannot tell which belong to the
+    // command.
     return !ends.includes(undefined) && ends[0] !== ends[1] && !part.kind.startsWith('stream.');
   });
   const arrows = folded(parts, spec, laneIds).map(([part, count]): FlowArrow => {
@@ -117,8 +121,8 @@ function folded(
 }
 
 /**
- * Returns a function that finds the timer, if any, that triggered an event during item `seq`. A poll does not count, since it only passes
- * work on.
+ * Returns a function that finds the timer, if any, that triggered an event during the queue item `seq`. A store's poll timer does not
+ * count, since it only passes work on.
  */
 function eventsIn({ items }: MessageFlowRecording): (at: SimTime, seq: number) => FlowEvent {
   const bySeq = new Map(items.map((item) => [item.seq, item]));

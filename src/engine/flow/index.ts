@@ -1,4 +1,7 @@
-/** The message flow of a command. The page's worker loads this module when the Messages tool is first opened. */
+/**
+ * Builds the sequence diagram of the messages that a command caused. The page's worker loads this module when the Messages tool is first
+ * opened.
+ */
 export { summarizeMessage } from './content.ts';
 export { buildMessageFlow, flowRecordingEnd } from './flow.ts';
 export { MessageFlowRecorder } from './recorder.ts';

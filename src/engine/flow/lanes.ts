@@ -12,8 +12,8 @@ import type { FlowSubject } from './subject.ts';
 type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
 
 /**
- * Returns the lane that a process is drawn in. The members of PD share a lane, as do the members of etcd, and the downstream cluster's
- * stores and PD. If the flow is about a process of such a group, each member gets its own lane.
+ * Returns a process's lane in a message diagram. The members of PD share a lane, as do the members of etcd, and the downstream cluster's
+ * stores and PD. If the diagram is about a process of such a group, each member gets its own lane.
  */
 export function laneIdOf(
   { id, kind, cluster }: Process,

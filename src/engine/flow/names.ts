@@ -29,7 +29,7 @@ const PATHS = {
 export function entitiesNamedIn(thing: object): NamedEntities {
   const read = (paths: readonly string[]) =>
     paths.flatMap((path) => valuesAtFieldPath(thing, ...path.split('.')));
-  // The rows of an initial scan concern the subscription, so their keys are ignored.
+  // Ignore the keys in an initial scan's rows: such a message is about the subscription, not about those keys.
   const isScan = valuesAtFieldPath(thing, 'initialized').includes(true);
   return {
     regions: read(PATHS.regions).filter((id) => typeof id === 'number'),

@@ -11,8 +11,8 @@ import type { FlowSubject } from './subject.ts';
 /** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
 const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
 /**
- * Kinds of periodic message. A command's message diagram draws only a few of them, such as one that a step waited for, or a new sender's
- * first round.
+ * Matches the kinds of periodic message. A command's message diagram draws only a few of these, such as one that the command waited for, or
+ * the first from a new sender.
  */
 const ROUTINE =
   /^(pd\.store-heartbeat|cdc\.(resolved|check-leader)|etcd\.(keep-alive|renew)|ticdc\.heartbeat$|kv\.health)/;
@@ -28,7 +28,10 @@ export interface MessagePart extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'due
   /** The id that a request shares with its reply; undefined if the message has none. */
   readonly call: unknown;
   readonly raft: { readonly group: number; readonly message: RaftMessage } | null;
-  /** What the message names: the Regions, spans or key that the command is about (`subject`), another key, another Region, or nothing. */
+  /**
+   * What a message names: the Regions, spans or key that the diagram's command is about (`subject`), another key, another Region, or
+   * nothing.
+   */
   readonly names: 'subject' | 'other-key' | 'other-region' | 'nothing';
   readonly isSilent: boolean;
   readonly isRoutine: boolean;
@@ -47,7 +50,7 @@ export function messagePartsOf(item: FlowItem, subject: FlowSubject): MessagePar
     const label = [content.what, ...content.of].join(' ');
     const isSilent = raft !== null && SILENT.test(label);
     const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD.test(label));
-    // A workload transaction's entries and rows name only their Region, but they too concern other keys.
+    // Treat the log entries and CDC rows of a workload's transactions as being about other keys, although they name only their Region.
     const names = isOfWorkload && named !== 'other-region' ? 'other-key' : named;
     const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAtFieldPath(message, field));
     const dueAt = fate === 'waits' ? delivery.dueAt : item.at;

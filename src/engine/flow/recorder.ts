@@ -11,7 +11,7 @@ import { handleNextQueueItem } from '../frames/spacetime.ts';
 import type { Run } from '../run/run.ts';
 import { messageFamilyOf } from '../servers/flights.ts';
 
-/** The most items in a recording, which bounds its memory and the time needed to choose messages. */
+/** The most queue items recorded for a message diagram. This bounds the memory, and the time needed to choose the messages to draw. */
 const ITEMS_MAX = 100_000;
 
 /** A queue item that was handled at the time `at`, or a message that is still in flight. */

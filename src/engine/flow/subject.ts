@@ -3,12 +3,12 @@ import type { RegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
 
-/** What a message flow is about: the Regions, spans and key that the command and its steps' records name. */
+/** What a command's message diagram is about: the Regions, spans and key named by the command and by the events of its steps. */
 export interface FlowSubject {
   readonly regions: readonly RegionId[];
   readonly spans: readonly string[];
   readonly key: string | null;
-  /** True if the flow includes a PD election, in which case each PD member gets its own lane. */
+  /** True if the message diagram includes a PD election, in which case each PD member gets its own lane. */
   readonly isPd: boolean;
 }
 
@@ -20,7 +20,7 @@ export function recordsOfSteps(
   const key = keyOf(action);
   return steps.map(({ at, record }) => {
     const then = at === from ? [] : records.filter((each) => each.at === at);
-    // A measured step, such as "caught up", has only a time and no record, so pick a record of that time.
+    // Some steps of a command, such as "caught up", have only a time and no trace record. For those, pick a record of that time.
     return (
       then.find(({ n }) => n === record) ??
       then.find(({ event }) => key !== null && entitiesNamedIn(event).keys.includes(key)) ??
@@ -30,7 +30,10 @@ export function recordsOfSteps(
   });
 }
 
-/** A step such as "captures follow it" is the last of several similar records. Returns those records, since the previous step. */
+/**
+ * A narrated step of a command, such as "captures follow it", points to the last of several similar trace records. Returns all those
+ * records since the previous step.
+ */
 export function similarRecords(
   { action, from, steps }: FlowSpec,
   own: readonly (TraceRecord | null)[],

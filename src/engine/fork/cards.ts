@@ -31,7 +31,8 @@ export function buildExplanationCards(
     if (from >= 0 && messages.length > 0) arrows.push({ from, to, messages });
     return { ...card, messages };
   });
-  // A capture acts on a resolved ts only at its next tick, so that message is in no chain of causes and must be matched by its value.
+  // Match `cdc.resolved` messages to events by their timestamp. Following causes would miss them, because a capture acts on a resolved ts
+  // only at its next tick.
   for (const [from, item] of sources.entries())
     for (const message of messagesSentByItem(items, item).filter(({ kind }) => kind === 'cdc.resolved')) {
       const to = cards.findIndex(

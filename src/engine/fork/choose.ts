@@ -16,14 +16,17 @@ export const FAULT_EVENT_KINDS: readonly CardEventKind[] = [
 ];
 
 export interface ExplainingEvents {
-  /** The chosen events of the run with the protocol rule off, in trace order. Events of the step at which the rule matters share one card. */
+  /**
+   * The events chosen to explain the violation, from the run with the protocol rule off, in trace order. Events of the step at which the
+   * rule matters are shown together.
+   */
   readonly history: readonly CardRecord[];
   readonly instead: readonly CardRecord[];
 }
 
 /**
- * Chooses the events that explain a violation: first those that the violation names, then those that concern the rule, then the faults that
- * it needs.
+ * Chooses the events that explain a violation: first those that the violation names, then those that concern the disabled protocol rule,
+ * then the faults needed to cause it.
  */
 export function chooseExplainingEvents(
   { broken, step, saved }: StepSearchResult,
@@ -61,7 +64,7 @@ export function chooseExplainingEvents(
   evidence.forEach(add);
   for (const kind of concerns.before ?? []) add(best(before, [kind]));
   for (const kind of concerns.after ?? []) add(best(step === null ? before : after, [kind]));
-  // Faults of one moment share a card in the explanation.
+  // Choose only one of several simultaneous faults of a kind, since the explanation shows them together.
   const isNew = (record: TraceRecord) =>
     ![...chosen].some(({ at, event }) => at === record.at && event.kind === record.event.kind);
   const commanded = new Set(
@@ -92,7 +95,7 @@ export function recordsBeforeViolation(
   return records.slice(0, end);
 }
 
-/** Returns the answer to the wrong read in the run with the rule, if that answer has a different value. */
+/** Finds the read that returned a wrong value, in the rerun with the protocol rule on. Returns its record only if the value differs there. */
 function sameRead(evidence: readonly CardRecord[], records: readonly TraceRecord[]): CardRecord | undefined {
   const read = recordsOfKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
   return recordsOfKind(records, 'client.acked').find(

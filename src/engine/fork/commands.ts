@@ -19,8 +19,8 @@ const DIRECT: readonly TraceKind[] = [
 const OF_MANY = new Set<ScenarioCommand['do'] | undefined>(['killAz', 'disaster', 'rollingRestart']);
 
 /**
- * Returns the records without the faults, stops and starts of commands that the violation does not need, so that its explanation omits
- * those events.
+ * Removes the trace records of faults, stops and starts whose commands are not needed to cause the violation, so that its explanation omits
+ * them.
  */
 export function withoutUnneededFaults(
   records: readonly TraceRecord[],
@@ -55,8 +55,8 @@ export function commandsNotOnCards(
 }
 
 /**
- * Returns the indexes of the commands whose schema changes commit in `some`, a part of `records`. The changes of one table commit in the
- * order of their commands.
+ * Returns the indexes of the commands whose schema changes commit within `some`, a subset of the trace `records`. It relies on one table's
+ * changes committing in the order of their commands.
  */
 export function ddlCommandIndexesOf(
   some: readonly TraceRecord[],

@@ -18,14 +18,17 @@ export type { SlicedWork } from './work.ts';
 export interface ViolationToExplain {
   /** The scenario of the failing run, with the protocol rule off. */
   readonly scenario: ScenarioDoc;
-  /** The id of the protocol rule that is off; null if no rule prevents the violation. */
+  /** The id of the disabled protocol rule that would have prevented the violation; null if there is none. */
   readonly rule: string | null;
   readonly harm: TimedViolation;
   /** All violations of the run, up to the one that is explained. */
   readonly violations: readonly TimedViolation[];
 }
 
-/** Finds out why a run fails, by running variations of it: the step at which the rule matters, and the commands that the failure needs. */
+/**
+ * Explains a violation by rerunning variations of the run. Finds the simulation step at which the disabled protocol rule matters, and the
+ * commands needed to cause the violation.
+ */
 export function* findFork({ scenario, rule, harm, violations }: ViolationToExplain): SlicedWork<Fork> {
   const origin = rootViolationOf(harm, violations);
   const search =

@@ -2,9 +2,9 @@ import type { SentMessage } from '../../model/fork.ts';
 import type { HandledQueueItem } from './recording.ts';
 
 const HOPS_MAX = 12;
-/** A timer up to this long is a store batching its work, so a chain of causes continues through it. */
+/** When following an event's causes, a timer up to this long is passed through, since it is only a store batching its work. */
 const POLL_US = 1_000;
-/** A chain of messages is cut after a request and its reply, since longer chains explain nothing. */
+/** The most messages shown as leading to one event: a request and its reply. Longer chains explain nothing. */
 const MESSAGES_MAX = 2;
 
 /**
@@ -20,11 +20,11 @@ export function messagesLeadingToItem(
   let item = items.get(last);
   for (let hops = 0; item !== undefined && hops < HOPS_MAX; hops++) {
     const cause = items.get(item.cause);
-    // The chain ends at a long timer, and at work that only queued behind its predecessor: both follow their cause in time, but are not
-    // caused by it.
+    // Stop following causes at a long timer, and at work that only queued behind its predecessor: both merely come after their recorded
+    // cause.
     if ((item.isTimer && item.at - (cause?.at ?? 0) > POLL_US) || (item.lane && item.lane === cause?.lane))
       break;
-    // The chain also ends at a broken connection, whose cause is a message that never arrived.
+    // Stop following causes at a broken connection, whose cause is a message that never arrived.
     if (cause !== undefined && cause.by !== (item.message?.from ?? item.by)) break;
     if (item.message !== null) {
       if (messages.length === MESSAGES_MAX) break;

@@ -18,8 +18,8 @@ export interface NeededCommands {
 }
 
 /**
- * Finds the commands that a violation needs. The shrinker chooses which to leave out, and `retry` reports whether the same failure still
- * occurs. The commands at the indexes `witnessed` are always kept, because the explanation shows their results.
+ * Finds the commands needed to cause a violation, by leaving some out and asking `retry` whether the same failure still occurs. The
+ * commands at the indexes `witnessed` are always kept, because the violation's explanation shows their results.
  */
 export function* findNeededCommands(
   scenario: ScenarioDoc,
@@ -30,8 +30,8 @@ export function* findNeededCommands(
   const { at, check, says } = harm;
   const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinueRun(each) ? i : []));
   const ends = faultEndingCommands(scenario.commands).filter((_, i) => places.includes(i));
-  // `continueRun` and later commands stay: without `continueRun` the load differs, and without later commands the run may end before the
-  // violation. Later commands are delayed until after the trial run, so that none can substitute for a command that is left out.
+  // Never leave out `continueRun`, without which the load differs, or commands after the violation, without which the run may end too
+  // early. Postpone the latter until after the rerun, so that none can stand in for a command that is left out.
   const fixed = scenario.commands
     .filter((_, i) => !places.includes(i))
     .map((each) =>

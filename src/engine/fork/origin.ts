@@ -11,8 +11,8 @@ const OF_TOTALS = [
 ];
 
 /**
- * Returns the violation to explain: the first of the same check. If `harm` compares whole tables, a violation that is no later and has
- * evidence lookups is preferred, above all one of `checkpoint-soundness`.
+ * Chooses which violation to explain for `harm`: normally the first of the same check. If `harm` only compares whole tables, prefers a
+ * violation that is no later and can be traced to particular events, above all one of `checkpoint-soundness`.
  */
 export function rootViolationOf(harm: TimedViolation, violations: readonly TimedViolation[]): TimedViolation {
   const first = violations.find(({ check }) => check === harm.check) ?? harm;

@@ -24,9 +24,9 @@ export interface RuleCheck {
   readonly step: number;
   readonly at: SimTime;
   readonly by: ProcessId;
-  /** The step's queue item or command, as in `TraceRecord.item`. */
+  /** The queue item or command that was being handled when the rule was checked, as in `TraceRecord.item`. */
   readonly item: number;
-  /** The number of trace records before the step. */
+  /** The number of trace records before the simulation step in which the rule was checked. */
   readonly n: number;
 }
 
@@ -42,7 +42,7 @@ export interface LeaseChange {
 /** When a recording has more records or items than this, it drops the older half. */
 const KEPT_MAX = 400_000;
 
-/** Records a trial's trace, queue items and rule checks, from now until a given time. */
+/** Records a rerun's trace, its queue items, and each time that a server checks the switched protocol rule, from now until a given time. */
 export class TrialRecording {
   readonly records: TraceRecord[] = [];
   items = new Map<number, HandledQueueItem>();
@@ -79,7 +79,8 @@ export class TrialRecording {
         if (wasConsulted) this.consultations.push({ step, at, by: next.to, item: next.seq, n });
       } else if (wasConsulted && world.traceLength > n) {
         const { item = 0 } = this.records.at(-1) ?? {};
-        // A command, such as a restart, has no process of its own. The process that it acts on is the owner of the next queue item.
+        // Attribute the rule check to the process of the next queue item: a command, such as a restart, has no process of its own, and that
+        // is the one it acts on.
         this.consultations.push({ step, at, by: world.nextItem()?.to ?? '', item, n });
       }
       [next, handled, n] = [world.nextItem(), world.handled, world.traceLength];

@@ -24,8 +24,8 @@ const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
 export const RULE_STEP_BONUS = 7;
 
 /**
- * Changes of leadership, and merges. The newest one matters whichever process it happened to, so the process that checked the disabled rule
- * gets no relevance bonus.
+ * Events that hand a role over: changes of leadership, and merges. When these are ranked for a violation's explanation, the newest matters
+ * on any process, so the process that checked the disabled rule gets no bonus.
  */
 const HANDOVERS: readonly string[] = [
   'raft.role-changed',
@@ -49,15 +49,15 @@ export function processesAffectedBy({ by, event }: Pick<CardRecord, 'by' | 'even
 }
 
 /**
- * Returns a function that scores how closely an event relates to the key, transaction and Region in `evidence`, and to the process `actor`
- * that checked the rule.
+ * Returns a function that scores an event's relevance to a violation: whether it shares a key, transaction or Region with the events in
+ * `evidence`, or concerns `actor`, the process that checked the disabled rule.
  */
 export function eventRelevanceScorer(
   evidence: readonly CardRecord[],
   actor: ProcessId,
 ): (record: CardRecord) => number {
   const harmed = TIES.map(([weight, ...fields]) => {
-    // An event about many keys or Regions does not identify the one that the violation is about.
+    // Use only fields with a single value: an event about many keys or Regions does not tell which of them the violation is about.
     const named = evidence
       .flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])))
       .filter(({ length }) => length === 1);

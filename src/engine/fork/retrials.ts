@@ -9,8 +9,8 @@ import type { SlicedWork } from './work.ts';
 const KEYFRAMES_MAX = 24;
 
 /**
- * Runs a document with fewer commands, and returns whether the same failure occurs and how many events that took. It yields `share` as its
- * progress.
+ * Reruns a scenario with fewer commands. Returns whether the same failure occurs, and how many events that took. While it works, it yields
+ * `share` as its progress.
  */
 export type FailureRerun = (
   scenario: ScenarioDoc,

@@ -1,16 +1,22 @@
 import type { CardEventKind } from '../../model/fork.ts';
 
-/** The kinds of events that explain a rule, besides the events that its violation names. A kind that is listed twice yields two events. */
+/**
+ * The kinds of event to show in the explanation of a violation caused by one disabled rule, besides the events that the violation names. A
+ * kind that is listed twice yields two events.
+ */
 export interface RuleEventKinds {
-  /** Kinds of events to show from the step at which the disabled rule matters, or from before it. */
+  /** The kinds of event that a violation's explanation shows from the time up to and including the step at which the disabled rule matters. */
   readonly before?: readonly CardEventKind[];
-  /** Kinds of events to show from between the step at which the disabled rule matters and the violation. */
+  /** The kinds of event that a violation's explanation shows from between the step at which the disabled rule matters and the violation. */
   readonly after?: readonly CardEventKind[];
-  /** The kind of event that shows the rule working, in the run with the rule on. */
+  /** The kind of event that shows the protocol rule at work, in the rerun with the rule on. */
   readonly instead?: CardEventKind;
 }
 
-/** The events to show for each rule, by rule id. They describe rules, not stories, so they apply to any run without the rule. */
+/**
+ * For each protocol rule, the kinds of event to show when explaining a violation that occurs with the rule off. They apply to any such run,
+ * not to one story.
+ */
 export const EVENT_KINDS_BY_RULE: Readonly<Record<string, RuleEventKinds>> = {
   'R-TSO-SYNC-FIRST': { after: ['pd.elected', 'pd.elected'] },
   'R-TSO-CLEAR': { before: ['pd.stepped-down'], after: ['pd.elected', 'pd.elected'] },

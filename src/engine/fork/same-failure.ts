@@ -11,8 +11,9 @@ const SCHEMA_SUBJECTS: readonly ViolationCase<string>[] = [
 ];
 
 /**
- * True if a violation in a run with fewer commands is the same failure as `harm`: of the same kind, and about the same schema change and
- * the same keys of `commands`. Timestamps and a workload's keys may differ, since any command changes the timing.
+ * True if a violation in a rerun with fewer commands is the same failure as the original (`harm`). It must be of the same kind, and name
+ * the same schema change and the same keys of `commands`. Timestamps and a workload's keys may differ, since any command changes the
+ * timing.
  */
 export function isSameFailure(
   { says }: TimedViolation,

@@ -10,11 +10,11 @@ import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { Fork, TimedViolation } from '../../model/fork.ts';
 
 export interface StepSearchResult {
-  /** The recording of the run without the rule, up to the violation. */
+  /** The recording of the run with the protocol rule off, up to the violation. */
   readonly broken: Pick<TrialRecording, 'records' | 'items' | 'leases'>;
   /** The simulation step at which switching the protocol rule on prevents the violation; null if no such step was confirmed. */
   readonly step: RuleCheck | null;
-  /** The recording of the run with the rule on from `step`. Without a step, the recording has nothing after time 0. */
+  /** The recording of the rerun with the protocol rule switched on from `step`. If `step` is null, the recording has nothing after time 0. */
   readonly saved: Pick<TrialRecording, 'records' | 'leases'>;
   readonly ending: Fork['ending'];
 }
@@ -23,8 +23,8 @@ const PORTION_ITEMS = 256;
 const KEYFRAMES = 12;
 
 /**
- * Runs a trial up to a time, or until `isDone` holds. A server may assert an invariant that a disabled rule would have ensured; that ends
- * the trial.
+ * Advances a rerun up to a time, or until `isDone` holds. The rerun also ends if a server's assertion fails, which a disabled protocol rule
+ * can cause.
  */
 export function* runTrial(
   trial: RuleTrialRun,
@@ -40,7 +40,7 @@ export function* runTrial(
   }
 }
 
-/** Records the run up to a violation that no rule prevents. */
+/** Records the run up to a violation, for the case that no disabled protocol rule would have prevented it. */
 export function* recordRunUntilViolation(
   scenario: ScenarioDoc,
   harm: TimedViolation,
@@ -53,8 +53,9 @@ export function* recordRunUntilViolation(
 }
 
 /**
- * Finds the rule's step: the check of the rule at which switching it on still prevents the violation, while switching it on at the next
- * check does not. A violation of any of `checks` counts; `origin` is the first one.
+ * Finds the last moment at which switching a disabled protocol rule on still prevents a violation. Servers check the rule many times:
+ * switching it on at the step found prevents the violation, and at the next check it does not. A violation of any of `checks` counts;
+ * `origin` is the first one.
  */
 export function* findStepWhereRuleMatters(
   scenario: ScenarioDoc,
@@ -68,7 +69,7 @@ export function* findStepWhereRuleMatters(
   const broken = new TrialRecording(first, harmAt, probesLeases);
   const keyframes: RuleTrialRun[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
-    // A saved copy of the run that no check of the rule follows is dropped, since no trial run would start from it.
+    // Drop the last snapshot if no process has checked the protocol rule since it was taken, because no rerun would start from it.
     if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
     keyframes.push(first.fork(Infinity));
     while (!first.advance(Math.floor((harmAt * part) / KEYFRAMES), PORTION_ITEMS))
@@ -81,7 +82,8 @@ export function* findStepWhereRuleMatters(
     try {
       while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
     } catch (error) {
-      // A server may assert what its rule ensures, and fail on state from before the rule came on. Such a trial confirms no step.
+      // A server may assert an invariant that the protocol rule ensures, and fail on state from before the rule was switched on. Such a
+      // rerun does not count as preventing the violation.
       if (error instanceof AssertionError && trial.onFrom > 0) return false;
       throw error;
     }
@@ -94,8 +96,8 @@ export function* findStepWhereRuleMatters(
     ).fork(step);
 
   /**
-   * Finds the step on the store that the violation blames. When several stores lack the rule and each breaks the check, the step that saves
-   * them all may be on another store.
+   * Finds the step at which the rule matters on the store that the violation blames. If several stores lack the rule and each violates the
+   * check, the step that prevents all the violations may be on another store.
    */
   function* stepOfCulprit(step: RuleCheck): SlicedWork<Pick<StepSearchResult, 'step' | 'saved'> | null> {
     const store = first.culprit(checks);
@@ -117,7 +119,8 @@ export function* findStepWhereRuleMatters(
 
   let candidates = broken.consultations;
   let putOff: Pick<StepSearchResult, 'step' | 'saved'> | null = null;
-  // Short trials nearly always find the step. If that step only delays the violation, whole runs try the earlier steps.
+  // First search with short reruns, which nearly always find the step at which the rule matters. If switching the rule on there only delays
+  // the violation, search the earlier steps with full runs.
   for (const until of [harmAt + VIOLATION_GRACE_US, Infinity]) {
     const index = yield* findLastPassing(candidates, (each) => isSaved(forkAt(each), until));
     const step = candidates[index];
@@ -138,7 +141,7 @@ export function* findStepWhereRuleMatters(
   const failed = { broken, step: null, saved, ending: 'harmed' } as const;
   if (!(yield* isSaved(always, harmAt + VIOLATION_GRACE_US))) return failed;
   if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
-  // Something else, such as a second disabled rule, breaks the same check later.
+  // With the rule on, the same check still fails later, for another reason such as a second disabled rule.
   return { ...failed, ...putOff, ending: 'later' };
 }
 

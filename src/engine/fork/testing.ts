@@ -12,7 +12,7 @@ import type { SlicedWork } from './work.ts';
 export const raceScopeOfTrace = ({ cards, records }: TestTrace, origin: TimedViolation): RaceDiagramScope =>
   new RaceDiagramScope(cards, origin, records);
 
-/** The queue item that delivers a message which the item `cause` has sent. */
+/** Builds a fake queue item that delivers a message, sent while the item `cause` was handled. */
 export function fakeDeliveryItem(cause: number, { to, at, ...message }: SentMessage): HandledQueueItem {
   return { cause, at, by: to, isTimer: false, lane: '', message };
 }
@@ -35,7 +35,7 @@ export const queueItemMap = (
 export const recordTimesMs = (records: readonly Pick<TraceRecord, 'at'>[]): number[] =>
   records.map(({ at }) => at / US_PER_MS);
 
-/** Runs a search to its end, and returns its result with the progress that it has reported. */
+/** Runs a time-sliced computation to its end, and returns its result with the progress values that it reported. */
 export function runSlicedWork<Result>(work: SlicedWork<Result>): { result: Result; progress: number[] } {
   const progress: number[] = [];
   for (let next = work.next(); ; next = work.next()) {
@@ -44,7 +44,10 @@ export function runSlicedWork<Result>(work: SlicedWork<Result>): { result: Resul
   }
 }
 
-/** The result of a search: the trace `broken`, whose record with `!` is the rule's step, and the trace `saved` from that step on. */
+/**
+ * Builds a fake result of the search for the step at which a rule matters. `broken` is the test trace with the rule off, in which `!` marks
+ * that step. `saved` is the trace from that step on with the rule on.
+ */
 export function fakeSearchResult(
   broken: string,
   saved = '',

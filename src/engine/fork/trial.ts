@@ -10,7 +10,7 @@ import { violationEvent, type CheckRunner } from '../analysis/check-runner.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 
-/** The switch that turns one rule on or off. A run shares it with its copies, so each copy sets it whenever it advances. */
+/** Turns one protocol rule on or off in mid-run. A run shares the switch with its copies, so each copy sets it whenever it advances. */
 class Switch implements RuleSwitch {
   wasConsulted = false;
 
@@ -31,12 +31,15 @@ class Switch implements RuleSwitch {
  */
 export type ViolationScope = Pick<TimedViolation, 'isForfeited'>;
 
-/** A run with checks in which one rule is on only from a given step. A step is a queue item, a command or a sample. */
+/**
+ * A checked run in which one protocol rule is switched on only from a given simulation step. A step is a queue item, a command or a metric
+ * sample.
+ */
 export class RuleTrialRun {
-  /** Called after each step, with the step's number and whether a process checked the rule in it. */
+  /** Called after each simulation step, with the step's number and whether a process checked the switched protocol rule during it. */
   onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
 
-  /** The number of violations before the rule was switched on. */
+  /** The number of violations before the protocol rule was switched on. */
   private earlier = 0;
 
   private constructor(
@@ -62,7 +65,7 @@ export class RuleTrialRun {
     };
   }
 
-  /** Returns a trial at time 0 in which the rule is always or never on. With '' as the rule, it is the document's own run. */
+  /** Returns a run at time 0 in which the protocol rule `rule` is always on, or always off. If `rule` is '', the scenario runs unchanged. */
   static of(
     scenario: ScenarioDoc,
     rule: string,
@@ -78,13 +81,13 @@ export class RuleTrialRun {
     return new RuleTrialRun(started.value, judges, live, isOn ? 0 : Infinity, 0);
   }
 
-  /** Returns a copy of this trial in which the rule is on from the step `onFrom`. */
+  /** Returns a copy of this run in which the switched protocol rule is on from the simulation step `onFrom`. */
   fork(onFrom: number): RuleTrialRun {
     this.setSwitch();
     return new RuleTrialRun(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
   }
 
-  /** Returns a copy of this trial that continues with another document's commands, which must be the same up to now. */
+  /** Returns a copy of this run that continues with another scenario's commands, which must be the same up to now. */
   withCommandsOf(scenario: ScenarioDoc): RuleTrialRun {
     const copy = this.fork(this.onFrom);
     copy.run.scenario = { ...copy.run.scenario, commands: scenario.commands };
@@ -102,7 +105,7 @@ export class RuleTrialRun {
     );
   }
 
-  /** The store of the first violation of these checks; 0 if there is none, or if no single store is to blame. */
+  /** Returns the store to blame for the first violation of any of `checks`; 0 if there is no violation, or no single store is to blame. */
   culprit(checks: readonly string[]): StoreId {
     return this.judges.violations.find(({ check }) => checks.includes(check))?.store ?? 0;
   }

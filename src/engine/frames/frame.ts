@@ -100,7 +100,7 @@ export function frameOf(run: Run): Frame {
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
     checks: standing.checks,
-    // Omit the note that the checks had nothing to judge: every run begins that way, and the outcome reports it.
+    // Omit the warning that the checks had nothing to judge: every run begins that way, and the run's outcome reports it anyway.
     caveats: caveats.filter(({ why }) => why !== 'idle'),
     alerts: standing.alerts,
     alertGauges: standing.alertGauges,
@@ -242,8 +242,8 @@ function regionRows(
     const asked = running.length > 0 ? running : mine;
     const bests = bestOf(asked);
     for (const best of bests) table.upsert(best);
-    // A leader that has not applied its split overlaps the new Region, and was displaced from the table. Its followers know its remaining
-    // range.
+    // Put back Regions that the table dropped because their leader has not applied its split yet, and so overlaps the new Region. The
+    // followers know the remaining range.
     for (const best of bests)
       if (table.byId(best.region.id) === null)
         table.upsert({ ...best, region: newestOf(best.region, asked) });
@@ -297,7 +297,7 @@ function regionRow(
   const resolvedTs = isLed ? led.resolvedTs : TS_ZERO;
   const checkpointTs = checkpointOver(region, changefeeds, run);
   const publishedTs = run.watch.published.of(region.id);
-  // A checkpoint passes the resolved ts only of keys that are no longer captured, such as those of a dropped table.
+  // If the checkpoint has passed the Region's resolved ts, its keys are no longer captured, as with a dropped table.
   const isCaptured = checkpointTs !== TS_ZERO && checkpointTs <= publishedTs;
   return {
     id: region.id,

@@ -59,7 +59,7 @@ function txnFacts(
   return facts;
 }
 
-/** Lists a row's bytes, the schema that a capture chooses for it, and the resulting cells. */
+/** For the inspector: shows how a capture decodes a row, with its bytes, the schema chosen for it, and the resulting cells. */
 function mountingFacts(
   group: Statement,
   key: string,

@@ -137,7 +137,7 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   return {
     ref: `changefeed:${id}`,
     title: `Changefeed ${id}`,
-    // The subtitle omits what delays the changefeed, because the facts list that cause by cause.
+    // The inspector's subtitle omits what delays the changefeed, because the lines below it list each cause.
     subtitle: ['inspect.changefeed', state, row.spans.length],
     facts,
     log: null,

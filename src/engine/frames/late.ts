@@ -13,7 +13,10 @@ import type { CauseSearchContext } from '../causes/run-moment.ts';
 import { regionLeadership } from '../causes/region.ts';
 import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
 
-/** Flags what is late in the rows of a frame, so that the page needs no thresholds of its own. */
+/**
+ * Flags the late Regions, changefeeds, captures and views in a snapshot of the run (a frame), so that the page needs no thresholds of its
+ * own.
+ */
 
 /**
  * The most Regions for which one snapshot of the run explains why they are late. The UI draws only a few, and a dead store can make

@@ -33,8 +33,8 @@ const VALUE_CHARS = 32;
 /** A transaction with more rows than this is shown as a count per Region. */
 const ROWS_MAX = 4;
 /**
- * Matches the reasons that keep rows below the watermark in the sorter. Any other reason only limits the watermark, and rows below it leave
- * with the next flush.
+ * Matches the reasons for which rows below the watermark stay in the sorter. With any other reason only the watermark is held back, and
+ * rows below it leave with the next flush.
  */
 const HOLDS_ROWS = /^held\.(table-|sink-|rows-|redo|syncpoint)/;
 
@@ -81,7 +81,7 @@ export function sorterViewOf(
   const streamOf = (change: Change) =>
     streams.findIndex((stream) => rangeContains(stream, encodeRawKey(change.key)));
   const changes = changesOf(table, trace);
-  // Hide a proposal that its Region's resolved ts has passed without delivering it: it was never committed.
+  // Hide a proposed write if its Region's resolved ts has passed it and the capture never received it: such a write was never committed.
   const above = byCommit(
     changes
       .filter(
@@ -99,7 +99,7 @@ export function sorterViewOf(
   const held = ready > 0 && by !== undefined && HOLDS_ROWS.test(by[0]) ? { rows: ready, by } : null;
   const isSql = /^(mysql|tidb)/.test(table.sinkUri);
   const catalogue = tablesRow(run)?.catalogue;
-  // A workload's value begins with its key, which is stripped here.
+  // Strip the key from the displayed value, since a workload's values begin with their key.
   const textOf = (change: Change) =>
     (isSql ? shortSql(change, catalogue) : null) ??
     `${change.key} = ${(change.value ?? '∅').replace(`${change.key}=`, '').slice(0, VALUE_CHARS)}`;

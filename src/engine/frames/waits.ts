@@ -38,8 +38,8 @@ export function pendingTimersAndQuorums(
 }
 
 /**
- * Returns the lease timers of etcd sessions. Both etcd's and the holder's are shown as soon as one has missed a renewal, since what matters
- * is which expires first.
+ * Returns the lease timers of etcd sessions. Each session has one timer at etcd and one at its holder. Both are shown once either has
+ * missed a renewal, since what matters is which expires first.
  */
 function sessionTimers(world: World): TimerRow[] {
   const etcd = etcdLeases(world);
@@ -48,7 +48,7 @@ function sessionTimers(world: World): TimerRow[] {
   for (const [of, { id, ttlUs, expiresAtUs }] of newest) {
     const ends = new Map<ProcessId, number>();
     if (etcd.counter !== null) ends.set(etcd.counter, expiresAtUs);
-    // If PD's leader is also etcd's, its own deadline as the holder replaces etcd's, because it ends first.
+    // If one process leads both PD and etcd, show its own deadline as the lease holder instead of etcd's, because its own ends first.
     const ownUs = ownEndUs(world, of, id);
     if (ownUs !== null) ends.set(of, ownUs);
     // Holders renew their lease after a third of the TTL.

@@ -10,7 +10,7 @@ const DIGITS = 64;
  * with it.
  */
 export class FingerprintLog {
-  /** The digit of each step from step 1 on, since nothing has happened at step 0. */
+  /** One digit of the fingerprint for each `FINGERPRINT_STEP_US` of the run. There is none for time 0, when nothing has happened. */
   private readonly digits: number[] = [];
 
   /** Records the fingerprint at `at`. Call when everything up to `at` has happened, except the commands of that moment. */
@@ -19,7 +19,7 @@ export class FingerprintLog {
       this.digits[at / FINGERPRINT_STEP_US - 1] = fingerprint.short & (DIGITS - 1);
   }
 
-  /** Discards the digits after `at`. */
+  /** Discards the fingerprint digits recorded after the time `at`. */
   truncate(at: SimTime): void {
     this.digits.length = Math.min(this.digits.length, Math.floor(at / FINGERPRINT_STEP_US));
   }
@@ -30,8 +30,8 @@ export class FingerprintLog {
   }
 
   /**
-   * Returns the first time in `print`, up to `until`, at which this run differs; null if there is none. A run that ended earlier differs at
-   * its end.
+   * Compares this run with the fingerprint from a link (`print`). Returns the first time up to `until` at which they differ; null if there
+   * is none. A run that ended earlier differs at its end.
    */
   differsFrom(print: LinkFingerprint, until: SimTime, endedAt: SimTime | null): SimTime | null {
     for (const [i, step] of fingerprintSteps(print.steps).entries()) {

@@ -13,30 +13,30 @@ import type { CdcRow } from '../../systems/tikv/msg.ts';
 const ENTRY_FIELDS: readonly (keyof Entry)[] = ['term', 'index', 'type', 'data', 'conf'];
 const ROW_FIELDS: readonly (keyof CdcRow)[] = ['key', 'value', 'ts'];
 /**
- * The kinds of object that are stored apart from keyframes, log entries and CDC rows, each identified by its field names in order of
- * creation.
+ * The kinds of object that are stored once for all state snapshots (keyframes): Raft log entries and CDC rows. Each kind is recognised by
+ * its field names, in order of creation.
  */
 export const SHARED_RECORD_SHAPES: readonly (readonly string[])[] = [ENTRY_FIELDS, ROW_FIELDS];
 const ENTRY = 0;
 const ROW_OF_CHANGES = 1;
-/** The placeholder term of a record that is not a log entry. It is never read. */
+/** The placeholder Raft term of a stored CDC row, which has no term. It is never read. */
 const NO_TERM = -1;
 
-/** How many blocks stay unpacked, since a block that is read once is usually read again. */
+/** How many compressed blocks of log entries and rows stay unpacked, since a block that is read once is usually read again. */
 const UNPACKED_MAX = 16;
 /**
  * The size of the cache of record objects. Several peers ask for the same entry, and within this many consecutive ids they get the same
  * object.
  */
 const AT_HAND = 8_192;
-/** The number of consecutive blocks in a group. All but the first are stored as deltas from the first. */
+/** The number of consecutive compressed blocks that form a group. All but the first are stored as deltas from the first. */
 const ROW = 16;
 const NO_STARTS = new Uint32Array(0);
 
 /** The packed log entries and rows that were added between two keyframes. */
 interface Block {
   readonly first: number;
-  /** The block that this one is a delta from, since the records of one run are alike; null if it is stored in full. */
+  /** The block that this block is delta-encoded against, which pays because a run's records are alike; null if this block is stored in full. */
   readonly base: Block | null;
   readonly packed: PackedDelta;
   /** The terms of the block's entries, kept unpacked because a log often asks for nothing else. A single number if all terms are equal. */
@@ -51,9 +51,9 @@ interface Unpacked {
 }
 
 /**
- * Stores the log entries and CDC rows of all keyframes, each once and packed. They recur: a log keeps hundreds of entries for seconds,
- * three peers have the same ones, and their data waits in sorters. A replay reads only the newest of a keyframe's, so they are unpacked on
- * demand.
+ * Stores the Raft log entries and CDC rows of all state snapshots (keyframes), each only once and compressed. The same ones appear in many
+ * snapshots: a log keeps hundreds of entries for seconds, three peers share them, and their data waits in sorters. They are unpacked on
+ * demand, because a replay reads only the newest.
  */
 export class KeyframeRecords implements RecordStorage {
   private readonly blocks: Block[] = [];
@@ -67,7 +67,7 @@ export class KeyframeRecords implements RecordStorage {
   private codec: GraphCodec | null = null;
   private readonly packer = new DeltaPacker();
 
-  /** Sets the codec for records, which is the one that encodes the keyframes. */
+  /** Sets the codec for the pooled log entries and rows. It is the same codec that encodes the state snapshots (keyframes). */
   writtenBy(codec: GraphCodec): void {
     this.codec = codec;
   }
@@ -101,7 +101,7 @@ export class KeyframeRecords implements RecordStorage {
     this.unpacked.clear();
   }
 
-  /** Packs the records added since the last call into a new block. */
+  /** Compresses the log entries and rows added since the last call into a new block. */
   seal(): void {
     const { fresh } = this;
     if (fresh.length === 0) return;
@@ -246,7 +246,7 @@ class KeptRow extends Kept<CdcRow> implements CdcRow {
   }
 }
 
-/** Stores a block's terms compactly. Each is at least 0, or `NO_TERM`. */
+/** Returns the Raft terms of a block of log entries in a compact form. Each term must be at least 0, or `NO_TERM`. */
 function inFewBytes(terms: readonly number[]): Block['terms'] {
   const first = terms.find((term) => term !== NO_TERM) ?? 0;
   if (terms.every((term) => term === first || term === NO_TERM)) return first;

@@ -18,7 +18,7 @@ export interface PackedState<About> {
   /** The state that this one is a delta from; null if it is stored in full. */
   base: PackedState<About> | null;
   packed: PackedDelta;
-  /** The state's index in its group. It does not change when other states are dropped. */
+  /** This serialised state's index within its group of delta-compressed states. It does not change when other states are dropped. */
   readonly place: number;
 }
 
@@ -40,7 +40,7 @@ export class PackedStates<About> {
   private readonly room = new ScratchBuffer();
   private readonly packer = new DeltaPacker();
 
-  /** `wholesMax` is how many of the states that are stored in full stay unpacked. Every delta needs one of them. */
+  /** `wholesMax` is how many of the states that are stored in full are cached decompressed. Reading any delta needs one of them. */
   constructor(private readonly wholesMax: number) {}
 
   get all(): readonly PackedState<About>[] {
@@ -80,7 +80,7 @@ export class PackedStates<About> {
     this.packedBytes -= this.kept.pop()?.packed.bytes.length ?? 0;
   }
 
-  /** Drops the state at `place`. The first delta from it takes its place, and becomes the base of the other deltas from it. */
+  /** Drops the serialised state at index `place`. The first state that was a delta from it replaces it as the base of the other such deltas. */
   drop(place: number): void {
     const [victim] = this.kept.splice(place, 1);
     if (victim === undefined) return;
@@ -95,7 +95,7 @@ export class PackedStates<About> {
 
   private rebase(state: PackedState<About>, base: PackedState<About> | null): void {
     const { bytes, ends } = this.unpack(state);
-    // Copy the bytes, because unpacking the new base reuses the same buffer.
+    // Copy the state's bytes, because unpacking its new delta base reuses the same buffer.
     const target = { bytes: bytes.slice(), ends };
     this.packedBytes -= state.packed.bytes.length;
     state.packed = this.packer.pack(target, this.unpack(base));
@@ -116,10 +116,10 @@ export class PackedStates<About> {
   }
 }
 
-/** The base state of the next delta, which has the index `place` in its group. */
+/** Returns the state against which the next state, at index `place` of its group, is delta-encoded; null if it is stored in full. */
 function baseFor<About>(place: number, newest: PackedState<About>): PackedState<About> | null {
   if (place === 0) return null;
-  // The lowest set bit of `place` is the distance back to the base.
+  // The lowest set bit of the index `place` is the distance back to the state that serves as its delta base.
   const wanted = place % ANCHOR_EVERY === 0 ? 0 : place - (place & -place);
   let base = newest;
   while (base.place > wanted && base.base !== null) base = base.base;

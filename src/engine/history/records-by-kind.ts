@@ -27,12 +27,15 @@ export class RecordsByKind {
     this.oldestKept = this.records[0]?.n ?? 0;
   }
 
-  /** Discards the records from index `length` on. */
+  /** Discards the trace records from index `length` on. */
   truncate(length: number): void {
     while ((this.records.at(-1)?.n ?? -1) >= length) this.records.pop();
   }
 
-  /** Returns the records that match `filter`; null if it asks for kinds that are not kept, or for records since a time that was dropped. */
+  /**
+   * Returns the trace records that match `filter`. Null if the filter asks for kinds that this store does not keep, or reaches back to
+   * records that were dropped.
+   */
   window(filter: TraceSearch, endOrdinal: number): TraceWindow | null {
     const kinds = new Set(filter.kinds);
     if (filter.kinds === null || !filter.kinds.every((kind) => this.kinds.has(kind))) return null;

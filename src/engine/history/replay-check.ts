@@ -7,9 +7,9 @@ const PAGE = 65_536;
 const RECORDS = 8;
 
 /**
- * Keeps one byte of the running fingerprint for every few trace records of the whole history. Each replay is compared with these bytes, so
- * every seek checks that the run is deterministic. A difference persists in the fingerprint: one byte in 256 may hide it, but the next ones
- * do not.
+ * Checks on every seek that the run is deterministic. It keeps one byte of the running fingerprint for every few trace records, and
+ * compares each replay with these bytes. One byte misses a difference 1 time in 256, but the difference persists in the fingerprint, so the
+ * next bytes catch it.
  */
 export class ReplayCheck {
   private readonly pages: Uint8Array[] = [];
@@ -19,7 +19,10 @@ export class ReplayCheck {
     return this.count;
   }
 
-  /** Notes a new record, or compares a replayed one and throws if it differs. Returns true if the record was new. */
+  /**
+   * Remembers the fingerprint at a new trace record. For a replayed record, throws if the fingerprint differs from the first pass. Returns
+   * true if the record was new.
+   */
   note(record: TraceRecord, word: number): boolean {
     const { n } = record;
     const place = Math.floor(n / RECORDS);
@@ -36,7 +39,7 @@ export class ReplayCheck {
     return true;
   }
 
-  /** Discards the records from index `length` on. */
+  /** Discards the trace records from index `length` on. */
   truncate(length: number): void {
     this.count = Math.min(this.count, length);
   }

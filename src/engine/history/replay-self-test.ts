@@ -22,7 +22,10 @@ export class ReplaySelfTest {
   /** `every` is the number of keyframes between two self-tests. */
   constructor(private readonly every = EVERY) {}
 
-  /** Call after a keyframe of the run `now` was saved. Runs a self-test if one is due. */
+  /**
+   * Call after a state snapshot (keyframe) of the run `now` was saved. Every `every`th call tests that a replay from the previous keyframe
+   * gives the same trace.
+   */
   onKept(now: Run, keyframes: Keyframes, replayCheck: ReplayCheck, memory: RunChecker): void {
     if (++this.kept % this.every !== 0 || keyframes.count < 2) return;
     const run = keyframes.beforeNewest(this.run, now.scenario);
@@ -38,8 +41,8 @@ export class ReplaySelfTest {
     };
     run.advance(now.world.now, now.world.handled - run.world.handled);
     keyframes.forgetRead();
-    // A sample or command at the final moment is no queue item, and may have happened in only one of the runs. So compare only traces of
-    // equal length.
+    // Compare fingerprints only if both traces are equally long: a sample or command at the final moment is not a queue item, and may have
+    // happened in only one of the runs.
     if (run.world.traceLength === now.world.traceLength)
       assert(
         run.world.fingerprint.hex() === now.world.fingerprint.hex(),

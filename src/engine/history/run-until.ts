@@ -15,7 +15,7 @@ export class ConditionWatcher {
   private readonly describe: DescribeEvent;
 
   private readonly run: Run;
-  /** How many captions had appeared when the wait began. */
+  /** How many of the story's captions had appeared when the run began waiting for this stop condition. */
   private readonly told: number;
 
   /** `run` must process each record before `onRecord` gets it. */

@@ -1,7 +1,7 @@
 /**
- * Returns the index of the copy to drop, among copies at the ascending positions `places`: the one whose neighbours are closest together
- * for their age, but never the first or last. Gaps thus grow with the square root of the distance from the newest, since most seeks go back
- * a little but any is possible. `spacing` is the gap wanted at the newest end.
+ * Returns the index of the snapshot to drop, given the snapshots' ascending positions `places`. It is the one whose neighbours are closest
+ * together for their age, and never the first or last. Gaps thus grow with the square root of the distance from the newest snapshot, since
+ * most seeks go back only a little. `spacing` is the gap wanted at the newest end.
  */
 export function snapshotIndexToDrop(places: readonly number[], spacing: number): number {
   const newest = places[places.length - 1] ?? 0;

@@ -10,17 +10,17 @@ export type DescribeEvent = (event: TraceEvent) => string;
 
 export type TraceSearch = TraceFilter & { readonly describe?: DescribeEvent | undefined };
 
-/** A ring buffer of the newest trace records, indexed by ordinal. */
+/** A ring buffer of the newest trace records, indexed by sequence number. */
 export class TraceStore {
   private readonly capacity: number;
   private readonly ring: TraceRecord[] = [];
-  /** The ordinal that maps to slot 0 of the ring. */
+  /** The sequence number of the trace record that maps to slot 0 of the ring buffer. */
   private readonly origin: number;
-  /** The ordinals of the kept records are `[first, end)`. */
+  /** The sequence numbers of the stored trace records are `[first, end)`. */
   private first = 0;
   private end = 0;
 
-  /** `start` is the ordinal of the first record that will be pushed. */
+  /** `start` is the sequence number of the first trace record that will be pushed. */
   constructor(capacity = RECORDS_KEPT_MAX, start = 0) {
     this.capacity = capacity;
     this.origin = start;
@@ -32,12 +32,12 @@ export class TraceStore {
     return this.first;
   }
 
-  /** The ordinal of the next record to push. */
+  /** The sequence number that the next pushed trace record will get. */
   get next(): number {
     return this.end;
   }
 
-  /** True if the store has a record later than `moment`, so that its end lacks no record at or before that time. */
+  /** True if a trace record later than `moment` is stored, which means that no record up to `moment` is still to come. */
   reaches(moment: SimTime): boolean {
     return this.end > this.first && (this.at(this.end - 1)?.at ?? -1) > moment;
   }
@@ -48,7 +48,7 @@ export class TraceStore {
     if (this.end - this.first > this.capacity) this.first = this.end - this.capacity;
   }
 
-  /** Discards the records from index `length` on. */
+  /** Discards the trace records from index `length` on. */
   truncate(length: number): void {
     this.end = Math.min(this.end, length);
     this.first = Math.min(this.first, this.end);
@@ -81,7 +81,7 @@ export class TraceStore {
     return { records: newestFirst.reverse(), matched, oldestKept: this.oldestKeptSince(filter) };
   }
 
-  /** The ordinal of the oldest kept record; 0 if all dropped records are older than the filter's `since`. */
+  /** Returns the sequence number of the oldest stored trace record; 0 if all dropped records are older than the filter's `since`. */
   private oldestKeptSince({ since = 0 }: Pick<TraceFilter, 'since'>): number {
     return (this.at(this.first)?.at ?? since) < since ? 0 : this.first;
   }
@@ -90,7 +90,7 @@ export class TraceStore {
     return (n - this.origin) % this.capacity;
   }
 
-  /** The ordinal that follows the last kept record at or before `moment`. */
+  /** Returns the sequence number that follows the last stored trace record at or before `moment`. */
   endAt(moment: SimTime): number {
     let low = this.first;
     let high = this.end;

@@ -47,7 +47,7 @@ function playToEnd({ scenario }: HuntJob): HuntJobResult {
     isCutShort = true;
   }
   const { noticed } = engine.report().outcome.safety;
-  // A run that did not reach its end cannot show that no client would have noticed.
+  // If the run stopped early, it cannot show that the violation would have gone unnoticed by clients.
   const isKnown = noticed.length > 0 || !(isCutShort || engine.state === 'full');
   return ok({
     ...{ scenario, finding: null, control: null, print: engine.print(0), events: engine.events },
@@ -63,8 +63,8 @@ function playToEnd({ scenario }: HuntJob): HuntJobResult {
 }
 
 /**
- * Plays one run of the random search for failures. A run with random faults, or one that must become idle, is played by `runTrial`; what
- * that finds is then replayed as a shared link would be.
+ * Plays one run of the random search for failures. `runTrial` plays it if it has random faults or must become idle; a failure found that
+ * way is then replayed, as a shared link would be.
  */
 function play(job: HuntJob): HuntJobResult {
   const forViolation = job.goal.on === 'violation';
@@ -162,7 +162,10 @@ function findingOf(engine: Engine, { goal }: HuntJob): RunFailure | null {
   return { check, says, words: formatStatement(says, english), at, seenAt: engine.at };
 }
 
-/** Plays a run to its end, or until it has recovered after `expectRecovery`. The long wait at the end is needed only to detect a hang. */
+/**
+ * Plays a run to its end, but stops early once it has recovered after `expectRecovery`. The rest of the run is only needed to detect a
+ * hang.
+ */
 function playOut(engine: Engine): void {
   const { commands, untilUs } = engine.doc;
   const demandedAt = commands.findLast((command) => command.do === 'expectRecovery')?.at ?? untilUs;

@@ -27,8 +27,8 @@ const JITTER_US = 50_000;
 export interface WaitCausePeriod extends Omit<DisruptionCause, 'us'> {
   readonly to: SimTime;
   /**
-   * From when and until when the cause blocks progress, even if another cause hides it. A failure that needs an operator has blocked since
-   * it began, and a timer blocks until it expires.
+   * The period in which this cause of a wait blocks progress, even while another cause is reported instead. A failure that needs an
+   * operator has blocked since it began, and a timer blocks until it expires.
    */
   readonly blocksSince: SimTime;
   readonly blocksUntil: SimTime;
@@ -39,11 +39,11 @@ export class WaitCauseTrack {
   /** The periods in which each cause of waiting applied, sorted by their ends. The periods of a changefeed's or view's lag do not overlap. */
   private holds: WaitCausePeriod[] = [];
   private calmPeaks: LagPoint[] = [];
-  /** The largest lag of a healthy cluster. It is used as the normal lag until that is known. */
+  /** The largest lag that a healthy cluster can have. It stands in for the normal lag until that has been measured. */
   boundUs = 0;
   /**
-   * The lag peak that a healthy cluster would have reached when the lag was first held up, since a held-up lag has no healthy peaks. From
-   * then on it replaces `boundUs` as the estimate of the normal lag.
+   * The peak that the lag would have reached in a healthy cluster, estimated when the lag was first held up. From then on it replaces
+   * `boundUs` as the normal lag, since there are no healthy peaks to measure.
    */
   private duePeak: LagPoint | null = null;
   /** The time of the first sample at which the changefeed or view had a lag. */
@@ -54,12 +54,12 @@ export class WaitCauseTrack {
     readonly id: string,
   ) {}
 
-  /** When the newest period of a cause ended; 0 if there is none. */
+  /** When the most recent recorded cause of a wait ended; 0 if there is none. */
   get endedAt(): SimTime {
     return this.holds.at(-1)?.to ?? 0;
   }
 
-  /** Records a cause that the sample at `now` has found. A new cause began at `earliest` or later. */
+  /** Records a cause of a wait that the sample at `now` has found. If the cause is new, its start is dated no earlier than `earliest`. */
   note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime): void {
     const { says, chain, fault, sinceMs, endsAtMs } = cause;
     const lasting = this.holds.splice(this.endingAfter(previous - 1));
@@ -126,7 +126,10 @@ export class WaitCauseTrack {
   }
 }
 
-/** True if a cause makes a lag peak unfit to count as normal: a failure, or the backfill of a view that was created again. */
+/**
+ * True if a lag peak with this cause must not be used to learn the normal lag. Such causes are failures, and the backfill of a recreated
+ * view.
+ */
 function isUnusual({ isFailure, says }: WaitCausePeriod): boolean {
   return isFailure || says[0] === 'cause.view-backfill';
 }
@@ -140,7 +143,7 @@ export class WaitCauseLog {
     return [...this.all.values()];
   }
 
-  /** Records the current causes. Samples that a replay repeats are ignored. */
+  /** Records why writes, read clients, changefeeds and views are waiting now. Samples that a replay repeats are ignored. */
   sample(run: Run, meter: RunMeter): void {
     const [previous, { now }] = [this.sampledAt, run.world];
     if (now <= previous) return;

@@ -22,11 +22,11 @@ const SPIKE = { us: 150_000, share: 1 / 8 };
  */
 const START_US = 2_200_000;
 /**
- * A second failure is named as a cause of a disruption if it has lasted this fraction of the first one's time. A recovery step alone is
- * named if it explains this fraction of the lag's rise.
+ * Two thresholds for naming the causes of an outage or lag spike. A second failure is named if it lasted this fraction of the first one's
+ * time. A recovery step is named as the sole cause if it explains this fraction of the lag's rise.
  */
 const SHARE = 1 / 4;
-/** A spike is followed back for at most this many peaks, since a lasting fault can keep it going for an hour. */
+/** The start of a lag spike is searched for at most this many peaks back, since a lasting fault can keep a spike going for an hour. */
 const EARLIER_PEAKS_MAX = 100;
 
 /** Returns the periods in which writes, or a read client, were kept waiting. A period that began before `from` is returned whole. */
@@ -53,7 +53,7 @@ export function outagesOf(track: WaitCauseTrack, from: SimTime, to: SimTime): Di
       from: outage.from,
       to: outage.to,
       peak: null,
-      // Prefer the failure that began the outage: a later one may hide it although it still lasts.
+      // Prefer the failure that began the outage as its cause: it may still last even while a later failure is being reported.
       causes: mainOf(
         causes,
         causes.find(({ isFailure }) => isFailure),
@@ -88,7 +88,8 @@ export function lagSpikesOf(
       spikes.push({ of: track.of, id: track.id, from: begins, to: peak.at, peak, causes });
       continue;
     }
-    // Keep the earlier causes: the oldest pending change may now be younger than the failure, but the failure still caused the backlog.
+    // Keep the lag spike's earlier causes: the oldest pending change may now be younger than the failure, but the failure still caused the
+    // backlog.
     const merged = [
       ...causes,
       ...last.causes.filter((old) => !causes.some((each) => haveSameRoot(each, old))),
@@ -104,15 +105,15 @@ export function lagSpikesOf(
   return spikes.filter((spike) => spike.to > from);
 }
 
-/** How far a peak exceeds the normal lag, as a multiple of the spike threshold. Above 1 the peak counts as raised. */
+/** Returns how far a lag peak exceeds the normal lag, as a multiple of the threshold for a spike. Above 1 the peak counts as abnormal. */
 function heightOf(track: WaitCauseTrack, peak: LagPoint): number {
   const usualUs = Math.max(track.usualUs(peak.at), track.isStarting(peak) ? START_US : 0);
   return (peak.us - usualUs) / Math.max(SPIKE.us, SPIKE.share * usualUs);
 }
 
 /**
- * True if a cause that is not a failure explains a raised peak. Within an ongoing spike it need not explain much, since earlier causes
- * account for a part.
+ * True if a cause other than a failure, such as a slow view, explains an unusually high lag peak. Within an ongoing spike (`isWithin`) the
+ * cause may be brief, since earlier causes account for part of the lag.
  */
 function isRaisedBy(
   { says, us }: DisruptionCause,
@@ -123,7 +124,7 @@ function isRaisedBy(
   return (height > 2 || says[0] === 'cause.view-slow') && (isWithin || us > SHARE * (peak.us - peak.usualUs));
 }
 
-/** Steps back from `from` over raised peaks, and returns the time just before the earliest of them. */
+/** Returns when the lag was last normal before `from`: the time just before the earliest of the consecutive higher-than-normal peaks. */
 function calmBefore(track: WaitCauseTrack, log: CheckpointAgeLog, from: SimTime): SimTime {
   let at = from;
   for (let i = 0; i < EARLIER_PEAKS_MAX; i++) {
@@ -152,7 +153,7 @@ function causesAt(track: WaitCauseTrack, { at, us: lagUs }: LagPoint): Disruptio
   });
 }
 
-/** True if, for as long as this cause lasted, another cause blocked all progress anyway. */
+/** True if another cause blocked all progress anyway for as long as the cause of `first` lasted. */
 function isCovered(first: WaitCausePeriod, holds: readonly WaitCausePeriod[]): boolean {
   const end = holds.findLastIndex((hold) => haveSameRoot(hold, first));
   const before = holds[holds.indexOf(first) - 1];
@@ -165,7 +166,10 @@ function isCovered(first: WaitCausePeriod, holds: readonly WaitCausePeriod[]): b
   return holds.slice(end + 1).some(({ blocksSince }) => blocksSince < first.from);
 }
 
-/** Returns the one or two main causes. Recovery steps follow from a failure, so they are listed after it, and only if they took longer. */
+/**
+ * Returns the one or two main causes of an outage or lag spike. Failures come first. A recovery step, such as an election, is listed second
+ * only if it took longer than the first cause or was the earliest.
+ */
 function mainOf(causes: readonly DisruptionCause[], earliest?: DisruptionCause): DisruptionCause[] {
   const [first, ...rest] = causes.toSorted(
     (a, b) => Number(b.isFailure) - Number(a.isFailure) || b.us - a.us,

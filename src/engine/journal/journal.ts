@@ -92,7 +92,10 @@ export class WriteAndLagJournal {
     );
   }
 
-  /** Returns the write that the metric `slowestWriteMs` refers to. The write log drops old writes, but the meter keeps the slow ones. */
+  /**
+   * Returns the write whose latency is the metric `slowestWriteMs`. It also searches the meter's slow writes, because the write log drops
+   * old ones.
+   */
   slowestWrite(from: SimTime, to: SimTime): WriteId | null {
     const counts = (write: WriteRow) =>
       (write.until !== null && !hasWriteFailed(write)) || latencyOf(write, to) > this.waitsUs;
@@ -146,7 +149,7 @@ export class WriteAndLagJournal {
       this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),
     );
     const writes = this.writes.between(from, to);
-    // The page passes a `shownFrom` that is later than `from`. Other callers draw no chart of their own.
+    // The length of the chart's visible range. Only the page passes a `shownFrom` later than `from`; other callers draw no chart.
     const shownUs = shownFrom > from ? to - shownFrom : Infinity;
     const copied = this.copies.findLastIndex(({ at }) => at <= to) + 1;
     return {
@@ -187,7 +190,7 @@ function sampleOf(
   const isShown = ({ until }: WriteRow) => (until ?? now) >= shownFrom;
   const everyWaiter = strideFor(writes.filter(waits).length, WAITERS_SHOWN);
   const every = strideFor(writes.length, WRITES_SHOWN);
-  // A zoomed chart shows a small part of the window, and has room for more of that part's writes.
+  // Sample the writes in the chart's visible range more densely: a zoomed chart has room for more of them.
   const everyShown = Math.min(every, strideFor(2 * writes.filter(isShown).length, WRITES_SHOWN));
   const strideOf = (write: WriteRow) => {
     if (waits(write)) return everyWaiter;

@@ -60,8 +60,8 @@ export class RecentRaftBatches {
   }
 
   /**
-   * Returns the newest of the kept messages that were delivered, held up or dropped after `after`, oldest first. The limit per Region
-   * applies to all Regions, and the overall limit to all but `favourite`.
+   * Returns the newest stored Raft messages that were delivered, held up or dropped after `after`, oldest first. Their number is limited
+   * per Region and overall; the Region `favourite` is exempt from the overall limit.
    */
   since(after: SimTime, favourite: RegionId): RaftMessageRow[] {
     const rows: RaftMessageRow[] = [];

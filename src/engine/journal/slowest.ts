@@ -1,6 +1,9 @@
 import type { LagPoint, WriteRow } from '../../model/journal.ts';
 
-/** A peak counts as isolated if it took this many times as long as any write up to the line's next point. */
+/**
+ * In the chart of slowest writes, a write is an isolated peak if it took this many times as long as every write up to the next plotted
+ * point.
+ */
 const LONE_PEAK = 1.5;
 
 /**

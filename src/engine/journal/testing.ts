@@ -59,7 +59,7 @@ export function fakeWaitCause(sinceMs: number, says: CauseStatement, more: Parti
   return { says, who: [], fault: null, sinceMs, end: 'step', endsAtMs: null, chain: [], ...more };
 }
 
-/** A cause that every sample finds between two times in ms. */
+/** A fake cause of a wait, which every sample between the times `from` and `to` (in ms) reports. */
 export type SampledCause = readonly [from: number, to: number, says: CauseStatement, more?: Partial<Cause>];
 /** The time at which the checkpoint advances, and its age afterwards, in ms. */
 export type CheckpointStep = readonly [at: number, age: number];

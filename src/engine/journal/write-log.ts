@@ -15,7 +15,10 @@ const KEPT_MAX = 20_000;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** One write in the log. Each change stores the number of its record or write event, so that it can be undone when the future is discarded. */
+/**
+ * One write in the log of writes. Each update to it stores the number of the trace record or write event that made it, so that it can be
+ * undone when the run's later history is discarded.
+ */
 interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'isAborted'>> {
   outcome: WriteEnding | null;
   readonly first: WriteEvent['n'];

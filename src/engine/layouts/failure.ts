@@ -52,7 +52,8 @@ export function playFailure(
   engine.advance(LAYOUT_OBSERVED_UNTIL);
   const frame = engine.frame();
   const { outcome, latency } = engine.report();
-  // Also check PD's majority: cached timestamps can keep a light raw load going for longer than the run is observed.
+  // An operator is also needed if PD has lost its majority, even while writes succeed: cached timestamps can keep a light RawKV load going
+  // for longer than the run is observed.
   const needsPerson =
     writes.allServedAfter(LAYOUT_OBSERVED_UNTIL - STOPPED_US) === null || !hasPdMajority(frame);
   const remedy = needsPerson ? remedyFor(frame) : null;

@@ -31,15 +31,16 @@ export interface PendingRecoveryCheck {
 }
 
 export function beginRecoveryCheck({ scenario, world, standing, progress }: ActionContext): void {
-  // Send no probes after a disaster, whose recovery has its own, and no writes after a switchover, when the former upstream cluster takes
-  // none.
+  // Send no probe requests after a disaster, since its recovery sends its own. Send no probe writes after a switchover, since the former
+  // upstream cluster accepts none.
   const regions = standing.lost ? [] : [...pdOf(world).state.regions()];
   const mayWrite = (standing.failover?.switched ?? null) === null;
   const probes = regions.flatMap(({ region }) => [
     ...readProbesOf(region, progress.keysWritten),
     ...regionProbes(region, scenario, mayWrite),
   ]);
-  // An exponential backoff is at most as long as the failure before it, and so as the run so far.
+  // Allow for exponential backoffs before declaring a hang. A backoff is at most as long as the failure before it, and hence as the run so
+  // far.
   const patienceUs = Math.max(stuckAfterUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
   standing.demand = { probes, steps: -1, steppedAt: world.now, patienceUs };
   send(probes, world);

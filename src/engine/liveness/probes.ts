@@ -18,8 +18,9 @@ export interface Probe {
 const LOCK_TTL_MS = 300;
 
 /**
- * Returns the probes of one Region: a write and a read of a raw key, or else a rewrite of a bank account. If no write is allowed or fits
- * the scenario, such as a raw key in a changefeed of tables, returns only a read, which also needs a leader with a majority.
+ * Returns the requests that test whether one Region serves: a write and a read of a raw key, or else a rewrite of a bank account. If no
+ * write is allowed, or none fits the scenario (a raw key does not fit a changefeed of tables), returns only a read, which also needs a
+ * leader with a majority.
  */
 export function regionProbes(region: Region, { workload, cluster }: ScenarioDoc, mayWrite: boolean): Probe[] {
   const probe = (op: Probe['op'], key: string): Probe => ({ region: region.id, key, op });

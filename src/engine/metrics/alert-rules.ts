@@ -10,7 +10,10 @@ export interface AlertRule {
   /** How long the condition must hold before the alert fires, in seconds. */
   readonly forS: number;
   readonly summary: string;
-  /** Evaluates `expr` without Prometheus. The rule holds for each returned reading that satisfies `comparison` with `threshold`. */
+  /**
+   * Evaluates the PromQL `expr` without Prometheus. The alert's condition is met by each returned reading that satisfies `comparison` with
+   * `threshold`.
+   */
   readonly reads: (window: ScrapeWindow) => readonly MetricReading[];
   readonly comparison: AlertGauge['comparison'];
   readonly threshold: number;
@@ -120,7 +123,7 @@ export function alertConditionHolds({ comparison, threshold }: AlertRule, value:
   return (comparison !== '==' && value > threshold) || (comparison !== '>' && value === threshold);
 }
 
-/** The ownership rate, summed over all captures; empty if no capture has been scraped twice. */
+/** Returns the rate of `ticdc_owner_ownership_counter`, summed over all captures; empty if no capture has been scraped twice. */
 function ownership(window: ScrapeWindow): readonly MetricReading[] {
   const rates = window.rates('ticdc_owner_ownership_counter', 240);
   return rates.length === 0 ? [] : [{ labels: {}, value: rates.reduce((total, rate) => total + rate, 0) }];

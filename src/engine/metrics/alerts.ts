@@ -22,7 +22,7 @@ export class AlertEvaluator {
   private since = new Map<string, number>();
   private scrapes = 0;
   private rows: readonly AlertRow[] = [];
-  /** How close each rule is to firing. */
+  /** How close each alert rule is to firing. */
   gauges: readonly AlertGauge[] = [];
   /** The first firing of each rule that has fired. */
   fired: readonly AlertRow[] = [];

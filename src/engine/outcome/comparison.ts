@@ -30,7 +30,7 @@ export interface ComparedRun {
   readonly outcome: Pick<Outcome, 'atMs' | 'lost'>;
 }
 
-/** Compares two runs, by running both again in pairs from their first difference up to where the longer one stopped. */
+/** Compares two runs by replaying both side by side, possibly several times, from their first difference up to where the longer one stopped. */
 export class PairedRunComparison {
   /** The differences between the runs; null until the comparison is done. */
   effects: readonly Effect[] | null = null;
@@ -92,7 +92,7 @@ export class PairedRunComparison {
     return left;
   }
 
-  /** Plays one run of a pair and returns its metrics. `shared` has recorded the beginning that both runs have in common. */
+  /** Plays one of two compared runs and returns its metrics. `shared` holds the measurements of the beginning that both runs have in common. */
   private *measure(run: Run, pair: number, shared: RunMeter | null): Generator<void, ExperimentFigures> {
     if (pair > 0) run.world.reroll(pair);
     const from = shared === null ? 0 : run.world.now + 1;

@@ -22,7 +22,7 @@ import type { ViewPosition } from '../streaming/index.ts';
 import { isChangefeedErrorState, usualCheckpointPeriodUs } from './positions.ts';
 import type { ReachedTs } from '../figures/age-log.ts';
 
-/** A checkpoint that is this much later than its normal step has stalled. */
+/** A checkpoint counts as stalled once its next advance is overdue by this much. */
 const OVERDUE_US = 500_000;
 
 /** What the checks know about the contents of the changefeeds' targets. */
@@ -44,7 +44,8 @@ export function changefeedAndViewStates(
     const lag = changefeedLagUs(run, id);
     const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
     const { wrongTables = [], overtaken } = arrival ?? {};
-    // A scan can move the checkpoint while the target gets nothing, so the state is judged by the oldest change that the target lacks.
+    // Judge the changefeed's state by the oldest change that its target lacks, because an incremental scan can move the checkpoint while
+    // the target gets nothing.
     const overtakenUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenUs);
     const cause = lag === null ? null : changefeedLagCause(id, waitUs, at);
@@ -58,7 +59,7 @@ export function changefeedAndViewStates(
         lagMs: inMs(lag),
         starting,
       },
-      // A finished changefeed does not owe the changes after its target ts.
+      // Changes after a finished changefeed's target ts do not count as missing.
       lacking: lacking !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : lacking,
       wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
       ...(lag === null || overtaken === undefined ? {} : { overtaken: overtaken.keys }),

@@ -11,8 +11,8 @@ import type { FigureValues } from '../../model/figure-table.ts';
  */
 
 /**
- * Two runs' times without service must differ by this multiple of the slow-write threshold `waitsUs` to count, since one election more or
- * less is worth several times the normal wait.
+ * The smallest difference in time without service that counts between two runs, as a multiple of the slow-write threshold `waitsUs`. One
+ * election more or less already costs several times the normal wait.
  */
 const WAITS_MIN = 4;
 const SERVICE_SHARE = 0.25;
@@ -46,15 +46,15 @@ export function metricDifferencesOf(a: ExperimentFigures, b: ExperimentFigures, 
     ...lagDifferences(a, b),
     ...latencyDifferences(a, b, differsInSlowWrites ? 'meanWriteMs' : 'quickWriteMs'),
   ];
-  // Leave traffic out if service differs: heartbeats continue while writes wait, so an outage would look like more bytes per write. A
-  // change in the read clients' traffic is reported for those clients.
+  // Do not compare traffic if the runs differ in availability: heartbeats continue while writes wait, so an outage would look like more
+  // bytes per write. A change in the read clients' traffic is reported separately.
   const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
   return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
 }
 
 /**
- * True if all of a run's writes are slow, and gaps in service explain little of their wait. Such a run has no quick writes to compare, so a
- * short gap would hide that it is slow.
+ * True if all of a run's writes are slow, and outages explain little of that. Such a run has no quick writes whose latency could be
+ * compared, so a short outage would hide that it is slow.
  */
 function isAlwaysSlow({ quickWriteMs, waitingMs, withoutServiceMs }: ExperimentFigures): boolean {
   return quickWriteMs === null && withoutServiceMs < SERVICE_SHARE * waitingMs;
@@ -93,7 +93,10 @@ function latencyDifferences(
     .map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
 }
 
-/** If two runs differ at all, adds the first pair's difference in failed writes, so that a run with more failures never looks simply better. */
+/**
+ * If two runs differ at all, adds their difference in failed writes (from the first pair of reruns), so that a run with more failures never
+ * looks simply better.
+ */
 export function withFailedWritesDifference(
   effects: readonly Effect[],
   [a, b]: readonly FigureValues[],

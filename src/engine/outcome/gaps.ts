@@ -41,7 +41,7 @@ export class ServiceGapLog {
     if (this.closed.length > CLOSED_MAX) this.closed.shift();
   }
 
-  /** Counts the time from `from` to `now` as covered by a gap. `now` must never decrease between calls. */
+  /** Counts the time from `from` to `now` as time without service. `now` must never decrease between calls. */
   cover(from: SimTime, now: SimTime): void {
     const { spans } = this;
     let start = from;
@@ -114,7 +114,10 @@ export function gapCauseOf(
   return answeredAt - from > SILENCE_MARGIN * (now - from) ? 'wait' : otherwise;
 }
 
-/** True if two gaps may be merged. A gap of all keys is not merged with one Region's, which it would widen to the whole key space. */
+/**
+ * True if two gaps in service may be merged. A gap for all keys is not merged with one Region's gap, which it would widen to the whole key
+ * space.
+ */
 function areAlike(a: ServiceGapInterval, b: ServiceGapInterval): boolean {
   return (
     a.zone === b.zone &&

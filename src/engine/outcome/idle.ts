@@ -7,8 +7,9 @@ import type { Run } from '../run/run.ts';
 import { isAnythingUnderWay } from './under-way.ts';
 
 /**
- * When a run has been quiet, meaning idle apart from the commands that are left. The run counts as drained from the first time that it is
- * quiet with no command left. So adding or removing a command changes the trace before that command, but never before `firstQuietAt`.
+ * Tracks when a run has been quiet, which means idle except for commands still to come. The run is finished (drained) from the first time
+ * that it is quiet with no command left. Adding or removing a command can therefore change the trace before that command, but never before
+ * `firstQuietAt`.
  */
 export interface IdleState {
   readonly firstQuietAt: SimTime | null;
@@ -22,7 +23,7 @@ export function isIdleWithNoCommandsLeft(run: Run): boolean {
   return !hasCommandsLeft(run) && isIdleApartFromCommands(run);
 }
 
-/** True if the run is idle apart from the commands that are left. After a disaster, only the recovery has to end. */
+/** True if the run is idle except for commands still to come. After a disaster, only the recovery has to end. */
 export function isIdleApartFromCommands(run: Run): boolean {
   const { conductor, world } = run;
   return conductor.lost ? !isRecovering(conductor.failover, world) : isQuiet(run);

@@ -71,7 +71,10 @@ function whyNotRecovered(
   return watch.rehearsal === null || watch.rehearsal.state === 'done' ? null : ['unjudged.rehearsal'];
 }
 
-/** Returns a caveat for keys that the downstream cluster still lacks. For other targets, their own check reports this. */
+/**
+ * Returns a "not judged" warning for keys that the downstream cluster still lacks. Other kinds of target get this warning from their own
+ * check.
+ */
 function uncompared({ id, target, lacking }: Delivery): Caveat[] {
   if (target !== DOWNSTREAM_TARGET || lacking === null || lacking === 0) return [];
   const caveat = ofRun('check', ['unjudged.unfinished', id, lacking]);

@@ -27,7 +27,10 @@ interface Stop {
   /** Why the Region is stopped; null while it may only be transferring its leadership, or be between two writes. */
   readonly cause: 'no-majority' | 'no-leader' | null;
   readonly isOutage: boolean;
-  /** True if the Region was seen stopped only once, with a leader and a majority: it may just have had a write under way. */
+  /**
+   * True if the Region was seen making no progress at only one check, although it had a leader and a majority. It may just have had a write
+   * in flight.
+   */
   readonly isDoubtful: boolean;
 }
 
@@ -52,7 +55,7 @@ export class RegionOutageTracker {
 
   constructor(private readonly electionUs: number) {}
 
-  /** Makes the next sample check the Regions. Call when a store has stopped. */
+  /** Makes the next sample check every Region for an outage. Call when a store has stopped. */
   lookSoon(): void {
     this.nextLookAt = 0;
   }
@@ -91,7 +94,7 @@ export class RegionOutageTracker {
     for (const region of regionsOf(world, working).values()) {
       const hasLeader = this.applied.get(region.id) !== undefined;
       const known = this.stops.get(region.id);
-      // A stopped Region can recover and be merged between two checks, so verify that a known stop's Region still exists.
+      // Verify that a Region which was unavailable at the last check still exists: it can recover and be merged away between two checks.
       if (!hasLeader || known !== undefined) {
         isCurrent ??= regionExistsAmong(regionsOf(world));
         if (!isCurrent(region)) continue;
@@ -160,7 +163,10 @@ function runs({ storeId }: Peer, world: World): boolean {
   return world.process(storeProcess(storeId)).health === 'up';
 }
 
-/** Converts stopped Regions to gaps. Adjacent Regions that stopped at the same check for the same cause share a gap. */
+/**
+ * Converts unavailable Regions to gaps in service. Adjacent Regions that were found unavailable at the same time and for the same cause
+ * share a gap.
+ */
 function gapsOf(stops: readonly Stop[]): ServiceGapInterval[] {
   const groups = new Map<string, ServiceGapInterval[]>();
   for (const { region, since, cause } of stops.toSorted((a, b) =>

@@ -17,12 +17,12 @@ import type { TradeOffRemark } from '../../model/words/point.ts';
 import type { Refusal } from '../api.ts';
 
 /**
- * The notes of checks that gave up at their effort limit. They leave a point of a trade-off chart unjudged, but make none of its metrics
- * wrong.
+ * The warnings of checks that gave up at their effort limit. They give a trade-off chart's point the status `unjudged`, but make none of
+ * its metrics wrong.
  */
 const OUT_OF_EFFORT: ReadonlySet<string> = new Set(['unjudged.keys', 'unjudged.old-reads']);
 
-/** Metrics that only reflect the length of the run until a checkpoint has completed a period. */
+/** Metrics that mean nothing until a checkpoint has begun to advance regularly. Before that they only reflect the length of the run. */
 const NEED_A_PERIOD: ReadonlySet<PlottedFigureId> = new Set([
   'medianLagMs',
   'worstLagMs',
@@ -72,7 +72,8 @@ function statusOf(
   const { safety, notJudged, service, reads, delivery, damage, result } = outcome;
   if (result === 'broken') return ['broken', [{ is: 'violated', about: safety.violated.join(', ') }]];
 
-  // An unfinished changefeed does not make the point of a trade-off chart unjudged: its lag is still a lower bound.
+  // A changefeed that has not caught up does not give a trade-off chart's point the status `unjudged`: its lag is still a valid lower
+  // bound.
   const doubts = notJudged.filter(({ says }) => says[0] !== 'unjudged.unfinished');
   const [unjudged] = [
     ...doubts.map(({ says }): OutcomeStatement => ['outcome.not-judged', says]),
@@ -86,7 +87,7 @@ function statusOf(
   ];
   if (unjudged !== undefined) return ['unjudged', [unjudged]];
 
-  // A recovered disaster counts as ok, since its loss and downtime are what such a run measures.
+  // Give a run that recovered from a disaster the status `ok`, since the loss and downtime are what such a run is meant to measure.
   if (isRecovered && damage.every(isDisasterDamage)) return ['ok', []];
 
   const hasOpenGap =

@@ -18,7 +18,7 @@ export interface ChangefeedPosition {
 export interface ChangefeedCondition {
   readonly state: string;
   readonly reason: ChangefeedStateReason;
-  /** When the state began. While it alternates between `pending` and `warning`, when the first of them began. */
+  /** When the changefeed entered this state. Alternating between `pending` and `warning` counts as one state. */
   readonly since: SimTime;
   /** The newest error (`error`) and the number of restarts (`restarts`) since the changefeed was last normal. */
   readonly error: ChangefeedStateReason | null;

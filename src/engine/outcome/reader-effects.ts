@@ -16,15 +16,16 @@ const LATENCY_SHARE = 0.1;
 const BYTES_MIN = 100;
 const COUNT_SHARE = 0.25;
 /**
- * A read client's missed reads count only above `MISSED_MIN`. Unless the client was seen stopped, the other run must also have over
- * `MISSED_FACTOR` times its answers, because it pauses at random, and asks more often when answered sooner.
+ * The thresholds for reporting that a read client missed reads. It must have missed more than `MISSED_MIN`. Unless it was seen down or
+ * paused, it must also have got over `MISSED_FACTOR` times as many answers in the other run, because a client pauses at random, and asks
+ * more often when answered sooner.
  */
 const MISSED_MIN = 6;
 const MISSED_FACTOR = 4;
 
 /**
- * Returns the differences for the read clients that both runs have: missing answers (`lacks`), largest difference in the longest wait
- * first, and the latency and bytes of the answers (`costs`).
+ * Compares each read client between two runs. `lacks` has the differences in missing answers, starting with the client whose longest wait
+ * differs most. `costs` has those in the latency and bytes of answers.
  */
 export function readClientDifferences(
   a: readonly ReadClientFigures[] = [],
@@ -54,8 +55,8 @@ function lacksOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
 }
 
 /**
- * Detects missed reads by their count, since a read client that is down or makes no read has no unanswered read. A client that is merely
- * slower is reported by its latency instead.
+ * Compares a read client's number of answered reads between two runs. This catches a client that is down or idle, which has no unanswered
+ * read to show for it. A client that is merely slower is reported by its latency instead.
  */
 function missedOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
   const [fewer, more] = a.answered < b.answered ? [a, b] : [b, a];

@@ -37,11 +37,11 @@ interface OpenWrite {
   readonly key: string;
   /** The keys and zone that the write was waiting for at the last sample; null until it is slow. */
   readonly awaited: (UnservedKeyRange & { readonly zone: ZoneId }) | null;
-  /** When another write to the awaited keys was last answered; `at` if none was. */
+  /** When another write to the keys that this write waits for was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
   /** The write's age when it last made progress; 0 except for the statements of named transactions. */
   readonly servedUs: number;
-  /** Up to this age the write is only slow. After that, its whole wait counts as a gap in service. */
+  /** Up to this age, a pending write counts only as slow. Beyond it, the write's whole wait counts as time without service. */
   readonly graceUs: number;
   readonly isRetried: boolean;
   /** The row whose lock the write ran into last, and when it first and last did so. */
@@ -49,14 +49,15 @@ interface OpenWrite {
 }
 
 /**
- * The most slow writes that are checked for having been overtaken by an answered write. Only the oldest determine the result, and an
- * overloaded run has thousands.
+ * The most slow writes for which it is checked whether other writes to their keys were answered meanwhile. Only the oldest determine the
+ * result, and an overloaded run has thousands.
  */
 const WATCHED_MAX = 16;
 
 /**
- * A write that no server has rejected counts as merely slow, and not as a gap in service, for about `SLOW_US`, or behind a lock for as long
- * as the lock may live (`LOCKED_US`). Both times are capped at the election timeout, and are at least the slow-write threshold.
+ * How long a write may wait before it counts as time without service rather than as merely slow. That is about `SLOW_US` if no server has
+ * rejected it, and a lock's lifetime (`LOCKED_US`) if it waits for a lock. Both are capped at the election timeout, and are at least the
+ * slow-write threshold.
  */
 const SLOW_US = US_PER_S;
 const LOCKED_US = 3 * US_PER_S;
@@ -223,7 +224,10 @@ export class ServiceMeter {
     return this.waits.totalUs(now - (this.oldestWaitingUs(now) ?? 0), now);
   }
 
-  /** Returns the service part of the outcome, without lost writes, which only the checks know, and without the causes of waits. */
+  /**
+   * Returns the write availability and latency for the run's outcome. It leaves out lost writes, which only the checks know, and the causes
+   * of waits.
+   */
   report(world: World): Omit<Service, 'lost' | 'waits'> {
     const { now } = world;
     const { answered, slow, failed, failedReads } = this;
@@ -294,7 +298,7 @@ export class ServiceMeter {
     return Math.max(this.patience.waitsUs, Math.min(us, this.patience.electionUs));
   }
 
-  /** Changes how long a write may wait before it counts as a gap. A write that already counts as one is left alone. */
+  /** Changes how long a write may wait before it counts as time without service. A write that already counts as such is left alone. */
   private setGrace(request: number, us: number, now: SimTime, fromAge = 0): void {
     const write = this.open.get(request);
     if (write !== undefined && now - write.at <= write.graceUs)
@@ -363,7 +367,7 @@ export class ServiceMeter {
     for (const gap of ended) this.gaps.close(gap, now);
   }
 
-  /** Closes the gaps of the upstream Regions, which the application no longer uses. */
+  /** Ends the recorded outages of the upstream Regions, once the application no longer uses those Regions. */
   private abandonRegions(now: SimTime): void {
     for (const gap of this.outages.abandon()) this.gaps.close(gap, now);
     this.endRefusals(({ cluster }) => cluster === 'upstream', now);
@@ -436,7 +440,8 @@ export class ServiceMeter {
 function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): ServiceGapInterval {
   const process = world.process(client);
   const { startKey, endKey, regions } = awaited ?? keysAt(encodeRawKey(key), process, world);
-  // A waiting write runs into its lock again after each backoff or wake-up, so it may last have been seen there up to that long ago.
+  // Count the write as blocked by a lock if that covers most of its wait. It meets the lock only after each backoff or wake-up, so allow
+  // `LOCK_SEEN_US` since it last did.
   const isLocked =
     lock !== null && 2 * (Math.min(world.now, lock.to + LOCK_SEEN_US) - lock.from) > world.now - at;
   return {

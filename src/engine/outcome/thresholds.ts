@@ -11,7 +11,10 @@ export interface TimeThresholds {
   readonly waitsUs: number;
   /** The shortest election timeout. Service that is unavailable for longer has stalled. */
   readonly electionUs: number;
-  /** A changefeed or view can count as behind for its lag only if the lag exceeds this plus two of its normal steps. */
+  /**
+   * A changefeed or view counts as behind only if its lag exceeds this plus two of its normal intervals between advances, or if it is in
+   * error.
+   */
   readonly lagUs: number;
 }
 
@@ -19,8 +22,8 @@ export function thresholdsOf(scenario: ScenarioDoc): TimeThresholds {
   const { raft } = scenario.config;
   const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
   const electionUs = raft.electionTicks * raft.tickUs;
-  // The safe interval and cached timestamps delay even a healthy changefeed. They decide the limit only if they are long and Raft's timers
-  // are short.
+  // The safe interval and cached timestamps delay even a healthy changefeed. They set the threshold for its lag only if they are long and
+  // Raft's timers are short.
   const heldBackUs = safeIntervalUs + cachedUs;
   return {
     waitsUs: waitThresholdUs(scenario),

@@ -29,7 +29,7 @@ export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
   const items = [...world.flights(), ...world.backlogs(), ...running.flatMap(({ held }) => held)];
   if (items.some((item) => isWriteOnLink(item, world, waitsUs))) return true;
 
-  // Skip clusters without clients: they get only what sinks write, and the checkpoints show when that is done.
+  // Skip clusters without clients: only changefeeds write to them, and the checkpoints show when those writes are done.
   const clusters = new Set<ClusterName>(clients.map(({ cluster }) => cluster));
   return [...clusters].some((cluster) => {
     const stores = running.filter((process) => isStore(process) && process.cluster === cluster);

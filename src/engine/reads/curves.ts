@@ -7,8 +7,8 @@ import { readClientTallies } from './tallies.ts';
 export type ReaderTotals = readonly { readonly answered: number; readonly latencySumUs: number }[];
 
 /**
- * Adds each read client's mean latency since the previous sample to its curve. For a client that has had no answer for longer than
- * `waitsUs`, that time is added too.
+ * Adds each read client's mean latency since the previous sample to its chart series. If a client has had no answer for longer than
+ * `waitsUs`, its time without an answer is added too.
  */
 export function sampleReadLatencies(
   scenario: ScenarioDoc,

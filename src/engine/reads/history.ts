@@ -19,7 +19,7 @@ import { readerRow, replicaSafeTsOf } from './rows.ts';
 
 /** How many samples are kept per read client: from this many to twice as many, which is five to ten minutes. */
 const SAMPLES_KEPT = 3_000;
-/** The most reads sent for the chart. More dots than this would merge into a band anyway. */
+/** The most reads that are sent to the page for a read client's chart. More dots would merge into a band anyway. */
 const READS_SHOWN = 400;
 const RATES_OVER_US = 2 * US_PER_S;
 

@@ -23,8 +23,8 @@ interface Written {
 }
 
 /**
- * A lock in the downstream cluster. `before` is the timestamp that its key showed until the primary was committed, or null while the
- * primary is not.
+ * A transaction's lock in the downstream cluster. Once the primary is committed, `before` is the timestamp of the version that the key
+ * showed until then; before that it is null.
  */
 interface Locked extends Written {
   readonly before: number | null;
@@ -36,7 +36,7 @@ const TIDY_FROM = 256;
 export class AckedWrites {
   /** The acknowledged writes that are not yet known to be downstream permanently. */
   private told: Told[] = [];
-  /** The upstream versions of records, kept because an undo or a flashback does not say which version it restores. */
+  /** The upstream versions of table rows. They are kept because an undo or a flashback does not say which version it restores. */
   private versions: Written[] = [];
   /** For each key, the upstream timestamp of the version that the downstream cluster shows. */
   private shown = new CopyOnWriteNumbers();
@@ -100,7 +100,7 @@ export class AckedWrites {
     if (this.told.length >= this.tidyAt) this.tidy(horizon);
   }
 
-  /** Everything that `missing()` depends on, for caches. */
+  /** The values that `missing()` depends on, for use as a cache key. */
   get inputs(): readonly unknown[] {
     return [this.changes, ...this.basis.owed.inputs];
   }
@@ -164,7 +164,10 @@ export class AckedWrites {
     }
   }
 
-  /** Handles the end of a recovery. A row inserted and deleted after `claimedTs` is not written back, and so is as it was at `claimedTs`. */
+  /**
+   * Handles the end of a disaster recovery to `claimedTs`. A row that was both inserted and deleted after that ts needs no write to undo,
+   * so it counts as restored.
+   */
   private onRecovered(claimedTs: Ts): void {
     for (const { key, ts, value } of this.versions)
       if (value === null && ts > claimedTs && ts === this.shownOf(key)) this.show(key, claimedTs);
@@ -180,7 +183,10 @@ export class AckedWrites {
     return this.versions.findLast((each) => each.key === key && each.value === value)?.ts ?? TS_ZERO;
   }
 
-  /** Returns the upstream deletion that a lock represents. Deletions look alike, so this is the oldest possible one. */
+  /**
+   * Returns the ts of the upstream delete that a downstream lock stands for. Deletes cannot be told apart by value, so this picks the
+   * oldest that the downstream does not show yet.
+   */
   private nextDeletion(key: string): Ts {
     const shown = this.shownOf(key) as Ts;
     return (
@@ -199,8 +205,8 @@ export class AckedWrites {
   }
 
   /**
-   * Drops the writes that are downstream permanently. Runs whenever the list has doubled, so that a stalled changefeed adds no cost per
-   * write.
+   * Forgets the writes that have reached the downstream for good. Runs only when the list of writes has doubled, so that a stalled
+   * changefeed adds no cost per write.
    */
   private tidy(horizon: Ts): void {
     const isOpen = ({ key, ts }: Told | Written): boolean => ts > horizon || ts > this.shownOf(key);

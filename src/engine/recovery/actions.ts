@@ -109,8 +109,8 @@ export function whyNotSinceSwitchover(
 }
 
 /**
- * Why a recovery tool cannot be restarted; null if it can, and for other processes. Only the newest tool can. It does its work again, so a
- * restore or a recovery has the preconditions of its command.
+ * Returns why a recovery tool's process cannot be restarted; null if it can, or if the process is not a tool. Only the newest tool can be
+ * restarted. It then repeats its work, so the preconditions of its `restore` or `recover` command apply again.
  */
 export function whyNoToolRestart(process: ProcessId, at: ActionSituation): RefusalStatement | null {
   const tools = recoveryToolsOf(at.world);
@@ -161,7 +161,10 @@ function whyNotRecover(way: RecoveryMethod, at: ActionSituation): RefusalStateme
   return way === 'redo' && standing.failover?.wentBack === true ? ['no.redo-after-undo'] : null;
 }
 
-/** Why a redo drill cannot start: while the upstream cluster lives, every changefeed into the same downstream must be paused. */
+/**
+ * Returns why a trial recovery from redo logs cannot start. While the upstream cluster is alive, every changefeed into the same downstream
+ * must first be paused.
+ */
 function whyNoDrill(at: ActionSituation): RefusalStatement | null {
   const { scenario, world, standing } = at;
   const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
@@ -177,7 +180,10 @@ function whyNoDrill(at: ActionSituation): RefusalStatement | null {
   return running === undefined ? null : ['no.redo-unpaused', running];
 }
 
-/** Refuses actions that conflict with a running redo drill, which must end before its changefeed writes again or its log is deleted. */
+/**
+ * Refuses actions that conflict with a trial recovery from redo logs that is under way. That recovery must end before its changefeed writes
+ * again or its log is deleted.
+ */
 export function whyNotDuringRedoDrill(
   action: Action,
   { scenario, world }: ActionSituation,

@@ -73,7 +73,8 @@ function stepOf(
     case 'remove':
       return reverse(changefeed, on, progress);
     case 'create':
-      // Wait for the reversed changefeed: only what is written after its start ts will reach the former upstream cluster.
+      // Wait until the changefeed in the reverse direction runs: only what is written after its start ts will reach the former upstream
+      // cluster.
       return stateOfChangefeed(reverseChangefeedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
     case 'open':
       traceRecoveryPhase('first-commit', world);

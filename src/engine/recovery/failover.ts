@@ -16,7 +16,7 @@ import type { ActionContext } from '../actions/handler.ts';
  */
 export interface Failover {
   readonly step: 'idle' | 'stop-writes' | 'drain' | 'remove' | 'create' | 'open' | 'probe' | 'served';
-  /** When the procedure next checks whether it can take a step. */
+  /** When the failover procedure next checks whether it can take a step. */
   readonly nextAt: SimTime;
   /** The changefeed that a switchover reverses; null if there was no switchover. */
   readonly switched: ChangefeedId | null;

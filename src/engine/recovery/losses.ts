@@ -89,12 +89,12 @@ export class DisasterLosses {
     const disasterAt = this.phases[0]?.at ?? Infinity;
     const age = lagStatsOf([reachable], from, Math.min(to, disasterAt));
     if (to < disasterAt) return age;
-    // A recovery point that was in flight may be written after the disaster.
+    // Use the newest recovery point as of `to`, since one that was in flight may be written after the disaster.
     const us = reachable.startedAt <= to ? reachable.ageAt(to) : null;
     return { ...age, presentUs: us === null ? null : Math.max(0, us - (to - disasterAt)) };
   }
 
-  /** True if the recovery point had not yet begun to advance regularly by the disaster or, without a disaster, by `now`. */
+  /** True if the newest recoverable timestamp had not yet begun to advance regularly when the disaster struck (or by `now`, if none did). */
   isInFirstPeriod(now: SimTime): boolean {
     return this.reachable.isInFirstPeriod(this.phases[0]?.at ?? now);
   }

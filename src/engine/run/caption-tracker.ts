@@ -22,7 +22,10 @@ const NONE: readonly Seen[] = [];
 const cuesOf = (beats: readonly CaptionSpec[]): Cue[] =>
   beats.flatMap(({ id, on }) => ('kind' in on ? { id, on } : []));
 
-/** Returns the caption with this id if it waits for an event; empty if it has been removed, or moved to a fixed time. */
+/**
+ * Returns the story's caption with this id, as a list of one, if an event triggers it. Empty if the caption has been removed, or moved to a
+ * fixed time.
+ */
 const cuedBy = (id: unknown, written: readonly CaptionSpec[]) =>
   written.filter((beat) => beat.id === id && 'kind' in beat.on);
 
@@ -39,8 +42,8 @@ export function withCaptionText(
 }
 
 /**
- * Follows the trace to learn when the events that captions wait for have happened. It keeps no caption text, so the text can change without
- * a new run. `written` is always the captions of the current document.
+ * Watches the trace for the events that trigger a story's captions. It keeps no caption text, so the text can change without a new run. The
+ * methods' parameter `written` is always the current scenario's captions.
  */
 export class CaptionTracker {
   private readonly kinds: ReadonlySet<TraceKind>;
@@ -57,12 +60,12 @@ export class CaptionTracker {
     return new CaptionTracker(cuesOf(written));
   }
 
-  /** True if this tracker has counted every event that the captions `written` wait for. */
+  /** True if this tracker has been counting every event that triggers one of the captions in `written`. */
   follows(written: readonly CaptionSpec[]): boolean {
     return cuesOf(written).every((cue) => this.cues.some((own) => isDeepEqual(own, cue)));
   }
 
-  /** Returns the captions that this record triggers. */
+  /** Returns the story's captions that this trace record triggers. */
   observe(record: TraceRecord): readonly Seen[] {
     const { at, event } = record;
     if (this.kinds.size === 0 || !this.kinds.has(event.kind)) return NONE;

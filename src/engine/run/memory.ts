@@ -12,8 +12,8 @@ const BYTES = {
   /** The bytes for one request of a transaction that reads every account. */
   read: 1_500,
   /**
-   * One written version with the checks' data about it (`write`), and its copy on each replica (`replica`) and in each changefeed
-   * (`change`).
+   * The bytes for one written version, including the checks' data about it (`write`), and for its copy on each replica (`replica`) and in
+   * each changefeed (`change`).
    */
   write: 900,
   replica: 100,
@@ -51,7 +51,8 @@ export class MemoryEstimate {
     for (const spec of scenario.workload) {
       let reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
       if (spec.kind === 'reads') reads = spec.keys || (spec.accounts ?? firstBank(scenario)?.accounts ?? 0);
-      // A transfer holds its two rows even while it waits or loses a conflict, which leaves no record of them.
+      // Count two rows per bank thread: a transfer keeps its rows in memory even while it waits or loses a conflict, and no trace record
+      // shows that.
       const rows = spec.kind === 'bank' ? 2 * heldOf(paddedValue('', spec.noteBytes)) : 0;
       this.kept += spec.threads * (BYTES.thread + reads * BYTES.read + rows);
     }
@@ -94,7 +95,10 @@ export class MemoryEstimate {
     }
   }
 
-  /** Estimates the memory of everything that waits. `sinks` has the URI of each changefeed, or '' for the downstream cluster. */
+  /**
+   * Estimates the memory of all queued messages, timers, work and changes. `sinks` has the sink URI of each changefeed, or '' for the
+   * downstream cluster.
+   */
   look(world: World, sinks: readonly string[]): void {
     const waiting = world.countWaiting(partsOf);
     this.nextLook = world.handled + Math.max(ITEMS_BETWEEN_LOOKS, Math.ceil(waiting / 16));

@@ -37,12 +37,15 @@ export class RunProgress {
   private newestAcked: Ts = TS_ZERO;
   /** The first keys that clients have written upstream. The set is replaced, never mutated. */
   keysWritten: ReadonlySet<string> = new Set();
-  /** Counts answers to clients, and advances of a checkpoint that was behind. While it grows, the run may be slow but does not hang. */
+  /**
+   * A progress counter: answers to clients, plus advances of a checkpoint that was behind. While it grows, the run may be slow but does not
+   * hang.
+   */
   steps = 0;
   private writesOutstanding = 0;
   private jobsOutstanding = 0;
   private burstsOutstanding = 0;
-  /** The keys of the first round of puts that have no answer yet; null if no changefeed waits for that round. */
+  /** The keys that have no answer yet in the workloads' first round of puts; null if no changefeed's start waits for that round. */
   private firstRound: Set<string> | null;
 
   private splitVersions = new Map<RegionId, number>();
@@ -61,7 +64,7 @@ export class RunProgress {
     this.firstRound = waited ? new Set(workloadsPerClient(scenario).flatMap(keysOfFirstRound)) : null;
   }
 
-  /** Keeps the run from draining until a changefeed is really removed, since the checks hold it to its guarantees until then. */
+  /** Keeps the run from finishing until a changefeed is really removed, since its guarantees are checked until then. */
   expectRemoval(id: ChangefeedId): void {
     this.expectChangefeed(`removal/${id}`);
   }
@@ -70,7 +73,7 @@ export class RunProgress {
     return this.changefeeds.has(`removal/${id}`);
   }
 
-  /** Stops waiting for a changefeed, which owes nothing more. */
+  /** Stops the run from waiting for this changefeed to catch up. */
   forgetChangefeed(id: ChangefeedId): void {
     this.changefeeds = new Set([...this.changefeeds].filter((each) => each !== id));
   }
@@ -200,7 +203,7 @@ export class RunProgress {
     return [...this.changefeeds].find((id) => !this.hasCaughtUp(id));
   }
 
-  /** True if the changefeed has passed the end of the writes, or owes nothing more. */
+  /** True if the changefeed's checkpoint has passed the last write, or the run no longer waits for this changefeed. */
   hasCaughtUp(id: ChangefeedId): boolean {
     return (
       !this.changefeeds.has(id) ||

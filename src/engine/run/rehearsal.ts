@@ -84,7 +84,7 @@ export function judgeRehearsal(
       scenario.cluster.stores[id - 1]?.offline === true ||
       isKilledAtOnce(id, scenario),
   );
-  // A rehearsed rolling restart is done even if PD has repairs left.
+  // A maintenance plan that is a rolling restart counts as done even if PD still has repairs to make.
   const state = hasPd && isWhole && (rehearsesRestart(scenario) || !pd.hasWorkLeft(now)) ? 'done' : 'stalled';
   return state === before.state ? before : { ...before, state };
 }

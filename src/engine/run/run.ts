@@ -22,7 +22,7 @@ export interface RunChecker {
    * this record.
    */
   observe(record: TraceRecord, complete: ChangefeedId | null): readonly TraceEvent[];
-  /** Called after each sample. */
+  /** Called each time that the run has sampled its metrics. */
   sample(run: Run): void;
   /** Called when the run has ended. */
   end?(run: Run): void;
@@ -55,7 +55,7 @@ export class Run {
   witness: RunChecker | null = null;
   /** Called with each trace record; not part of the state. */
   listener: ((record: TraceRecord) => void) | null = null;
-  /** Called after each sample; not part of the state. */
+  /** Called each time that the run has sampled its metrics. Not part of the run's saved state. */
   onSampled: (() => void) | null = null;
   /** Called after each item, command and sample; not part of the state. */
   onStep: (() => void) | null = null;
@@ -125,7 +125,7 @@ export class Run {
   step(): boolean {
     if (this.state !== 'running') return false;
     const at = this.nextAt;
-    // Only samples can lie between now and the next event.
+    // First advance to just before the next event, which only takes the metric samples due until then.
     if (at > this.world.now) this.advance(at - 1, 0);
     this.advance(at, this.world.nextAt > at ? 0 : 1);
     return true;
@@ -144,7 +144,7 @@ export class Run {
     return { world, watch, conductor, state, nextSampleAt };
   }
 
-  /** Continues from `parts`, which must be this run's own objects, changed in place. */
+  /** Continues from a restored state. Its objects must be this run's own, changed in place. */
   become({ world, watch, conductor, state, nextSampleAt }: RestorableRunState): void {
     assert(
       world === this.world && watch === this.watch && conductor === this.conductor,
@@ -158,7 +158,7 @@ export class Run {
     return isIdleWithNoCommandsLeft(this);
   }
 
-  /** Creates a run from copies of these parts. */
+  /** Creates a run from a deep copy of a saved state. */
   static of(
     scenario: ScenarioDoc,
     { world, watch, conductor, state, nextSampleAt }: RestorableRunState,
@@ -225,8 +225,8 @@ export class Run {
   }
 
   /**
-   * The changefeed whose target has every write as of this record, if any. Null once the run has drained, since every target has been
-   * compared by then.
+   * Returns the changefeed whose target has every write as of this trace record, if any. Null once the run is finished (drained), since
+   * every target has been compared by then.
    */
   private completedBy({ event }: TraceRecord): ChangefeedId | null {
     if (event.kind !== 'changefeed.checkpoint' || this.watch.rest.drained) return null;

@@ -37,8 +37,8 @@ interface Awaited {
 }
 
 /**
- * Carries out what the document schedules. At one moment the order is: continued loads, changefeeds, churn, a rolling restart, a failover,
- * open orders, commands. It acts from outside the world, after all queue items of that moment.
+ * Carries out what the scenario schedules, from outside the simulated world and after all queue items of the same moment. The order within
+ * a moment is: continued loads, changefeeds, random Region changes, a rolling restart, a failover, pending admin requests, commands.
  */
 export class ScheduleRunner implements CommandState {
   /** How many of the document's commands have been carried out or refused so far. */
@@ -144,7 +144,7 @@ export class ScheduleRunner implements CommandState {
       : after === 'workload' && this.isPlanOver(progress);
   }
 
-  /** True once the workloads have ended, or the run is continued: its load then never ends, so nothing may wait for that end. */
+  /** True once the workloads have ended. Also true after `continueRun`, which makes them endless, so that nothing waits for their end. */
   private isPlanOver(progress: RunProgress): boolean {
     return progress.workloadsFinished || this.isContinued;
   }

@@ -111,7 +111,7 @@ function addCluster(
     plan.regions === undefined
       ? placeInitialRegions({ stores, ...plan })
       : explicitLayout(plan.splitKeys, plan.regions);
-  // Give PD this state directly, since stores cannot report what operators have configured in PD.
+  // Initialise PD's state directly if the scenario configures it, since PD could not learn that from the stores' heartbeats.
   const isGiven =
     plan.regions !== undefined ||
     plan.rules !== null ||

@@ -72,8 +72,8 @@ export function messageLabelOf(message: Message): string {
 type Family = InFlightMessageRow['family'];
 
 /**
- * The display family for each prefix of a message's kind, before the dot. `asked by` means that the family depends on the caller, since a
- * sink writes with the same requests as a client.
+ * Maps the prefix of a message's kind (before the dot) to its family, which sets its colour. `asked by` means that the family depends on
+ * the caller, since a sink writes with the same requests as a client.
  */
 const FAMILIES: ReadonlyMap<string, Family | 'asked by'> = new Map<string, Family | 'asked by'>([
   ...Object.values(SERVER_TRAITS).flatMap(({ messages }) => Object.entries(messages)),

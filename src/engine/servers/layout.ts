@@ -97,8 +97,8 @@ function inTurn(stores: readonly StorePlacement[], turn: number): StorePlacement
 }
 
 /**
- * Chooses the emptiest stores that the rules allow. Of those that may lead, the one with the fewest leaders comes first, and is counted in
- * `led`.
+ * Chooses the emptiest stores that the placement rules allow for a Region. The first store returned is the leader: of those that may lead,
+ * the one with the fewest leaders so far. Its count in `led` is incremented.
  */
 function chooseByRules(
   rules: readonly PlacementRule[],

@@ -26,7 +26,7 @@ const NONE: TargetComparison = { changefeed: '', keys: 0, equal: 0, missing: 0, 
 /** How the engine adds and shows the servers of one kind of sink. */
 interface SinkServers<K extends SinkKind> {
   add(target: SinkOf<K>, builder: WorldBuilder, tables: readonly Table[]): void;
-  /** Returns the fields of the target's frame row that depend on the kind of sink. */
+  /** Returns the fields of a changefeed target's `TargetRow` that depend on the kind of sink. */
   row(target: SinkOf<K>, process: Process, run: Run): Pick<TargetRow, 'parts'> & Partial<TargetRow>;
 }
 
@@ -36,7 +36,7 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
   kafka: {
     add({ server, topic, protocol, extension }, builder) {
       addOnce(server, 'broker', new BrokerActor(), builder);
-      // Without the TiDB extension, a consumer could not tell which of two messages is newer.
+      // Add a consumer only for Canal-JSON with the TiDB extension, without which it could not tell which of two messages is newer.
       if (protocol === 'canal-json' && extension)
         addOnce(`consumer-${topic}`, 'consumer', new ConsumerActor(server, topic), builder);
     },
@@ -139,7 +139,10 @@ function tablesIn(store: ObjectStoreActor, root: string): readonly SinkTargetPar
   return store.parts(root).map((each) => ({ ...each, name: each.name.split('/').slice(-4, -2).join('.') }));
 }
 
-/** Returns the balances in a database, with their expected sum. Upstream, money is only moved, so the sum there is the same at every moment. */
+/**
+ * Returns the account balances in a downstream database, and their expected sum. The bank workload only moves money, so the upstream sum
+ * never changes.
+ */
 function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRow['balances'] {
   const [bank, other] = workload.filter((spec) => spec.kind === 'bank');
   const rows = server.rows(ACCOUNTS_TABLE.name);

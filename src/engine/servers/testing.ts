@@ -58,7 +58,7 @@ export function everyDdlWithCrashes(sinks: readonly string[]): Engine {
     { at: ms * MS, do: 'kill', process } as const,
     { at: (ms + 500) * MS, do: 'restart', process } as const,
   ]);
-  // Rows that are older than a column must end with its default.
+  // Add a column last, to test that existing rows get its default.
   const last = {
     at: 8_500 * MS,
     do: 'ddl',

@@ -17,7 +17,7 @@ import type { StreamingCluster } from './cluster.ts';
 /** A message to a process, or a function that changes it directly. */
 type Effect = Parameters<typeof sized>[0] | (() => void);
 
-/** What an action does to one process, or why it cannot. */
+/** An action's effect on one process of a streaming cluster, or the reason why the action is refused. */
 type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 
 /** Builds an action handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
@@ -39,7 +39,10 @@ function handler<K extends ActionKind>(
   };
 }
 
-/** Applies an effect to a process. An SQL statement is tracked until its answer; other messages take effect on arrival. */
+/**
+ * Carries out an action on one process of a streaming cluster. An SQL statement is tracked until its answer; other messages take effect on
+ * arrival.
+ */
 function send(process: ProcessId, body: Effect, { world, give }: ActionContext): void {
   if (typeof body === 'function') return body();
   const message = sized(body);

@@ -28,7 +28,7 @@ export function epochCellsOf(view: StoredView, cluster: StreamingCluster): Epoch
   const shown = [...new Set([...pinned, ...all.toReversed()])].slice(0, CELLS_MAX).sort((a, b) => a - b);
   return shown.map((epoch, i) => {
     const before = shown[i - 1] ?? epoch;
-    // No view keeps every old epoch, so a long interval between two epochs also counts as a gap.
+    // Also mark omitted epochs if two listed epochs are far apart in time, since no view keeps every old epoch.
     const isFar = (epoch - before) * US_PER_MS > 1.5 * params.barrierIntervalUs * params.checkpointFrequency;
     return {
       epoch,

@@ -77,13 +77,14 @@ function ofStorage(view: StoredView, cluster: StreamingCluster): Chain {
   return [['late.storage', cluster.processOf(view), storage], ...firstAway([storage], cluster)];
 }
 
-/** Returns what holds a barrier, starting at the first view on its path that has not reported it. */
+/** Returns what delays a streaming barrier, starting at the first view on its path that has not reported it. */
 function ofBarrier(view: StoredView, barrier: Pending, cluster: StreamingCluster): Chain {
   const { meta, world } = cluster;
   const open = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
   const holder = (open.find(({ share }) => share.stage === 'injecting') ?? holderAmong(open, cluster))?.view;
   if (holder === undefined) return ofCommit(view, cluster);
-  // The actor may be busy with later rows, but this barrier waits for the upload.
+  // If the view's actor is uploading, blame the upload: the actor may also be busy with later rows, but this barrier does not wait for
+  // those.
   const uploads =
     cluster.actorOf(holder)?.isUploading === true &&
     firstAway([cluster.processOf(holder)], cluster).length === 0;
@@ -94,8 +95,8 @@ function ofBarrier(view: StoredView, barrier: Pending, cluster: StreamingCluster
 }
 
 /**
- * Returns why meta has not committed a barrier. One commit takes one checkpoint of a graph. The disk adds to `commitUs`, so meta also falls
- * behind when that equals the checkpoint interval.
+ * Returns why the meta node has not committed a barrier. One commit covers one checkpoint of one streaming graph. Commits queue up even if
+ * `commitUs` only equals the checkpoint interval, because disk time comes on top.
  */
 function ofCommit(view: StoredView, { meta, world, spec }: StreamingCluster): Chain {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
@@ -107,8 +108,8 @@ function ofCommit(view: StoredView, { meta, world, spec }: StreamingCluster): Ch
 }
 
 /**
- * Returns the view that holds a barrier. A unary RPC answers for all actors of a node at once, so meta's list `open` may include views that
- * are done with the barrier.
+ * Returns the view that has not yet finished a barrier. `open` lists the views that the meta node waits for. Some of them may be done,
+ * because a unary RPC answers for all actors of a node at once.
  */
 function holderAmong<T extends { readonly view: StoredView; readonly share: Pending }>(
   open: readonly T[],
@@ -152,7 +153,7 @@ function ofUpstream(view: StoredView, cluster: StreamingCluster): Chain {
   return [];
 }
 
-/** Returns why a view is late whose barriers pass but bring no new data. */
+/** Returns why a materialized view is late when its barriers pass but bring no new data. */
 function ofInput(view: StoredView, cluster: StreamingCluster): Chain {
   const { meta, world, spec } = cluster;
   if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendProcessOf(spec.id)]];

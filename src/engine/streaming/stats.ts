@@ -60,7 +60,7 @@ class ClusterStats {
     for (const view of views) this.views.get(view)?.injectedAt.delete(epoch);
   }
 
-  /** Records a restart. Further attempts count as part of the restart that is under way. */
+  /** Records a restart of materialized views. Further attempts count as part of the restart that is under way. */
   private onRestarting(at: SimTime, { cause, views }: EventOf<'stream.restarting'>): void {
     if (views.some((view) => !this.down.has(view)) && this.restarts.length < RESTARTS_MAX)
       this.restarts.push({ cause, atMs: at / US_PER_MS, tookMs: null, affected: views, waiting: views });

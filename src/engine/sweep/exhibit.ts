@@ -13,7 +13,7 @@ const LOOK_EVERY_US = 100_000;
 /** The id reported instead of a check's when turning a rule off breaks the simulator itself. */
 const BROKEN = 'assertion';
 
-/** The result of a run that exhibits what happens without a rule. */
+/** The result of a run that demonstrates what goes wrong with a protocol rule switched off. */
 export interface RuleOffRunResult {
   /** The ids of the violated checks, each once, in order of time. */
   readonly violated: readonly string[];

@@ -30,7 +30,7 @@ const MIX_ELECTIONS = 5;
 const HEALING_ELECTIONS = 12;
 const GAPS_PER_ELECTION = [1_000, 100, 10, 4, 2, 1];
 /**
- * The percentages of moves that repeat the last action (`TWICE_PERCENT`), and that come at the same instant as the one before
+ * The percentages of random actions that repeat the previous one (`TWICE_PERCENT`), and that come at the same instant as it
  * (`AT_ONCE_PERCENT`).
  */
 const TWICE_PERCENT = 15;
@@ -54,7 +54,7 @@ const OPERATIONS = ACTION_KINDS.filter(
 );
 const SINGLE_KINDS = 8;
 
-/** Actions after which little else can be done, so only one in `FINAL_ONE_IN` draws of them counts. */
+/** Actions after which little else can be done. When one is drawn, it is taken only one time in `FINAL_ONE_IN`. */
 const FINAL: readonly ActionKind[] = ['loseDisk', 'removeFailedStores', 'disaster', 'switchover'];
 const FINAL_ONE_IN = 4;
 

@@ -39,10 +39,10 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   engine.expectCommands(true);
   trouble(engine, nemesis);
   engine.advance(scriptEndsAt);
-  // Regions are probed as late as possible, since one may get stuck while the others settle.
+  // Delay the probe requests of `expectRecovery` as long as possible, since one Region may get stuck while the others settle.
   const latestAt = engine.at + stuckAfterUs(engine.doc);
   wait(engine, nemesis, () => (engine.atRest && nemesis.ending.isOver) || engine.at >= latestAt);
-  // Let time pass first: a run that was idle at the moment of its last command would have to be recomputed.
+  // Let time pass before adding `expectRecovery`: a run that was idle at the moment of its last command would have to be recomputed.
   engine.advance(engine.at + 1 + collectedAfterUs(engine.doc));
   const isDemanded = engine.act({ do: 'expectRecovery' }).ok;
   engine.expectCommands(false);
@@ -56,7 +56,7 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
  */
 export function playUntilIdle(engine: Engine, untilUs: SimTime): boolean {
   const { workload, commands } = engine.doc;
-  // Play the whole script first: a run is idle between a disaster and its scripted recovery.
+  // Play all the scenario's commands before looking for idleness, since a run is also idle between a disaster and its recovery.
   if (workload.length === 0 || commands.some((command) => command.do === 'disaster'))
     engine.advance(endOfScript(engine.doc));
   while (!engine.ended && engine.at < untilUs) {

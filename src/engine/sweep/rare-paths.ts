@@ -18,7 +18,7 @@ function path<K extends TraceKind>(
   return { name, kind, is: is as Path['is'] };
 }
 
-/** Returns the rare paths that a run of this document can take. */
+/** Returns the rare events that a sweep counts, limited to those that this scenario can produce. */
 function pathsOf(scenario: ScenarioDoc): readonly Path[] {
   const { cluster } = scenario;
   const targets = cluster.changefeeds.flatMap(({ sink }) => {
@@ -98,8 +98,8 @@ function recoveryPaths({ cluster: { changefeeds } }: ScenarioDoc): readonly Path
 }
 
 /**
- * Returns the events that the document's own commands should lead to. They are counted because a recovery that never ends violates no
- * check.
+ * Returns the events that the scenario's own commands should lead to, such as the end of a recovery. A sweep counts them because a recovery
+ * that never ends violates no check.
  */
 function goalsOf({ commands }: ScenarioDoc): readonly Path[] {
   const has = (...kinds: readonly string[]): boolean =>

@@ -18,8 +18,8 @@ export function refusedCommandIndexes({ refusals }: Engine): readonly number[] {
 }
 
 /**
- * Returns the document of a failed run, with its fingerprint digits for a link. A command that faults made impossible changes nothing, and
- * `open` would treat it as bad input, so it is left out. `scenario` has the commands that `played` had up to `at`.
+ * Returns a scenario that replays a failed run, with the fingerprint for its link. Commands that the run refused are left out: they change
+ * nothing, and `open` would treat them as bad input. `scenario` must have the commands that `played` had up to `at`.
  */
 export function replayableFailure(
   scenario: ScenarioDoc,
@@ -29,7 +29,7 @@ export function replayableFailure(
   const refused = refusedCommandIndexes(played);
   if (refused.length === 0) return { scenario, print: played.print(at), events: 0 };
   const kept = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
-  // A refusal leaves a trace record, so the fingerprint must be computed again without it.
+  // Replay without the refused commands to get the new fingerprint, since each refusal had left a trace record.
   const built = createEngine(kept, { history: false });
   if (!built.ok) throw new AssertionError(built.error);
   try {

@@ -49,7 +49,10 @@ export interface SeedTrialResult extends Pick<Report, 'damage' | 'notJudged'> {
   readonly print: LinkFingerprint;
   readonly events: number;
   readonly commands: number;
-  /** The names of what the nemesis drew for this seed: its kinds of fault first, then what it aimed at, the load and the settings. */
+  /**
+   * The names of what the nemesis drew for this seed: its kinds of fault first, then the events that trigger faults, the load and the
+   * settings.
+   */
   readonly swarm: readonly string[];
   /** How often each operation was carried out and each fault began. Random draws may never produce what a sweep is meant to prove. */
   readonly actions: Readonly<Record<string, number>>;
@@ -71,9 +74,12 @@ export interface TrialOptions {
   readonly nemesis: boolean;
   /** The nemesis leaves the document's settings and load alone, except that the load ends when the faults do. */
   readonly asGiven?: boolean;
-  /** A point in an earlier run to continue from: the nemesis leaves the script alone up to this point, and strikes there first. */
+  /**
+   * A point in an earlier run to branch off from: the nemesis leaves the scenario's commands alone up to this point, and injects its first
+   * fault there.
+   */
   readonly branch?: TrialBranchPoint | undefined;
-  /** Coverage points that few trials reach, at which the nemesis strikes in addition to those it draws. */
+  /** Coverage points (rare branches) that few trials reach. The nemesis injects faults at these, besides the points that it draws. */
   readonly rare?: readonly CoveragePointId[] | undefined;
   /** Replace the script with random actions of any kind. They may leave a cluster that never becomes idle. */
   readonly mix?: boolean;
@@ -140,7 +146,10 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
   });
 }
 
-/** Returns a trial's result. `isCutShort` is true if the run had to become idle, which the engine may not know, and did not in time. */
+/**
+ * Returns a trial's result. `isCutShort` is true if the trial required the run to become idle and it did not in time; the engine's report
+ * may not know of that requirement.
+ */
 function resultOf(
   { outcome, notJudged }: Report,
   failure: TrialFailure | null,
@@ -156,20 +165,23 @@ function resultOf(
   };
 }
 
-/** Healing may take this many times as long as the wait for a hang, so that a slow run gets its verdict too. */
+/**
+ * The time allowed for recovery after healing, as a multiple of the time after which a run counts as hung. It lets a slow run get its
+ * verdict too.
+ */
 const HEALING_FACTOR = 4;
-/** A link's run continues for this long after its failure, if the scenario itself is shorter. */
+/** How long the scenario that replays a failure continues past that failure, if the original scenario would end sooner. */
 const AFTER_FAILURE_US = 2 * US_PER_S;
 
-/** Returns the scenario as a trial plays it: it stops at a violation, and its load ends when the faults do. */
+/** Adapts a scenario for one trial of random testing: the run stops at a violation, and its load ends when the faults do. */
 function scenarioToJudge(
   scenario: ScenarioDoc,
   mix: RandomActionMix | null,
   nemesis: Nemesis | null,
 ): ScenarioDoc {
-  // Drop commands beyond the original end: healing may make the run longer, but not its script.
+  // Drop commands after the scenario's original end: the run may be extended for healing, but that must not bring more commands into it.
   const due = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
-  // A continued load would never let the run become idle after the nemesis.
+  // Under the nemesis, drop `continueRun` commands: their endless load would never let the run become idle.
   const commands = nemesis === null ? due : due.filter((command) => !isContinueRun(command));
   // Keep running after draining, because replicas still have to learn what is committed.
   const judged: ScenarioDoc = {

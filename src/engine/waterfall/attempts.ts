@@ -19,7 +19,7 @@ interface Attempt {
   readonly stretches: (WriteActivity & { readonly from: SimTime; to: SimTime })[];
 }
 
-/** Divides a write's time among its attempts, and merges attempts that ended the same way into one row. */
+/** Divides a write's time among its attempts for the latency waterfall, and merges attempts that ended the same way into one row. */
 export class WriteAttempts {
   private readonly all: Attempt[] = [];
 
@@ -51,7 +51,7 @@ export class WriteAttempts {
     return groups.flatMap((attempts) => {
       const [{ phase, error }] = attempts;
       const stretches = attempts.flatMap((each) => each.stretches);
-      // The last attempt of a raw write is usually its only one, so each of its waits gets a row.
+      // Give each kind of wait its own waterfall row for a raw write's successful attempt, which is usually its only one.
       const rows = phase === null && error === null ? groupsOf(stretches, ({ wait }) => wait) : [stretches];
       return rows.map((own) => ({
         phase,

@@ -25,14 +25,15 @@ function rank({ says }: Piece): number {
 }
 
 /**
- * Divides a lag, which is the wait of the oldest change that has not arrived, into the normal lag and the obstacles. The normal lag takes
- * first the time without any obstacle, then that of `ORDINARY_CAUSES`, and then the earliest of the rest.
+ * Divides a lag (the wait of the oldest change that has not arrived) into the normal lag and the parts due to obstacles. The normal lag is
+ * filled first with time that had no obstacle, then with time of `ORDINARY_CAUSES`, and then with the earliest of the rest.
  */
 export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: number): LagRow[] {
   const pieces = piecesOf(track, to - lagUs, to);
   const idleUs = totalDurationOf(pieces.filter((piece) => rank(piece) === 0));
   const usualUs = track.usualUs(to);
-  // Peaks vary, and a sample comes late. Neither small excess should get a row of its own.
+  // Count a small unexplained excess as normal lag rather than give it a waterfall row of its own: lag peaks vary, and causes are sampled
+  // late.
   const isAboutUsual =
     idleUs < usualUs + 2 * SAMPLE_INTERVAL_US && idleUs > (track.knowsUsual(to) ? usualUs : 0);
   let leftUs = isAboutUsual ? idleUs : usualUs;
@@ -57,7 +58,10 @@ export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: numb
   ];
 }
 
-/** Covers a time range with periods of causes, without gaps. A cause lasts until the next one begins, if no sample lies between them. */
+/**
+ * Divides a time range into consecutive periods, each with the cause of the lag at that time. A period is extended to the start of the next
+ * if no sample lies between them.
+ */
 function piecesOf(track: WaitCauseTrack, from: SimTime, to: SimTime): Piece[] {
   const pieces: Piece[] = [];
   const reach = (end: SimTime) => {

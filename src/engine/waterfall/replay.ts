@@ -17,7 +17,10 @@ import { WriteAttempts } from './attempts.ts';
 import type { WriteActivity } from './attempts.ts';
 import { WaitClassifier } from './waits.ts';
 
-/** Finding what delays a write reads every Region, so within one wait the search is repeated only once the write is older by this fraction. */
+/**
+ * While a write waits, the cause is looked up again only once the write's age has grown by this fraction, because each lookup reads every
+ * Region.
+ */
 const SAMPLE_SHARE = 0.01;
 const SAMPLE_MIN_US = 100;
 
@@ -130,7 +133,8 @@ export class WriteReplay {
   private obstacleTo(client: ProcessId, awaited: readonly AwaitedReply[]): MaybeObstacle {
     const present = new CauseSearchContext(this.run);
     const found = processObstacle(client, present) ?? awaitedRepliesObstacle(client, awaited, present);
-    // Backoffs and applying are not obstacles here: the bars show them, and they happen in a healthy cluster too.
+    // Do not report a backoff or the apply step as an obstacle: the latency waterfall shows them as bars anyway, and a healthy cluster has
+    // them too.
     return found?.says[0] === 'cause.backoff' || found?.says[0] === 'cause.applying' ? null : found;
   }
 }

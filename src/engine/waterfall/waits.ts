@@ -35,7 +35,7 @@ export class WaitClassifier {
 
   kindOf(awaited: readonly AwaitedReply[]): WaitKind {
     const kinds = new Set(awaited.map((each) => this.kindOfOne(each)));
-    // A call that waits for its route from PD has no store either, but is not backing off.
+    // A call that waits for PD to locate its Region has no store, like one in a backoff, but must not count as backing off.
     if (kinds.has('pd')) kinds.delete('backoff');
     return WAIT_KINDS.find((kind) => kinds.has(kind)) ?? 'backoff';
   }

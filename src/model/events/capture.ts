@@ -51,7 +51,7 @@ export type CaptureEvent =
       changefeed: ChangefeedId;
       used: number;
       quota: number;
-      /** The size of the largest transaction so far, which may exceed the quota. */
+      /** The size of the largest transaction so far, which may exceed the changefeed's memory quota. */
       largest: number;
     }
   /** The downstream acknowledged this change as written. */
@@ -64,7 +64,7 @@ export type CaptureEvent =
       checkpoint: Ts;
       resolved: Ts;
       pdNow: Ts;
-      /** What holds the checkpoint back, outermost first. */
+      /** The chain of reasons that hold the checkpoint back, from the direct reason to the root cause. */
       heldBy: readonly HoldReason[];
     }
   /** An operator overwrote the checkpoint, so changes up to it are not guaranteed to be replicated. */

@@ -42,7 +42,7 @@ export type PdEvent =
   | { kind: 'pd.store-state'; pd: ProcessId; store: StoreId; state: 'Up' | 'Offline' | 'Tombstone' }
   /** A step of PD's unsafe recovery. The first event has `named`, the stores that are given up. */
   | { kind: 'pd.unsafe-recovery'; pd: ProcessId; says: RecoveryStatement; named?: readonly StoreId[] }
-  /** One of PD's schedulers or checkers is idle, for another kind of reason than before. Waiting for a running operator is not traced. */
+  /** One of PD's schedulers or checkers has nothing to do, and the kind of reason has changed. Waiting for a running operator is not traced. */
   | { kind: 'pd.resting'; pd: ProcessId; scheduler: string; reason: PdIdleReason }
   /**
    * A service asked PD to keep all versions above `ts` from GC; refused if some may be gone already. `min` is the lowest safe point of all
@@ -74,8 +74,8 @@ export type PdEvent =
   | { kind: 'ts.flushed'; store: StoreId; ts: Ts }
   | { kind: 'ts.flush-failed'; store: StoreId; reason: NoTimestampReason }
   /**
-   * With hybrid clocks (generation `hlc`): a leader took office or absorbed a Region. `maxTs` is its Region-Max-TS, and `clock` the store's
-   * next timestamp afterwards.
+   * With hybrid clocks (generation `hlc`): a peer became leader, or its Region absorbed another in a merge. `maxTs` is the Region-Max-TS,
+   * and `clock` the store's next timestamp afterwards.
    */
   | { kind: 'ts.led'; store: StoreId; region: RegionId; term: number; maxTs: Ts; clock: Ts }
   /** A Region's leader may assign timestamps to raw writes again: its sync bit is set for this term and version. */

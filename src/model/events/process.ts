@@ -19,7 +19,7 @@ export type ProcessEvent =
   | { kind: 'net.connection-lost'; from: ProcessId; to: ProcessId }
   | { kind: 'fault.began'; id: string; fault: string; says: FaultStatement }
   | { kind: 'fault.healed'; id: string; fault: string; says: FaultStatement }
-  /** A timed command of the RunSpec was carried out. `given` identifies it in the fingerprint, and `says` explains it. */
+  /** One of the scenario's timed commands was carried out. `given` identifies it in the run's fingerprint, and `says` describes it. */
   | { kind: 'command.applied'; id: string; action: ActionKind; given: ActionStatement; says: ActionStatement }
   /** A command was refused as impossible, and had no effect. */
   | { kind: 'command.refused'; id: string; action: ActionKind; reason: RefusalStatement };

@@ -37,7 +37,7 @@ export type RaftEvent =
       term: number;
       role: RaftRole;
       lead: PeerId;
-      /** The store of `lead`; 0 if unknown. Left out of the run's fingerprint. */
+      /** The store of the leader peer `lead`; 0 if unknown. Left out of the run's fingerprint. */
       leadStore?: StoreId;
     }
   | {

@@ -101,7 +101,7 @@ export type RawEvent =
       value: string | null;
       ts: Ts;
       request: number;
-      /** On the downstream cluster, the upstream timestamp of the replicated change (hidden ground truth); otherwise 0. */
+      /** On the downstream cluster, the upstream timestamp of the replicated change (ground truth for the checks); otherwise 0. */
       sourceTs: Ts;
       /** The UNIX second at which the value expires; absent if it never does. */
       expireS?: number;

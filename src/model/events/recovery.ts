@@ -7,7 +7,10 @@ import type { ToolError } from '../words/tools.ts';
 export type RecoveryEvent =
   /** A syncpoint row was written downstream: the downstream at `secondaryTs` equals the upstream at `primaryTs`. */
   | { kind: 'syncpoint.written'; changefeed: ChangefeedId; primaryTs: Ts; secondaryTs: Ts }
-  /** An owner reached a syncpoint whose row already exists. By `ignoredTs`, its own start ts, later rows may have arrived downstream. */
+  /**
+   * An owner reached a syncpoint whose row already exists downstream. It does not record its own transaction's start ts (`ignoredTs`),
+   * since later rows may have arrived by then.
+   */
   | { kind: 'syncpoint.repeated'; changefeed: ChangefeedId; primaryTs: Ts; ignoredTs: Ts }
   /** The redo log has every change up to `resolved`. Changes up to `checkpoint` are downstream already, so the log no longer needs them. */
   | { kind: 'redo.durable'; changefeed: ChangefeedId; checkpoint: Ts; resolved: Ts }

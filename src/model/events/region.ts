@@ -35,8 +35,8 @@ export type RegionEvent =
       version: number;
       stores: readonly StoreId[];
       /**
-       * The voters among `stores`. Present only if one of `stores` was given up, or a majority of the voters is less than half of all
-       * replicas.
+       * The voters among `stores`. Present only if one of `stores` was declared failed, or if a majority of the voters is less than half of
+       * all replicas.
        */
       voters?: readonly StoreId[];
       index: number;

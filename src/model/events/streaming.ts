@@ -40,8 +40,8 @@ export type StreamEvent =
   /** The meta node dropped the view's compute node, and committed the view's move to another. */
   | ({ kind: 'stream.moved'; from: ProcessId; to: ProcessId } & OfView)
   /**
-   * The meta node injected a barrier. One of epoch 0 saves a backfill's progress through a snapshot. `held` lists the tables that must stop
-   * reading the changefeed.
+   * The meta node injected a barrier. A barrier of epoch 0 only saves how far a backfill has read its snapshot. `held` lists the tables
+   * that must stop reading the changefeed.
    */
   | ({ kind: 'stream.injected'; epoch: Epoch; checkpoint: boolean; held: readonly ViewName[] } & OfViews)
   | ({ kind: 'stream.took'; actor: number; input: number; rows: number } & OfView)

@@ -92,7 +92,7 @@ export type TxnEvent =
   /** A pessimistic lock goes through Raft. */
   | ({ kind: 'txn.lock-proposed' } & TxnProposal)
   | ({ kind: 'txn.rollback-proposed' } & TxnProposal)
-  /** The rollback leaves a record that keeps a late prewrite out, whether or not the key was locked. */
+  /** A rollback record was proposed. It keeps a late prewrite out, whether or not the key was locked. */
   | ({ kind: 'txn.rollback-record-proposed' } & TxnProposal)
   /** A client's heartbeat was proposed for the primary `key`: its locks stay valid until `ttlMs` after its start ts. */
   | ({ kind: 'txn.heart-beat-proposed'; ttlMs: number } & TxnProposal)
@@ -106,7 +106,7 @@ export type TxnEvent =
       forUpdateTs: Ts;
       kept: 'memory' | 'log';
     }
-  /** A leader removes a pessimistic lock, and leaves no record. */
+  /** A leader removed a pessimistic lock without writing a rollback record. */
   | { kind: 'txn.unlocked'; store: StoreId; region: RegionId; key: string; startTs: Ts }
   /** A request for a pessimistic lock waits at the store. */
   | {

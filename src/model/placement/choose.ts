@@ -4,9 +4,9 @@ import { distinctScore, keepsIsolationLevel, labelOf, meetsConstraints } from '.
 import type { PlacementRule } from './rules.ts';
 
 /**
- * Returns the best isolated stores on which a rule allows a replica besides `others` (pd: pkg/schedule/checker/replica_strategy.go).
- * `stores` are those without a replica of the Region that are not down, leaving or full. Pass the busy and the disconnected ones too: PD
- * waits for them, and takes no worse store meanwhile.
+ * Returns the candidates for a new replica: of the `stores` that the placement rule allows, those best isolated from the replicas on
+ * `others` (pd: pkg/schedule/checker/replica_strategy.go). `stores` must have no replica of the Region, and must not be down, leaving or
+ * full. Include busy and disconnected stores: PD waits for them rather than take a worse store.
  */
 export function storesToAdd<S extends Labelled>(
   { constraints, locationLabels, isolationLevel }: PlacementRule,
@@ -26,8 +26,8 @@ export function storesToAdd<S extends Labelled>(
 }
 
 /**
- * Returns the best isolated stores to replace a replica that is lost or leaving. A rule's only replica moves far from where it was, as in
- * PD.
+ * Returns the best-isolated stores to take over a replica that is lost or leaving. If it is its placement rule's only replica, isolation is
+ * measured from its old store, as in PD.
  */
 export function storesToReplace<R extends Replica, S extends Labelled>(
   { rule, replicas }: RuleFit<R>,
@@ -37,7 +37,10 @@ export function storesToReplace<R extends Replica, S extends Labelled>(
   return storesToAdd(rule, replicas.length > 1 ? replicas.filter((each) => each !== old) : replicas, stores);
 }
 
-/** Returns the best stores to move the replica `old` to for better isolation from the replicas that placement rules of its role could use. */
+/**
+ * Returns the best stores to which the replica `old` can move to improve its isolation. Isolation is measured against the replicas that
+ * placement rules with the same role could use.
+ */
 export function storesToImprove<R extends Replica, S extends Labelled>(
   { fits, orphans }: RegionFit<R>,
   { rule }: RuleFit<R>,
@@ -85,7 +88,7 @@ export function placeRegion<S extends Labelled>(
     );
     const all = slots.flatMap((each) => (each === slot ? [] : (each.store ?? [])));
     const [free] = storesToAdd({ ...slot.rule, isolationLevel: '' }, all, best);
-    // If no store is free, take one from another rule that can use a different store.
+    // If no store is free, take a store from another placement rule, provided that rule can use a different one.
     const found =
       free ??
       stores.find((store) => {

@@ -40,7 +40,7 @@ export function fitRegion<R extends Replica>(
     replicas.every((each) => meetsConstraints(each, only.constraints))
   )
     return { fits: [fitOf(only, replicas)], orphans: [] };
-  // Memoized, because many choices leave the same replicas to the later rules.
+  // Memoise the best assignment for the remaining placement rules, because many choices leave them the same replicas.
   const known = new Map<number, RegionFit<R>>();
   const fitFrom = (at: number, free: readonly R[]): RegionFit<R> => {
     const rule = rules[at];

@@ -5,7 +5,7 @@ import { labelOf, meetsConstraints } from './labels.ts';
 
 export const RULE_ROLES = ['leader', 'voter', 'follower', 'learner'] as const;
 
-/** How far apart replicas should be, and must be. */
+/** How far apart a Region's replicas should be placed (`locationLabels`), and must be (`isolationLevel`). */
 export interface Isolation {
   /** The labels over which replicas are spread, from the largest unit to the smallest, such as zone, rack, host. */
   readonly locationLabels?: readonly string[];
@@ -70,8 +70,8 @@ export function isDefaultRule(rule: PlacementRule): boolean {
 }
 
 /**
- * The rules that keep the leader in one zone and leave the voters spread as the default rule would. PD isolates replicas only
- * within a rule, so the zone's share of them has to be spelled out. `stores`: those that can hold replicas.
+ * Returns placement rules that keep the leader in one zone, with the voters spread as under the default rule. PD isolates replicas only
+ * within a rule, so the number of voters in that zone must be given explicitly. `stores` are those that can hold replicas.
  */
 export function leaderZoneRules(
   zone: string,

@@ -16,9 +16,8 @@ export const CLIENT = {
   /** The longest wait after a Region error. client-go: the cap of `regionMiss` and `regionScheduling`. */
   backoffCapUs: interval(500 * US_PER_MS, 200 * US_PER_MS),
   /**
-   * Divides the waits after other errors than Region errors. In client-go they are 2 to 10 s for a busy store, and 100 ms to 2
-   * s for a broken call. It also divides the second between probes of an unreachable store, and the 10 min after which a route
-   * with such a store expires.
+   * Divides client-go's waits after errors other than Region errors: 2 to 10 s for a busy store, and 100 ms to 2 s for a broken call. It
+   * also divides the second between probes of an unreachable store, and the 10 min after which a route with such a store expires.
    */
   backoffRate: integerSetting(1, 1_000, 1, 10),
 };

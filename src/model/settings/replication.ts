@@ -25,13 +25,13 @@ export const REPLICATION = {
    */
   relayAfter: oneOf(['append', 'fsync'], 'append'),
   /**
-   * What the other replicas get when the agent cannot take the entries. `empty-append`: an append without entries, to find out
+   * What a zone's other replicas get when its relay agent cannot take the entries. `empty-append`: an append without entries, to find out
    * what they lack. `abort`: nothing.
    */
   onReject: oneOf(['empty-append', 'abort'], 'empty-append'),
   /**
-   * How a replica gets the next entries after it missed some that were to be passed on. `again`: through the agent, as in the
-   * proposals. `direct`: from the leader, until its next quorum check.
+   * How a replica gets the next entries after it missed some that its zone's relay agent should have passed on. `again`: through the agent,
+   * as in the proposals. `direct`: from the leader, until its next quorum check.
    */
   afterMiss: oneOf(['direct', 'again'], 'direct'),
   /**

@@ -6,8 +6,8 @@ type PlacedView = Pick<ViewRow, 'name' | 'process' | 'movedFrom'>;
 
 /**
  * Returns the materialized views that commands have directly affected by `at`: slowed, failed, moved, or on a node that was killed or
- * paused. These are late under any checkpoint scope, so scopes are compared by the other views. If that would be all views, only the slowed
- * and failed ones are returned.
+ * paused. If that is all views, returns only the slowed and failed ones. These views are late under any checkpoint scope, so comparisons of
+ * scopes leave them out.
  */
 export function viewsHitByCommands<V extends PlacedView>(
   views: readonly V[],

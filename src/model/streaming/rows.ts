@@ -118,7 +118,7 @@ export interface StreamReport {
     readonly state: ViewRow['state'];
     readonly committedEpoch: Epoch | null;
     readonly safeEpoch: Epoch | null;
-    /** The view's lag: the time since the newest change that a query sees was in the changefeed, together with its watermark. */
+    /** The view's lag: the time since the newest change that a query sees, and that change's watermark, appeared in the changefeed. */
     readonly lagMs: { readonly p50: number; readonly p99: number } | null;
     /** The changefeed's share of the delay: the median age of a watermark when it appeared in the changefeed. */
     readonly feedLagMs: number | null;

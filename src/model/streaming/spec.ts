@@ -12,8 +12,8 @@ export type Epoch = number;
 export type Row = readonly Cell[];
 
 /**
- * How far a view has read the changefeed through each input: a watermark if the input is the changefeed, otherwise the position of the
- * input view. Null if it has read nothing of that view.
+ * How far a materialized view has read the changefeed, with one element per input. The element is a watermark if the input is the
+ * changefeed, and the input's own position if it is a view (null if nothing of it has been read).
  */
 export type FeedPosition = readonly (Ts | FeedPosition | null)[];
 
@@ -62,7 +62,7 @@ export interface SystemParams {
   readonly checkpointFrequency: number;
   /** Barriers of a graph that may be injected and not yet committed. RisingWave: `in_flight_barrier_nums`. */
   readonly inFlightBarriers: number;
-  /** A table stops reading the changefeed while a view is this many epochs of changes behind it; 0: never. */
+  /** A streaming table stops reading the changefeed while a view is this many epochs of changes behind it; 0: never. */
   readonly maxLagEpochs: number;
 }
 
@@ -93,11 +93,11 @@ export interface StreamingSpec extends SystemParams {
   readonly barrierRpc: BarrierRpc;
   /** Rows that a channel takes before its sender stops. */
   readonly channelRows: number;
-  /** Epochs that a reader of a log fetches ahead. */
+  /** How many epochs the reader of a view's change log fetches ahead. */
   readonly logBufferEpochs: number;
-  /** A view that catches up joins its graph when it is at most this many checkpoints behind. */
+  /** A view that is catching up joins its streaming graph once it is at most this many checkpoints behind. */
   readonly mergeLagEpochs: number;
-  /** How long a log is kept for a reader in another database. */
+  /** How long a view's change log is kept for a reader in another database. */
   readonly retentionUs: number;
   /** How far back a query can read. */
   readonly timeTravelUs: number;
@@ -141,7 +141,7 @@ export const STREAM_LIMITS = {
   rows: 10_000,
   /** The most row pairs in a join: the rows of one side times those of the other. */
   pairs: 2_000_000,
-  /** The most paths from the changefeed to one view: joins of joins double them. */
+  /** The most paths through other views from the changefeed to one view. Each level of joins can double their number. */
   paths: 16,
   rowUs: 10 * US_PER_S,
   intervalMinMs: 50,

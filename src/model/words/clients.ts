@@ -17,7 +17,7 @@ export type FailureSentences = {
   'failure.cancelled': [];
   /** A client's RPC is sent later, because other calls go first. */
   'failure.held-back': [];
-  /** The application asked for the rollback. */
+  /** The transaction failed because the application asked for a rollback. */
   'failure.rolled-back': [];
   /** An error given only by its name, such as `NotLeader`. */
   'failure.error': [name: string];

@@ -25,7 +25,10 @@ type NameSentences = {
 };
 export type DeliveryName = StatementOf<NameSentences>;
 
-/** Clauses that compare a read client's metric in two runs. `figure` is the value in the run that is described first. */
+/**
+ * Phrases that compare a read client's metric between two runs. `figure` is the value in the run that the sentence is about, and `other`
+ * the value in the other run.
+ */
 type ReaderSentences = {
   [Figure in ReadClientMetric as `effect.${Figure}`]: [reader: string, figure: number, other: number];
 };

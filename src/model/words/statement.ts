@@ -44,7 +44,7 @@ export type MessageTexts = Readonly<Record<string, string | ((...about: never[])
 /** Formats a message id with its parameters as text in one language. */
 export function formatStatement([id, ...about]: AnyStatement, words: MessageTexts): string {
   const said = words[id];
-  // If the message's text has not been loaded yet, its id is better than nothing.
+  // Show the message's id if its text has not been loaded yet.
   if (typeof said !== 'function') return said ?? id;
   const make = said as (...parameters: readonly unknown[]) => string;
   return make(...about.map((each) => putEach(each, words)));

@@ -56,7 +56,7 @@ function follow<State extends RecordedState>(
     bars.push(bar);
     open.push(bar);
   }
-  // The cast is needed because the compiler cannot pair a generic state with its event type.
+  // The cast is needed because the compiler cannot relate the type parameter `State` to that state's event type.
   return bars as TracedStateBar[];
 }
 
@@ -73,7 +73,10 @@ function withSubscriber(bar: TracedStateBar, records: readonly TraceRecord[]): T
   return { ...bar, subscriber: hasOthers ? own.changefeed : own.capture };
 }
 
-/** Returns a bar for the time in which a transaction runs on after its in-memory lock was lost; empty if the lock was not lost. */
+/**
+ * Returns the race diagram's bar for the time in which a transaction continues after its in-memory lock was lost; empty if the lock was not
+ * lost.
+ */
 function lostLock(lock: TracedStateBar<'lock'>, records: readonly TraceRecord[]): TracedStateBar[] {
   const { event, last: lost } = lock;
   if (lost === null || event.kind !== 'txn.locked' || !losesLock(lost, lock)) return [];
@@ -121,7 +124,7 @@ function leaseBars(
         last: null,
       });
   }
-  // The lease probe runs after a store's queue items, and a crash is a command, so crashes must cut the leases here.
+  // End each lease at its store's crash. Leases are sampled only after a store's queue items, and a crash is not a queue item.
   const crashes = recordsOfKind(records, 'process.crashed');
   return bars.map((bar) => {
     const crash = crashes.find(

@@ -10,7 +10,7 @@ import { isEventOfKind } from './states.ts';
 const DIFFERENCES_MAX = 3;
 /** The process states that are reported as differences if, with the protocol rule on, they end sooner or never begin. */
 const WATCHED: readonly RaceStateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
-/** The fields that identify the same event in the other run. */
+/** The fields by which an event is matched between the runs with the protocol rule off and on. */
 const IDENTITY = [
   'key',
   'value',
@@ -25,8 +25,8 @@ const IDENTITY = [
 ];
 
 /**
- * Returns what changes when the protocol rule is on from the step at which it matters. After that step the two runs also differ by chance,
- * so only what the race's timeline diagram shows is compared.
+ * Returns what changes if the disabled protocol rule is switched on at the step where it matters. Only what the race diagram shows is
+ * compared, because after that step the two runs also differ by chance.
  */
 export function differencesWithRuleOn(
   { broken, step, saved }: Searched,
@@ -72,7 +72,7 @@ export function differencesWithRuleOn(
           known.event.kind === (each.is === 'event' ? each.event : harmedIn(focus)?.event)?.kind,
       ),
   );
-  // A missing event is not reported if the bar that it begins is already reported as missing.
+  // Do not report a missing event if the state that it begins is already reported as missing.
   const isTold = (each: RuleDifference) =>
     each.is === 'no-event' &&
     ofBars.some(
@@ -81,7 +81,10 @@ export function differencesWithRuleOn(
   return [...own, ...ofBars, ...fate.filter((each) => !isTold(each))].slice(0, DIFFERENCES_MAX);
 }
 
-/** Returns the explanation's card and event that show the violation: the last write to the downstream cluster, or else the last card. */
+/**
+ * Returns the event in a violation's explanation that shows the harm, with the index of its card: the last write to the downstream cluster,
+ * or else the last card's event.
+ */
 function harmedIn({
   cards,
 }: RaceDiagramScope): { readonly card: number; readonly event: CardEvent } | undefined {

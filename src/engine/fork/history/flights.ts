@@ -7,7 +7,7 @@ import type { HandledQueueItem } from '../recording.ts';
 import type { TracedStateBar } from './bars.ts';
 import type { RaceDiagramScope } from './scope.ts';
 
-/** The kinds of messages that the timeline diagram of a race may draw as leading to a displayed event even when they are not slow. */
+/** The kinds of message that a race diagram may draw as the cause of a displayed event, even if the message was not slow. */
 const TELLING: readonly string[] = [
   'raw.get-response',
   'raw.write-response',

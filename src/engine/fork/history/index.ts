@@ -18,8 +18,8 @@ import { RaceDiagramScope } from './scope.ts';
 import { isEventOfKind, STATE_BAR_SPECS } from './states.ts';
 
 /**
- * A state shorter than `INSTANT_US` counts as an instant. An overlap shorter than `HANDOVER_US` is ignored, since a former leader needs a
- * message to learn of its successor.
+ * In the timeline diagram of a race, a state shorter than `INSTANT_US` counts as an instant. An overlap of states shorter than
+ * `HANDOVER_US` is ignored, since a former leader needs a message to learn of its successor.
  */
 const INSTANT_US = 5_000;
 const HANDOVER_US = 20_000;
@@ -29,7 +29,10 @@ const BARS_MAX = 14;
 
 /** The states that only one process may hold at a time. */
 const EXCLUSIVE: readonly RaceStateId[] = ['leads', 'leads-pd', 'replicates'];
-/** The process states in which a protocol is under way. A failure counts as a race if one of its key events falls inside such a state. */
+/**
+ * The process states that mean that a protocol is half done, such as a split in progress. A failure counts as a race if one of its key
+ * events happens during such a state.
+ */
 const HALFWAY: readonly RaceStateId[] = [
   'asks',
   'uncommitted',
@@ -146,8 +149,9 @@ const leadsUntil = (bar: TracedStateBar<'merged'>, focus: RaceDiagramScope) =>
   rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
 
 /**
- * True if the failure is a race: exclusive states overlap, a slow message is in flight across a key event, a role changes hands, or a key
- * event at or after the step at which the rule matters falls inside a running protocol.
+ * True if the violation comes from a race. Any of these counts: two processes hold an exclusive state at once; a slow message is in flight
+ * across a key event; a role changes hands; or a key event, at or after the step where the disabled rule matters, happens while a protocol
+ * is half done.
  */
 function isRace(
   bars: readonly TracedStateBar[],
@@ -160,7 +164,8 @@ function isRace(
     ({ at, events: [event] }) =>
       at >= since && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
   );
-  // An event that ends a state in the normal way does not count as inside that state.
+  // Tests whether a key event falls inside a process's state, such as its leadership. The event that ends the state in the normal way does
+  // not count.
   const isInside = (bar: TracedStateBar) =>
     decisive.some(
       ({ at, events, isStep }) =>

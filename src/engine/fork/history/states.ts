@@ -13,18 +13,18 @@ export interface OpenStateBar<State extends RaceStateId = RaceStateId> {
 }
 
 export interface StateBarSpec<State extends RaceStateId> {
-  /** True if this state can help to explain the failure at all. */
+  /** True if this kind of process state can help to explain the violation, and so belongs in its race diagram. */
   readonly when: (focus: RaceDiagramScope) => boolean;
-  /** Returns the record's event if a bar begins with it, and false otherwise. */
+  /** Returns the trace record's event if a process enters this state with it, and false otherwise. */
   readonly begins: (record: TraceRecord, focus: RaceDiagramScope) => RaceStateEvents[State] | false;
-  /** Returns the process on whose lane the bar is drawn. By default that is the process that made the record. */
+  /** Returns the process in whose lane of the race diagram this state is drawn. By default that is the process that traced the record. */
   readonly lane?: (event: RaceStateEvents[State], focus: RaceDiagramScope) => ProcessId;
   readonly ends: (record: TraceRecord, bar: OpenStateBar<State>, focus: RaceDiagramScope) => boolean;
-  /** If set, the bar's process gets a lane in the diagram even if none of the explanation's events is about that process. */
+  /** If set, a process in this state gets a lane in the race diagram even if no event in the violation's explanation is about it. */
   readonly bringsLane?: true;
 }
 
-/** The states that trace records begin and end. Leases and lost locks are derived separately. */
+/** The states in a race diagram that trace records begin and end. Leases and lost locks are derived separately. */
 export type RecordedState = Exclude<RaceStateId, 'lease' | 'lost-lock'>;
 
 const LEASES = ['read-your-writes', 'lease-disjoint'];
@@ -42,7 +42,7 @@ export const isEventOfKind = <Kind extends TraceKind>(
 const dies = ({ event }: TraceRecord, { lane }: Pick<OpenStateBar, 'lane'>) =>
   isEventOfKind(event, 'process.crashed') && event.process === lane;
 
-/** True if the record is an event of one of these kinds, by the bar's process and in the bar's Region. */
+/** True if the record is an event of one of these kinds, with the same process and Region as the race diagram's state `bar`. */
 const inRegion = (
   { by, event }: TraceRecord,
   bar: { readonly lane: ProcessId; readonly event: { readonly region: number } },

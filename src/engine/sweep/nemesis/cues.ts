@@ -7,13 +7,16 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { writesRows } from '../../../scenario/workloads/traits.ts';
 import type { NemesisTarget } from './target.ts';
 
-/** A kind of trace event that shows an operation in progress, such as a split, at which the nemesis can strike. */
+/** A kind of trace event that shows an operation in progress, such as a split, and that can trigger a fault of the nemesis. */
 export interface FaultTrigger {
   readonly name: string;
   readonly kind: TraceKind;
-  /** Returns the Region and processes involved, besides the process that traced the record; null if the record does not qualify. */
+  /**
+   * Returns where to aim a fault that this trace record triggers: the Region and processes involved, besides the record's own process. Null
+   * if the record is no trigger.
+   */
   readonly aim: (record: TraceRecord) => Partial<NemesisTarget> | null;
-  /** The name of the kind of fault or operation that brings the event about, if a healthy run lacks it. */
+  /** The kind of fault or operation that produces this trigger's event; undefined if a healthy run has the event anyway. */
   readonly needs: string | undefined;
 }
 
@@ -36,7 +39,7 @@ const upstream = ({ region, cluster }: { region: number; cluster: string }) =>
 const towards = (other: ProcessId | undefined): Partial<NemesisTarget> =>
   other === undefined ? {} : { other };
 
-/** Returns the trace events at which the nemesis can strike (its cues) in a run of this document. */
+/** Returns the trace events that can trigger a fault of the nemesis (its cues) in a run of this scenario. */
 export function faultTriggersOf({ cluster, workload }: ScenarioDoc): readonly FaultTrigger[] {
   const { changefeeds, replicas, pd, streaming } = cluster;
   const targetOf = (changefeed: string): ProcessId | undefined => {

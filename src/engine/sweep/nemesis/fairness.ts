@@ -7,22 +7,28 @@ import { upstreamStores } from './target.ts';
 /** The most upstream stores that the nemesis creates, counting those that have left, since it can always add another. */
 const STORES_MAX = 9;
 
-/** True if the nemesis may take `action`: above all, the real system must be meant to survive it, once everything is healed. */
+/**
+ * True if the nemesis may perform `action`. The main condition is that the real system is designed to recover from it once all faults are
+ * healed.
+ */
 export function isSurvivableAction(action: Action, frame: Frame, scenario: ScenarioDoc): boolean {
   if (action.do === 'addStore') return upstreamStores(frame).length < STORES_MAX;
-  // Group commit needs two zones, and the remaining replicas may share one. Then not even the entry that adds a replica would commit.
+  // Lose no disk under group commit, which needs two zones. The remaining replicas may share one zone, and then not even the entry that
+  // adds a replica would commit.
   if (action.do === 'loseDisk')
     return !scenario.config.replication.groupCommit && isSpare(action.store, frame);
   // A single replica cannot hand its leadership over, so the restart would wait a minute for each store and outlast the run.
   if (action.do === 'rollingRestart') return scenario.cluster.replicas > 1;
-  // A leader lets a peer be removed as long as a lost peer might come back. That would end the Region for good, in a real cluster too.
+  // Remove no peer from a Region that has a replica on a lost disk. The leader would allow it, expecting that replica back, and the Region
+  // would lose its majority for good, as in a real cluster.
   if (action.do === 'removePeer') {
     const lost = frame.stores.filter((row) => row.diskLost).map((row) => row.id);
     return !holds(action.region, lost, frame);
   }
   if (action.do !== 'kill' && action.do !== 'pause') return true;
   const kind = frame.processes.find(({ id }) => id === action.process)?.kind;
-  // A writer that wakes up after its lease has run out does harm in the real system too (tiflow#9440).
+  // Pause a capture only with fencing on: one that wakes up after its lease has run out corrupts the target, in the real system too
+  // (tiflow#9440).
   if (action.do === 'pause' && kind === 'capture') return scenario.rules.on?.includes('R-FENCE') === true;
   return kind !== 'client';
 }

@@ -3,7 +3,7 @@ import type { ActionOf } from '../../../model/command.ts';
 import type { NemesisContext } from './target.ts';
 import { drawDuration, oneOf } from './chance.ts';
 
-/** A delay or a clock error is between a few milliseconds and this many election timeouts. */
+/** The upper bound, in election timeouts, of a randomly drawn delay or clock error. The lower bound is a few milliseconds. */
 const ELECTIONS_MAX = 4;
 const OCTAVES = 10;
 

@@ -8,8 +8,9 @@ import type { Engine } from '../../api.ts';
 import { oneOf } from './chance.ts';
 
 /*
- * A target keeps a table that has left the filter, and gets no more changes for it. So the nemesis renames tables across a filter only as a
- * careful operator would: out to a name that was never used, and in from DRAFTS, to which nothing is ever renamed.
+ * A changefeed's target keeps a table that has left the filter, but gets no more changes for it. So the nemesis renames tables across a
+ * filter only as a careful operator would. It moves a table out under a name that was never used, and in only from DRAFTS, to which nothing
+ * is ever renamed.
  */
 
 const DRAFTS = 'drafts';
@@ -22,7 +23,10 @@ const FILTERS = [
   ['bank.accounts'],
 ] as const;
 
-/** In a document with tables, gives each changefeed that has no filter one, with a chance of one half. A document with views gets none. */
+/**
+ * Gives each changefeed without a table filter a random one, with a chance of one half. Applies only to scenarios with tables and without
+ * materialized views.
+ */
 export function drawFilters({ cluster }: ScenarioDoc, rng: Rng): readonly ChangefeedSpec[] {
   if (cluster.tables === undefined || cluster.streaming !== undefined) return cluster.changefeeds;
   return cluster.changefeeds.map((changefeed) =>

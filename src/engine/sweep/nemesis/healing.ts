@@ -30,10 +30,11 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
     .filter((row) => row.diskLost)
     .map((row): Action => ({ do: 'deleteStore', store: row.id }));
   const leading = stores
-    // A rolling restart lifts its own eviction, and would otherwise wait a minute for the leaders to leave.
+    // Leave the eviction alone during a rolling restart: the restart lifts it by itself, and without it would wait a minute for the leaders
+    // to leave.
     .filter((row) => row.evicted && !isRolling)
     .map((row): Action => ({ do: 'evictLeader', store: row.id, state: 'off' }));
-  // Restart drained captures, since a drain is the first half of a restart.
+  // Restart drained captures: operators drain a capture in order to restart it.
   const drained = frame.captures
     .filter((row) => row.drained)
     .flatMap(({ process }): Action[] => [

@@ -33,7 +33,7 @@ const DRAWS_MAX = 6;
 /** A fault that the nemesis injects usually lasts up to this many election timeouts, and down to a 64th of that. */
 const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
-/** A fault during which other actions are to happen draws its length from only this many powers of two, so that it is long. */
+/** If other actions are to happen during a fault, its length is drawn from this many of the highest powers of two, so that it is long. */
 const LONG_OCTAVES = 3;
 const LONG_ONE_IN = 4;
 const STRIKES_AT_A_MARK = 2;
@@ -59,15 +59,15 @@ interface Task {
 }
 
 /**
- * Injects faults and operations at random moments, and at moments that the trace shows to be delicate. It knows no rule and no check. It
- * acts through the engine, so its moves become timed commands of the document, and a link replays them all.
+ * Injects faults and operations at random moments, and when the trace shows a protocol step in progress. It knows nothing of particular
+ * rules or checks. It acts through the engine, so its actions become timed commands of the scenario, and a link replays them all.
  */
 export class Nemesis implements FaultInjector {
   /** The document with the load and settings that this seed has drawn. */
   readonly scenario: ScenarioDoc;
   /**
-   * The names of what this seed has drawn: its main and other kinds of fault first, then the events at which it strikes, its load and its
-   * settings.
+   * The names of what the nemesis has drawn for this seed, in order: its main kinds of fault, its other kinds, the events that trigger
+   * faults, its load and its settings.
    */
   readonly names: readonly string[];
   /** The faults that the nemesis has injected into stores while they relayed entries. */
@@ -79,22 +79,22 @@ export class Nemesis implements FaultInjector {
   /** The nemesis's planned actions, sorted by time. */
   private readonly agenda: Task[] = [];
   /**
-   * The trace events at which the nemesis waits to strike. An event that has occurred is ignored for a while, or a frequent one would take
-   * every strike.
+   * The kinds of trace event that can currently trigger a fault. A kind that has just occurred is ignored for a while, or a frequent one
+   * would trigger every fault.
    */
   private watched: Swarm['cues'] = [];
   private focus: NemesisTarget | null = null;
   private lasting = 0;
   private faults: number;
-  /** How often the nemesis has struck at each coverage point; null while it does not strike at them. */
+  /** How many faults the nemesis has injected at each coverage point; null while coverage points trigger none. */
   private struck: Map<CoveragePointId, number> | null = null;
   private isLost = false;
   /** The commit or rollback statements of the nemesis's named transactions that have not been sent yet. */
   private readonly unended: Action[] = [];
 
   /**
-   * With `asGiven`, the document's load, settings and filters stay unchanged. With `branch`, a point in an earlier run, they do too, and
-   * the faults begin at that point. The nemesis strikes at the coverage points in `rare`, besides those that it draws.
+   * With `asGiven`, the scenario's load, settings and filters stay unchanged. They also do with `branch`, a point in an earlier run at
+   * which the faults then begin. The nemesis injects faults at the coverage points in `rare`, besides those that it draws.
    */
   constructor(
     private readonly given: ScenarioDoc,
@@ -124,7 +124,7 @@ export class Nemesis implements FaultInjector {
     this.rng = rng;
     this.swarm = swarm;
     this.electionUs = electionUsOf(given);
-    // When continuing from a point in an earlier run, that run's faults already use the first numbers.
+    // When branching off from an earlier run, number new faults after those of that run.
     this.faults = branch === undefined ? 0 : Math.max(0, ...given.commands.map(faultNumberOf));
     if (branch !== undefined) this.planBranch(branch);
     this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
@@ -170,7 +170,10 @@ export class Nemesis implements FaultInjector {
     this.ending.act(engine);
   }
 
-  /** Call at each hit of a coverage point. Many points lie between two durable steps, so the nemesis strikes at once. */
+  /**
+   * Call each time that a server reaches a coverage point (a rare branch). The nemesis may inject a fault immediately, because many such
+   * points lie between two durable steps.
+   */
   onMark({ mark, process, region, at }: CoverageHit): void {
     const times = this.struck?.get(mark) ?? 0;
     const isRare = this.rare.includes(mark);
@@ -180,16 +183,16 @@ export class Nemesis implements FaultInjector {
       times >= (isRare ? 1 : STRIKES_AT_A_MARK)
     )
       return;
-    // Skip some hits at random: most come in bursts, and the first of a burst is not the only interesting one.
+    // Skip some hits of a coverage point at random: most come in bursts, and the first of a burst is not the only interesting one.
     if (this.rng.chance(1, isRare ? 4 : 2)) return;
     this.struck.set(mark, times + 1);
     this.plan(at, (engine) => this.strikeAt(engine, { process, ...(region === null ? {} : { region }) }));
   }
 
-  /** Call with each trace record, so that the nemesis can strike when an operation such as a split is in progress. */
+  /** Call with each trace record, so that the nemesis can inject a fault while an operation such as a split is in progress. */
   observe(record: TraceRecord): void {
     this.ending.observe(record.event);
-    // A disaster is at its worst while writes are in flight to the target.
+    // A disaster does the most harm while a changefeed's writes are in flight to its target, so sometimes start it then.
     if (record.event.kind === 'sink.sent' && this.ending.isDisasterNear(record.at) && this.rng.chance(1, 4))
       this.plan(record.at + drawDuration(this.electionUs / 8, 5, this.rng), (engine) =>
         this.ending.strikeDisaster(engine),
@@ -199,13 +202,13 @@ export class Nemesis implements FaultInjector {
     const seen = cue?.aim(record) ?? null;
     if (cue === undefined || seen === null) return;
     const { rng, swarm } = this;
-    // Either of the two processes involved may be the victim.
+    // If the triggering event involves two processes, aim the fault at either.
     const aim =
       seen.other !== undefined && rng.chance(1, 2)
         ? { ...seen, process: seen.other, other: record.by }
         : { ...seen, process: record.by };
     this.watched = this.watched.filter((each) => each !== cue);
-    // Strike at once, or about one message or disk write later.
+    // Inject the fault at once, or about one message delay or disk write later.
     const at =
       record.at + oneOf([0, 0, rng.below(US_PER_MS), drawDuration(this.electionUs / 32, 4, rng)], rng);
     const theme = [swarm.theme, swarm.downstream].find((each) => each?.alsoAt?.includes(cue.name));
@@ -222,19 +225,20 @@ export class Nemesis implements FaultInjector {
   }
 
   /**
-   * Strikes at the target `aim` with a crash, a schema change, the script's disaster ahead of its time, or one of the seed's kinds of
-   * fault.
+   * Injects one of these at the Region or process `aim`: a crash, a schema change, the scenario's disaster ahead of its time, or one of the
+   * seed's kinds of fault.
    */
   private strikeAt(engine: Engine, aim: Partial<NemesisTarget>): void {
     const { rng, scenario } = this;
     const { tables } = scenario.cluster;
     if (rng.chance(1, 8) && this.ending.strikeDisaster(engine)) return;
-    // Sometimes keep only the Region and draw the victim anew, since the Region's other replicas are in the middle of the same step.
+    // Sometimes aim only at the Region and pick the process anew, since the Region's other replicas are in the middle of the same protocol
+    // step.
     const victim = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
     const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE : CRASH;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);
     else if (rng.chance(1, 2) && this.lasting <= this.swarm.atOnce)
-      // The victim comes back either soon with the state that it had, or so late that the others have moved on without it.
+      // The crashed or isolated process comes back either soon, or so late that the others have moved on without it.
       this.attempt(
         engine,
         outage,
@@ -245,8 +249,8 @@ export class Nemesis implements FaultInjector {
   }
 
   /**
-   * Plans the first strike when continuing from a point in an earlier run. Whatever was broken at that moment is repaired some time later,
-   * as it would have been in that run.
+   * Schedules the nemesis's first fault in a run that branches off from an earlier run. Whatever was broken at the branch point is repaired
+   * some time later, as it would have been in the earlier run.
    */
   private planBranch({ at, process, region, salt }: TrialBranchPoint): void {
     const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
@@ -274,13 +278,13 @@ export class Nemesis implements FaultInjector {
   }
 
   /**
-   * Injects the seed's main kind of fault once, and plans the next round for after this one's effects have had a moment to show, since the
-   * next round may well repair them.
+   * Schedules one round of the seed's main kind of fault, and then the next. Each round begins after a short pause, so that the previous
+   * one's effects can show before it may repair them.
    */
   private round(theme: NemesisFaultKind, after: SimTime): void {
     const { rng, electionUs } = this;
     this.plan(after + drawDuration(electionUs / 2, 2, rng), (engine) => {
-      // A capture must also survive a short outage, which costs it messages but not its lease.
+      // Make half of the faults aimed at captures short: a capture must also survive an outage that loses messages but not its etcd lease.
       const lastsUs =
         theme.outlastsElection === true && (theme.isDownstream !== true || rng.chance(1, 2))
           ? this.lengthOf(theme)
@@ -305,8 +309,8 @@ export class Nemesis implements FaultInjector {
   }
 
   /**
-   * Injects one of the seed's kinds of fault or operation. One aimed at a particular moment may exceed the limit of simultaneous faults by
-   * one, because that moment does not come again.
+   * Injects one fault or operation, of a kind that this seed has drawn. A fault aimed at a particular moment may exceed the limit on
+   * simultaneous faults by one, because that moment does not come again.
    */
   private trouble(engine: Engine, aimed?: Partial<NemesisTarget>): void {
     const { rng, swarm } = this;
@@ -386,7 +390,7 @@ export class Nemesis implements FaultInjector {
     const { meanwhile } = kind;
     const isTheme = kind === this.swarm.theme || kind === this.swarm.downstream;
     const soon = () => now + drawDuration(lastsUs, 4, rng);
-    // Most bugs need two or three faults in one place.
+    // Sometimes add another fault at the same target: most bugs need two or three faults in one place.
     if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
     const { tables } = this.scenario.cluster;
     if (isTheme && kind.isDownstream === true && tables !== undefined && rng.chance(1, 2))

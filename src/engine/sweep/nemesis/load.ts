@@ -14,8 +14,8 @@ const THINK_ELECTIONS = 2;
 const READS = 500;
 const TRANSACTIONS = [80, 160, 320] as const;
 /**
- * The number of operations of a workload that the seed's main kind of fault depends on. A lock or a proposal lives for milliseconds, so it
- * takes many for two to overlap.
+ * The number of operations per trial for a workload that the seed's main kind of fault depends on. A lock or a proposal lives for
+ * milliseconds, so many operations are needed for two to overlap.
  */
 const DENSE = 400;
 /** One in this many seeds keeps the document's own load, among those whose main kind of fault needs no particular load or settings. */
@@ -48,7 +48,7 @@ export function drawLoad(
     if (spec.kind === 'reads' && alone === 'mixed') return [];
     if (spec.kind !== 'bank' && spec.kind !== 'mixed') return [spec];
     if (alone !== null && spec.kind !== alone) return [];
-    // With few threads, all soon wait for the faulty Region, and then nothing races with anything.
+    // Use many threads if the fault depends on the load: a few would all soon be stuck on the faulty Region, leaving no requests to race.
     const threads = oneOf(needs.length > 0 ? [16, 32] : [2, 4, 8, 16], rng);
     if (spec.kind === 'mixed') {
       const keys = oneOf([spec.keys, threads, 4 * threads], rng);
@@ -65,7 +65,8 @@ export function drawLoad(
         threads,
         asyncCommit,
         ...protocol,
-        // More accounts would overlap those of another bank, and fewer would leave readers without theirs.
+        // Keep the number of accounts if there is another bank workload, which more accounts would overlap, or a read workload, which needs
+        // all of them.
         accounts:
           banks.length > 1 || hasReadWorkloads(scenario)
             ? spec.accounts
@@ -104,7 +105,8 @@ export function drawLoad(
     );
   }
   if (first?.kind === 'mixed' && hasRoom && (needsRaw || rng.chance(2, 3))) {
-    // Add read-only threads: those that also write soon all wait for the faulty Region, and then no request reaches its leader.
+    // Add read-only threads. Threads that also write would soon all be stuck on the faulty Region, and then no request would reach its
+    // leader.
     names.push('readers');
     workload.push({
       ...first,
@@ -128,7 +130,7 @@ function drawOnlyKind(
   const hasBoth =
     workload.some(({ kind }) => kind === 'bank') && workload.some(({ kind }) => kind === 'mixed');
   if (!hasBoth || commands.length > 0) return null;
-  // A choice among one still takes a draw, and every later draw of a seed depends on that.
+  // Draw even from a list of one: that consumes a random number, and all of the seed's later draws depend on it.
   if (needs.includes('transactions')) return oneOf(['bank'], rng);
   return oneOf(needs.includes('raw keys') ? ['mixed'] : ['bank', 'mixed', null], rng);
 }

@@ -23,8 +23,8 @@ export function splitActions({ aim: { region } }: NemesisContext): readonly Acti
 }
 
 /**
- * Lists merges with either neighbour, in either direction. If their replicas are on different stores, also a move of one, which PD would do
- * first.
+ * Lists the merges of the targeted Region with either neighbour, in either direction. If the two Regions are on different stores, also
+ * lists a replica move that aligns them, as PD would do first.
  */
 export function mergeActions({ frame, aim: { region } }: NemesisContext): readonly Action[] {
   const all = upstreamRegions(frame);

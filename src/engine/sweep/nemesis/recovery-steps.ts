@@ -18,7 +18,7 @@ const SUCCESS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup
  * give up, so each step waits for the one before, and is retried.
  */
 export class RecoverySteps {
-  /** The script's commands other than the recovery steps that this class carries out. */
+  /** The scenario's commands, except the disaster recovery steps that this class carries out. */
   readonly rest: readonly ScenarioCommand[];
   /** When the last recovery step is due; 0 if there is none. */
   readonly lastAt: SimTime;
@@ -37,7 +37,8 @@ export class RecoverySteps {
     this.lastAt = steps.at(-1)?.at ?? 0;
     const way = steps.find((step) => step.do === 'recover')?.way;
     const prepared = way === 'redo' ? 'redo.durable' : 'syncpoint.written';
-    // Wait until the backup has begun: it would miss a write that a fault delays beyond its safe interval, in the real system too.
+    // Inject no faults until the backup has begun: it would miss a write that a fault delays beyond the safe interval, as it would in the
+    // real system.
     const backup = steps.some((step) => step.do === 'backup') ? 'backup.began' : null;
     this.awaited = way === undefined ? backup : prepared;
   }
@@ -97,7 +98,7 @@ export class RecoverySteps {
       return;
     }
     const { at: _, ...action } = step;
-    // Set the flag first, because a tool may give up before `engine.act` returns.
+    // Set `isAtWork` first, because a recovery tool may give up before `engine.act` returns.
     this.isAtWork = true;
     this.tries++;
     if (!engine.act(action).ok) {

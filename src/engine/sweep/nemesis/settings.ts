@@ -15,8 +15,8 @@ type Choices = {
 };
 
 /**
- * Variations that a seed takes with a chance of one in two instead of one in three. Without them an outage causes no snapshot and no late
- * answer, and a short cut loses nothing.
+ * Variations of the settings that a seed uses with a chance of 1/2 instead of 1/3. Without them an outage causes no Raft snapshot and no
+ * late answer, and a short partition loses no message.
  */
 const FREQUENT: readonly string[] = ['short logs', 'patient clients', 'no backlogs'];
 
@@ -51,8 +51,8 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
 }
 
 /**
- * Draws variations of the settings. A setting that has neither its `real` nor its `watchable` value is kept, since it may be what the story
- * or the sweep is about.
+ * Draws random variations of the settings. A setting that the scenario has changed from both defaults (`real` and `watchable`) is kept,
+ * since it may be what the story or the sweep is about.
  */
 export function drawSettings(
   given: SystemConfig,

@@ -4,8 +4,8 @@ import type { NemesisContext } from './target.ts';
 import { drawDuration, oneOf } from './chance.ts';
 
 /*
- * Faults between a caller and a service that it depends on. A link drawn among all processes seldom carries anything, and a service with
- * several members would answer through another.
+ * Network faults between a caller and a service that it depends on. A link picked at random among all processes would seldom carry traffic,
+ * and a service with several members would answer through another member.
  */
 
 type Role = (process: ProcessRow) => boolean;
@@ -31,8 +31,8 @@ export const isChangefeedTarget: Role = ({ kind, cluster }) =>
   kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind);
 
 /**
- * Returns faults between a caller and every member of a service. Either messages are lost, such as answers, so that the caller repeats what
- * is already done, or they are delayed, perhaps until the caller has moved on.
+ * Returns network faults between a caller and every member of a service. They either lose messages, so that the caller may repeat work that
+ * is already done, or delay them, perhaps until the caller has moved on.
  */
 function silence(
   { frame, aim, electionUs, rng }: NemesisContext,

@@ -13,8 +13,8 @@ const HEALTHY_ROW_US = US_PER_MS;
 const CHANGEFEED_CRASH_ONE_IN = 40;
 
 /**
- * Draws random actions against each streaming cluster, and now and then against their changefeed. Among so many processes, the general
- * draws would seldom hit one.
+ * Draws random faults and operations for each streaming cluster, and occasionally for their changefeed. The nemesis's general draws, which
+ * pick among all processes, would seldom hit these.
  */
 export function drawStreamingFaults({ streams, processes }: Frame, rng: Rng): readonly Action[] {
   if (streams.length === 0) return [];
@@ -43,7 +43,8 @@ function clusterTrouble(
     return [{ do: away.health === 'down' ? 'restart' : 'resume', process: away.id }];
   if (views.length === 0) return [];
   const { name: view, process } = one(views);
-  // The source is a view in `bank` or another database. One that lacks the column makes the statement fail, as it would for an operator.
+  // Select from a random view, in `bank` or another database. If the view lacks the column, the statement fails, as it would for a real
+  // user.
   const source = () => one(views).name.replace(/^\w+$/, 'bank.$&');
   const query = () =>
     one([

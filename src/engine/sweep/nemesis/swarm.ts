@@ -22,7 +22,7 @@ const FROM_US = 600 * US_PER_MS;
  * timeouts to pass.
  */
 const LENGTHS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
-/** A length in election timeouts that allows two rounds of a fault that lasts until a new leader is elected. */
+/** A length of the fault phase, in election timeouts, that fits two successive faults which each last until a new leader is elected. */
 const ELECTION_ROUNDS = 8;
 /** The shortest length drawn for the fault phase with streaming clusters, which take seconds to recover. */
 const STREAMING_US = 6 * US_PER_S;
@@ -38,7 +38,7 @@ const ENDING_ELECTIONS = 2;
  * such a trial explores what follows right after that point.
  */
 const BRANCH_LENGTHS = [1, 2, 3, 4] as const;
-/** Half of the seeds strike at coverage points, and each of those picks one point in this many. */
+/** Half of the seeds inject faults when a coverage point (a rare branch) is reached. Each such seed uses one in this many of the points. */
 const MARKS_ONE_IN = 8;
 
 /**
@@ -59,22 +59,25 @@ export interface Swarm {
   readonly isDownstreamOnly: boolean;
   readonly troubles: readonly NemesisFaultKind[];
   readonly cues: readonly FaultTrigger[];
-  /** The coverage points at which the nemesis strikes. */
+  /** The coverage points (rare branches in the servers) at which the nemesis injects faults. */
   readonly marks: ReadonlySet<CoveragePointId>;
   /** The mean time between the nemesis's random actions. */
   readonly gapUs: number;
   /**
-   * With this many injected faults in effect, the nemesis injects no more at random moments, apart from the seed's main kinds. With many
-   * more, the cluster would make no progress at all.
+   * The limit on simultaneous faults. At the limit the nemesis injects no more at random moments, except for the seed's main kinds of
+   * fault. With many more, the cluster would make no progress at all.
    */
   readonly atOnce: number;
-  /** If true, the faults that no trace event or coverage point triggers mostly keep to one Region, and often to one process. */
+  /**
+   * If true, the seed's random faults mostly hit one Region, and often one process. This does not apply to faults that a trace event or
+   * coverage point triggers.
+   */
   readonly isFocused: boolean;
 }
 
 /**
- * The latest end of the faults, unless a recovery follows or the trial continues an earlier run: the middle of the run, but at least 1 s.
- * The second half is for healing and draining.
+ * Returns the latest time at which the nemesis stops injecting faults: the middle of the run, but at least 1 s. The second half is for
+ * healing and catching up. A trial with a disaster recovery, or one that branches off from an earlier run, may go beyond it.
  */
 function endOfTrouble(scenario: ScenarioDoc): SimTime {
   return Math.max(US_PER_S, Math.floor(scenario.untilUs / 2));
@@ -96,8 +99,8 @@ function themeOf(seed: number, all: readonly NemesisFaultKind[]): NemesisFaultKi
 }
 
 /**
- * Draws a second main kind of fault, for captures and their targets. Such faults hardly interact with the cluster's, so one trial can test
- * both, and only as a main kind do they reach their rare cases.
+ * Draws a second main kind of fault for a trial, aimed at captures and their targets. These faults hardly interact with those in the TiKV
+ * cluster, so one trial can test both. They reach their rare cases only if injected round after round, as a main kind is.
  */
 function downstreamOf(all: readonly NemesisFaultKind[], rng: Rng): NemesisFaultKind | undefined {
   const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream === true);
@@ -121,11 +124,15 @@ function drawLength(
   );
 }
 
-/** Draws what a seed concentrates on. `endingAt` is when the last step of the script's recovery is due, or 0 if it has none. */
+/**
+ * Draws the faults that a seed concentrates on. `endingAt` is when the last step of the scenario's disaster recovery is due, or 0 if it has
+ * none.
+ */
 export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: TrialBranchPoint): Swarm {
   const every = nemesisFaultKindsOf(scenario);
   const downstream = downstreamOf(every, rng.fork('downstream'));
-  // Mostly test only the downstream side if there is a target server: every trial tests the cluster, but only a few have such a sink.
+  // If a changefeed writes to a broker, object store or database, usually inject faults only on the changefeed's side: every trial tests
+  // the cluster, but only a few have such a sink.
   const isDownstreamOnly =
     downstream !== undefined &&
     scenario.cluster.changefeeds.some(hasTargetServer) &&
@@ -182,7 +189,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     ),
     troubles: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
     cues: [...new Set([...ofTheme, ...cues])],
-    // With a main kind of fault, other faults are rarer, because the main one needs a cluster that still serves.
+    // Inject random faults less often if the seed has a main kind of fault, which needs a cluster that still serves.
     gapUs: Math.ceil((untilUs - fromUs) / oneOf(theme === undefined ? [8, 16, 32] : [2, 4, 8], rng)),
     atOnce: oneOf(theme === undefined ? [1, 2, 2, 3] : [1, 1, 2], rng),
     isFocused: rng.chance(1, 2),

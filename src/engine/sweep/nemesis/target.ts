@@ -73,7 +73,7 @@ function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId
   );
 }
 
-/** Fills in the missing parts of a target. The process is more often than not the Region's leader or another of its replicas. */
+/** Draws the missing parts of a fault's target. More often than not, the process is the Region's leader or another of its replicas. */
 export function completeTarget(given: Partial<NemesisTarget>, frame: Frame, rng: Rng): NemesisTarget {
   const region = frame.regions.find(({ id }) => id === given.region) ?? drawBusyRegion(frame, rng);
   const replicas = (region?.stores ?? []).map(storeProcess);

@@ -43,15 +43,18 @@ export interface NemesisFaultKind {
   /** The relative chance that a seed uses this kind of fault or operation. */
   readonly weight: number;
   readonly move: NemesisMove;
-  /** Draws further actions, which are taken a few times, mostly on the same Region, while the fault lasts. */
+  /** Draws further actions to take while the fault lasts. They are taken a few times, mostly on the same Region. */
   readonly meanwhile?: NemesisMove;
   /** If set, the fault usually lasts until the other replicas can have elected a new leader. */
   readonly outlastsElection?: true;
-  /** If set, this can be a seed's main kind of fault (its theme), and the seed then mostly has this load and these settings. */
+  /**
+   * If set, this fault can be a seed's main kind, which is injected round after round. Such a seed then mostly gets the load and settings
+   * listed here.
+   */
   readonly asTheme?: readonly FaultPrecondition[];
   /**
-   * The names of the trace events at which this fault also begins when it is the seed's main kind. A fault that is already active often
-   * keeps an operation from starting at all.
+   * If this is the seed's main kind of fault, it is also injected when one of these named events occurs. A fault that is already active
+   * often keeps an operation from starting at all.
    */
   readonly alsoAt?: readonly string[];
   /**
@@ -59,7 +62,7 @@ export interface NemesisFaultKind {
    * cluster.
    */
   readonly isDownstream?: true;
-  /** If set, this is an operator's action rather than a failure. */
+  /** If set, this nemesis move is an administrator's operation rather than a failure. */
   readonly isOperation?: true;
 }
 
@@ -76,8 +79,8 @@ const either =
     oneOf(moves, scene.rng)?.(scene) ?? [];
 
 /**
- * Makes a move cancel the Region's PD operator first, half of the time. PD runs one operator per Region, so two operations race only if the
- * first is cancelled while its store is still working on it.
+ * Wraps a nemesis move so that, half of the time, it first cancels the Region's PD operator. PD runs one operator per Region, so two
+ * operations race only if the first is cancelled while its store is still working on it.
  */
 const overruling =
   (move: NemesisMove): NemesisMove =>
@@ -214,8 +217,8 @@ const slowTarget: NemesisMove = (scene) => {
 };
 
 /**
- * Makes a target refuse writes. Leaves out the error that fails a changefeed permanently: only an operator ends that, and it may come after
- * the healing.
+ * Makes a changefeed's target refuse writes. It never uses the error that fails a changefeed permanently: only an operator can repair that,
+ * and the failure may come after the nemesis has healed everything.
  */
 const refuseWrites: NemesisMove = (scene) => {
   const { frame, rng } = scene;

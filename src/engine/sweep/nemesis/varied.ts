@@ -8,12 +8,12 @@ import { drawSettings } from './settings.ts';
 import type { Swarm } from './swarm.ts';
 
 /**
- * One seed in this many ignores the load and settings that its main kind of fault needs, so that the fault also meets ones that nobody has
- * thought of.
+ * One seed in this many ignores the load and settings that its main kind of fault needs, so that the fault is also tested in combinations
+ * that nobody has thought of.
  */
 const WITHOUT_NEEDS_ONE_IN = 8;
 
-/** Returns the document with the load, settings and filters that a seed draws, and their names. */
+/** Returns the scenario with the load, settings and table filters that the nemesis draws for a seed, and the names of those choices. */
 export function drawVariedScenario(
   given: ScenarioDoc,
   { theme, untilUs, isDownstreamOnly }: Swarm,

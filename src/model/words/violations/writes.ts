@@ -71,7 +71,7 @@ export type WriteViolations = {
 
 type StampedWrite = [region: RegionId, key: string, ts: Ts, store: StoreId, term: number];
 
-/** Messages for the lower bound that a store's next timestamp must exceed. */
+/** Messages that describe a timestamp which a store's next timestamp must exceed. */
 export type TsFloorSentences = {
   'floor.handed-out': [ts: Ts];
   'floor.flushed': [ts: Ts];
