@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { TOOLS } from '../src/scenario/link/viewpoint.ts';
+import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
 import type { ToolId } from '../src/scenario/link/viewpoint.ts';
-import { dock as words } from '../src/ui/strings/en/dock.ts';
+import { dockStringsEn as words } from '../src/ui/strings/en/dock.ts';
 import { partOf } from '../tests/matrix.ts';
 import { endVisit, expect, freshTest, open, save, test } from './helpers.ts';
 import { BROWSERS } from './other-browsers.ts';
@@ -181,7 +181,7 @@ for (const browser of BROWSERS)
         await seek(tab, '4.76s');
         await tab.click('Tools');
         await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
-        for (const tool of partOf(TOOLS, 2)) {
+        for (const tool of partOf(TOOL_PANEL_IDS, 2)) {
           await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
           const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
           await expect.poll(() => dock(tab)).toEqual(opened);

@@ -3,7 +3,7 @@ import { openDemo } from '../src/playwright/index.ts';
 import { expect, inspector, freshTest as test } from './helpers.ts';
 import { showPixels } from './cheap-page.ts';
 import { lacksFfmpeg } from './ffmpeg.ts';
-import { TOOLS } from '../src/scenario/link/viewpoint.ts';
+import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
 
 /** The driver on a page that it is given. `scripts/pack.test.mjs` has it start its own browser and server, and record. */
 const QUICKLY = { url: './', pace: 0, rate: 5, timeout: '1m' } as const;
@@ -138,7 +138,7 @@ test("an action is answered with its own sentence, though the script's next comm
 test("the driver opens one's own document with any tool @full", async ({ page }) => {
   const demo = await openDemo({ v: 1, id: 'mine' }, { ...QUICKLY, page, look: 'instruments' });
   await expect(page.getByRole('tabpanel')).toBeVisible();
-  for (const view of TOOLS) {
+  for (const view of TOOL_PANEL_IDS) {
     await demo.show({ view });
     await expect.poll(() => page.url()).toContain(`tool=${view}`);
     expect(await demo.sentence()).not.toBe('');

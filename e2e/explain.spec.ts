@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { SCREEN_TOUR_LESSON } from '../src/scenario/library/lessons/this-screen.ts';
 import { linkWithPayload } from '../src/scenario/testing.ts';
 import { expect, frameOf, freshTest, momentOf, open, openAt, pause, test } from './helpers.ts';
@@ -19,7 +19,7 @@ test('the first screen names TiKV, and offers its lesson and the designs among f
   page,
 }) => {
   await openAt(page, 'a-store-dies', '2.1s');
-  await expect(page.locator('.dock [data-path-open]')).toHaveCount(DESIGN_IDS.length);
+  await expect(page.locator('.dock [data-path-open]')).toHaveCount(PUBLISHED_DESIGN_IDS.length);
   for (const size of SIZES.toReversed()) {
     await page.setViewportSize(size);
     await expectWholeLabels(page, `${size.width}`);

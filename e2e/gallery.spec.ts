@@ -1,4 +1,4 @@
-import { DESIGN_IDS, DESIGNS } from '../src/scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../src/scenario/library/designs.ts';
 import { axeOn } from './axe.ts';
 import { act, chooseInTimers, copiedBy, copyLink, expect, inspector, open, openAt, test } from './helpers.ts';
 
@@ -39,7 +39,7 @@ test('the list shows one topic, the real bugs or the stories of a design', async
   // Rows out of view are not drawn.
   await expect(rows.last().locator('figure')).toHaveCount(0);
   await gallery.getByRole('button', { name: 'Its stories: Undo recovery' }).click();
-  await expect(rows).toHaveCount(DESIGNS.undo.stories.length);
+  await expect(rows).toHaveCount(PUBLISHED_DESIGNS.undo.stories.length);
   await expect(rows.first()).toHaveAttribute('data-story', 'dr-undo');
   await expect(rows.first()).toBeInViewport();
 });
@@ -94,11 +94,11 @@ test('a real bug opens on its broken run, names its report, and leads to its fix
 test('two clicks open each design, and the header names its source @full', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openAt(page, 'first-light', '0.1s');
-  for (const design of DESIGN_IDS) {
+  for (const design of PUBLISHED_DESIGN_IDS) {
     await page.getByRole('banner').getByRole('button', { name: 'Lessons' }).click();
     await page.locator(`[data-design="${design}"]`).click();
-    await expect(page).toHaveURL(new RegExp(`#/${DESIGNS[design].stories[0]}`));
-    await expect(page.getByRole('banner')).toContainText(DESIGNS[design].source.name);
+    await expect(page).toHaveURL(new RegExp(`#/${PUBLISHED_DESIGNS[design].stories[0]}`));
+    await expect(page.getByRole('banner')).toContainText(PUBLISHED_DESIGNS[design].source.name);
   }
 });
 

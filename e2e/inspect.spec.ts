@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
 import { pdCtlRegionOutput, pdCtlStoreOutput } from '../src/dump/compose.ts';
 import { EXAMPLE_CLUSTER } from '../src/dump/example.ts';
-import { changefeedText, OPERATOR_QUESTION_CASES, slowTableLine } from '../src/dump/testing.ts';
+import { changefeedText, TROUBLESHOOTING_TEST_CASES, slowTableLine } from '../src/dump/testing.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import {
@@ -33,7 +33,7 @@ async function paste(page: Page, text: string): Promise<void> {
 test('a question is answered from a pasted text, and answers lead to stories', async ({ page }) => {
   await open(page, '');
   await chooseInMenu(page, 'Your cluster');
-  const [, text, answer] = must(OPERATOR_QUESTION_CASES[0], 'a question');
+  const [, text, answer] = must(TROUBLESHOOTING_TEST_CASES[0], 'a question');
   await expect(page.getByRole('region', { name: 'I see …' })).toBeVisible();
   await paste(page, text);
   await expect(page.getByText(answer)).toBeVisible();
@@ -42,7 +42,7 @@ test('a question is answered from a pasted text, and answers lead to stories', a
   await paste(page, slowTableLine(600, 2));
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);
   await expect(page.getByRole('button', { name: 'Backpressure from a slow Kafka' })).toBeVisible();
-  await paste(page, OPERATOR_QUESTION_CASES.at(-1)?.[1] ?? '');
+  await paste(page, TROUBLESHOOTING_TEST_CASES.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'Who holds barriers back' }).getByRole('button').click();
   await expect(page).toHaveURL(/#\/ckpt-slow-view(\?|$)/);
 });

@@ -1,5 +1,5 @@
 import type { Page, ViewportSize } from '@playwright/test';
-import { TOOLS } from '../src/scenario/link/viewpoint.ts';
+import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
 import { partOf } from '../tests/matrix.ts';
 import {
   expect,
@@ -65,7 +65,7 @@ test('all Chinese can be read, at every size @full', async ({ page }) => {
     await showStory(page, size, 'region:4');
     await expect(page.locator('[data-caption]')).toContainText('分裂');
     expect.soft(await badLabels(page, DOCK), `${size.width}`).toEqual([]);
-    for (const view of TOOLS) {
+    for (const view of TOOL_PANEL_IDS) {
       await page.evaluate((id) => window.raftide.show({ view: id }), view);
       await expect(page.locator('.dock-tool [data-view]').first()).toBeVisible();
       await painted(page);

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import type { Page } from '@playwright/test';
 import type { Report } from '../src/model/report.ts';
-import { staleLeader } from '../src/scenario/library/stale-leader.ts';
+import { staleLeaderStory } from '../src/scenario/library/stale-leader.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { formatAge, secondsWithTenths } from '../src/ui/strings/format.ts';
 import { axeOn } from './axe.ts';
@@ -221,7 +221,7 @@ test('on a phone every screen of a run has one badge, in sight @full', async ({ 
 freshTest('a run claims to have every write only until it has lost one', async ({ page }) => {
   const claims = /every write up to|all copied|final below|writes replicated|has every change/;
   const link = await encodeLink(
-    { ...staleLeader, rules: { off: ['R-CHECK-LEADER'] } },
+    { ...staleLeaderStory, rules: { off: ['R-CHECK-LEADER'] } },
     { at: 0, selection: null },
   );
   if (!link.ok) throw new Error(link.error);

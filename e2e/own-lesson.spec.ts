@@ -4,7 +4,7 @@ import type { FrameLocator, Locator, Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
-import { aStoreDies } from '../src/scenario/library/a-store-dies.ts';
+import { aStoreDiesStory } from '../src/scenario/library/a-store-dies.ts';
 import { copiedBy, expect, freshTest, momentOf, open, openTool, test } from './helpers.ts';
 import { expectStop, goButton } from './lessons.ts';
 
@@ -98,7 +98,7 @@ test('a lesson is edited under Show everything, and a long caption leaves its bu
     points: 'process:capture-b',
     on: { at: 500_000 },
   }));
-  const link = await encodeLink({ ...aStoreDies, beats }, { at: null, selection: null, look: 'lesson' });
+  const link = await encodeLink({ ...aStoreDiesStory, beats }, { at: null, selection: null, look: 'lesson' });
   await open(page, link.ok ? link.value : '');
   await page.getByRole('button', { name: 'Show everything' }).click();
   const script = await openTool(page, 'Script');

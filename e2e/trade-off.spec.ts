@@ -6,7 +6,7 @@ import { must } from '../src/base/assert.ts';
 import { varyCsv, type VaryReport } from '../src/scenario/trade-off/report.ts';
 import { openDemo } from '../src/playwright/index.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
-import { DIAL_IDS } from '../src/scenario/trade-off/dials.ts';
+import { TRADE_OFF_DIAL_IDS } from '../src/scenario/trade-off/dials.ts';
 import { demoOn } from './demo.ts';
 import {
   expect,
@@ -167,7 +167,7 @@ for (const language of ['en', 'zh'])
     await watchCanvases(page);
     await page.goto('./');
     await page.waitForFunction(() => 'raftide' in window);
-    for (const story of DIAL_IDS) {
+    for (const story of TRADE_OFF_DIAL_IDS) {
       await page.evaluate((id) => window.raftide.load(id), story);
       if (story === 'a-store-dies') await page.locator('.chart-title').click();
       await page.locator('[data-axis-switch] [aria-pressed=false]').click();

@@ -2,9 +2,9 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { Rng } from '../src/base/rng.ts';
-import { blocksUntilAction } from '../src/model/cause.ts';
+import { blocksUntilUserActs } from '../src/model/cause.ts';
 import { CATALOGUE } from '../src/scenario/library/catalogue.ts';
-import { TOOLS } from '../src/scenario/link/viewpoint.ts';
+import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
 import { readGolden } from '../tests/goldens.ts';
 import { drawsOf } from '../tests/matrix.ts';
 import { expect, frameOf, open, freshTest as test } from './helpers.ts';
@@ -73,7 +73,7 @@ const press =
   };
 
 const changeStory: Move = async (page, rng) => {
-  const dock = pick(rng, ['', '?look=story', '?look=instruments', `?tool=${pick(rng, TOOLS)}`]);
+  const dock = pick(rng, ['', '?look=story', '?look=instruments', `?tool=${pick(rng, TOOL_PANEL_IDS)}`]);
   const hash = `#/${pick(rng, STORIES)}${dock}`;
   await page.evaluate((next) => location.assign(next), hash);
   return `open ${hash}`;
@@ -213,7 +213,7 @@ async function isTrapped(page: Page): Promise<boolean> {
   );
   return (
     run !== 'running' ||
-    (!hasScript && [pdCause, ...outcome.service.waits.map(({ cause }) => cause)].some(blocksUntilAction))
+    (!hasScript && [pdCause, ...outcome.service.waits.map(({ cause }) => cause)].some(blocksUntilUserActs))
   );
 }
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
-import { DESIGN_IDS, type DesignId } from '../src/scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS, type PublishedDesignId } from '../src/scenario/library/designs.ts';
 import { stepHref } from '../src/scenario/library/paths.ts';
 import { YOUR_TURNS, yourTurnOf } from '../tests/stories/your-turn.ts';
 import { axeOn } from './axe.ts';
@@ -13,7 +13,7 @@ import { expectStop } from './lessons.ts';
 const switchAt = (page: Page, index: number) => page.locator('[data-lesson-try]').nth(index);
 const startAgain = (page: Page) => page.locator('[data-lesson-again]').click();
 
-async function openTurn(page: Page, design: DesignId) {
+async function openTurn(page: Page, design: PublishedDesignId) {
   const turn = yourTurnOf(design);
   await open(page, `${stepHref(turn)}?stop=${turn.stop}`);
   await expectStop(page, turn.stop);
@@ -58,7 +58,7 @@ test('a switch acts in the frame and is answered; Start again restores the run, 
   await expectStop(page, refusing.stop);
 });
 
-for (const design of DESIGN_IDS)
+for (const design of PUBLISHED_DESIGN_IDS)
   freshTest(
     `the switches of ${design} give different answers, and take any order @full`,
     async ({ page }) => {

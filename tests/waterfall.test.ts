@@ -8,7 +8,7 @@ import type { Action } from '../src/model/command.ts';
 import { latencyOf } from '../src/model/journal.ts';
 import type { TraceRecord } from '../src/model/trace.ts';
 import { totalDurationOf } from '../src/model/waterfall.ts';
-import type { Waterfall, WriteId } from '../src/model/waterfall.ts';
+import type { WriteLatencyWaterfall, WriteId } from '../src/model/waterfall.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { storyOf } from '../src/engine/testing.ts';
 import { waterfallRowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/write-text.ts';
@@ -30,13 +30,13 @@ function open(story: string | ScenarioDoc, seed?: number) {
   return { core: built.value, records };
 }
 
-function replay(core: EngineCore, id: WriteId): Waterfall | null {
+function replay(core: EngineCore, id: WriteId): WriteLatencyWaterfall | null {
   const replayed = new WriteReplay(core, id);
   while (!replayed.advance(core.newest, 50));
   return replayed.waterfall;
 }
 
-function slowest(core: EngineCore, from = 0): Waterfall {
+function slowest(core: EngineCore, from = 0): WriteLatencyWaterfall {
   return must(replay(core, must(core.slowestWrite(from, core.at), 'write')), 'waterfall');
 }
 

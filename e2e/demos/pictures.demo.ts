@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { must } from '../../src/base/assert.ts';
 import type { DemoOptions } from '../../src/playwright/index.ts';
 import { openDemo } from '../../src/playwright/index.ts';
-import { DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
+import { TRADE_OFF_DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
 import { expect, open, painted, freshTest as test } from '../helpers.ts';
 
 test.use({ hasPixels: true });
@@ -136,7 +136,7 @@ for (const [design, step, stop] of [
     await keep(page, design);
   });
 
-for (const story of DIAL_IDS.filter((id) => id !== 'a-store-dies'))
+for (const story of TRADE_OFF_DIAL_IDS.filter((id) => id !== 'a-store-dies'))
   test(`the dial of ${story}`, async ({ page }) => {
     const demo = await start(page, story, { size: { width: 1366, height: 760 } });
     await demo.vary();

@@ -13,7 +13,7 @@ import { SCHEMA_ACTIONS } from '../../src/model/actions/schemas.ts';
 import { STORE_ACTIONS } from '../../src/model/actions/stores.ts';
 import { STREAM_ACTIONS } from '../../src/model/actions/streaming.ts';
 import { TXN_ACTIONS } from '../../src/model/actions/txn.ts';
-import type { Param, Params, ValueKind } from '../../src/model/actions/declaration.ts';
+import type { Param, Params, ParamValueKind } from '../../src/model/actions/declaration.ts';
 import { code, codes, facts, fenced, linkTo, page, prose, table } from './markdown.ts';
 import { range } from './units.ts';
 
@@ -42,26 +42,27 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Declared>>>> = {
   'The run': RUN_ACTIONS,
 };
 
-const VALUES: Readonly<Record<Exclude<ValueKind, 'number' | 'duration' | 'choice' | 'moment'>, string>> = {
-  region: 'a Region’s id',
-  store: 'a store’s id',
-  process: 'a process, such as `store-1`',
-  az: 'a zone’s id',
-  name: 'a name',
-  sqlName: 'an SQL name',
-  sqlNames: 'SQL names, as `a,b`',
-  filter: 'filter rules, as `bank.*,!bank.audit`',
-  key: 'a key',
-  boundary: 'a key, or `""`',
-  typedKey: 'a key',
-  text: 'text',
-  pairs: 'pairs, as `a=1,b=2`',
-  keys: 'keys, as `a,b,c`',
-  seconds: 'seconds, or a duration',
-  storage: 'a URI, as `s3://bucket/prefix`',
-  fault: 'a [fault](faults.md)',
-  faultParams: 'see [faults](faults.md)',
-};
+const VALUES: Readonly<Record<Exclude<ParamValueKind, 'number' | 'duration' | 'choice' | 'moment'>, string>> =
+  {
+    region: 'a Region’s id',
+    store: 'a store’s id',
+    process: 'a process, such as `store-1`',
+    az: 'a zone’s id',
+    name: 'a name',
+    sqlName: 'an SQL name',
+    sqlNames: 'SQL names, as `a,b`',
+    filter: 'filter rules, as `bank.*,!bank.audit`',
+    key: 'a key',
+    boundary: 'a key, or `""`',
+    typedKey: 'a key',
+    text: 'text',
+    pairs: 'pairs, as `a=1,b=2`',
+    keys: 'keys, as `a,b,c`',
+    seconds: 'seconds, or a duration',
+    storage: 'a URI, as `s3://bucket/prefix`',
+    fault: 'a [fault](faults.md)',
+    faultParams: 'see [faults](faults.md)',
+  };
 
 export function actionsPage(): string {
   const groups = Object.entries(GROUPS);

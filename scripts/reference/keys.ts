@@ -1,15 +1,15 @@
-import { TOOLS } from '../../src/scenario/link/viewpoint.ts';
-import { TOOL_KEYS } from '../../src/ui/base/tool-keys.ts';
+import { TOOL_PANEL_IDS } from '../../src/scenario/link/viewpoint.ts';
+import { TOOL_SHORTCUT_KEYS } from '../../src/ui/base/tool-keys.ts';
 import { KEYBOARD_SHORTCUTS } from '../../src/ui/help/key-list.ts';
-import { dock } from '../../src/ui/strings/en/dock.ts';
-import { guide } from '../../src/ui/strings/en/guide.ts';
+import { dockStringsEn } from '../../src/ui/strings/en/dock.ts';
+import { helpDialogStringsEn } from '../../src/ui/strings/en/guide.ts';
 import { code, codes, page, prose, table } from './markdown.ts';
 
 export function keysPage(): string {
-  const { intro, keys: words } = guide.guide;
-  const tools = TOOLS.map((id) => {
-    const key = TOOL_KEYS[id];
-    return [dock.dock.tools[id], key === undefined ? '' : code(key)];
+  const { intro, keys: words } = helpDialogStringsEn.guide;
+  const tools = TOOL_PANEL_IDS.map((id) => {
+    const key = TOOL_SHORTCUT_KEYS[id];
+    return [dockStringsEn.dock.tools[id], key === undefined ? '' : code(key)];
   });
   return page('Keys', `The keyboard shortcuts of the page. ${intro}`, [
     'On a Mac, `Ctrl` means `⌘`. Text fields, menus and dialogs keep their own keys.',

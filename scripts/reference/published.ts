@@ -10,13 +10,13 @@ import {
   REAL_CLUSTER_MEASUREMENTS,
   MEASURED_IDS,
   MEASURED_SEEDS,
-  measuredDocumentOf,
+  scenarioOfMeasurement,
 } from '../../src/scenario/published/measured.ts';
 import type { MeasuredId } from '../../src/scenario/published/measured.ts';
 import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS } from '../../src/scenario/published/rows.ts';
 import type { PublishedId } from '../../src/scenario/published/rows.ts';
 import SIMULATED from '../../src/scenario/published/simulated.json' with { type: 'json' };
-import { rangeText, simulatedText } from '../../src/scenario/published/simulated.ts';
+import { rangeText, simulatedRangeText } from '../../src/scenario/published/simulated.ts';
 import { readSource } from '../sources.mjs';
 import { table } from './markdown.ts';
 
@@ -31,7 +31,7 @@ export async function validationPage(): Promise<string> {
       MEASURED_IDS.map(measuredCellsOf),
     ),
     await Promise.all(
-      MEASURED_IDS.map((id) => runLinkOf(id, measuredDocumentOf(id, MEASURED_SEEDS[0]), text)),
+      MEASURED_IDS.map((id) => runLinkOf(id, scenarioOfMeasurement(id, MEASURED_SEEDS[0]), text)),
     ),
   );
   return withSection(
@@ -72,7 +72,7 @@ function publishedCellsOf(id: PublishedId): string[] {
     `[${title}][${id}]`,
     `${sources.map(([name], i) => `[${name}][${id}-${i + 1}]`).join(', ')} (${release})`,
     `${kind}: ${published}`,
-    simulatedText(id),
+    simulatedRangeText(id),
     differs ?? (kind === 'bound' ? 'Within the bound.' : 'Agrees.'),
   ];
 }

@@ -1,8 +1,8 @@
 import { RULES } from '../../src/scenario/rules/index.ts';
-import type { Feature, RuleSpec } from '../../src/scenario/rules/rule.ts';
+import type { OptionalSystemFeature, RuleSpec } from '../../src/scenario/rules/rule.ts';
 import { code, facts, fenced, linkTo, page, prose } from './markdown.ts';
 
-const FEATURES: Readonly<Record<Feature, string>> = {
+const FEATURES: Readonly<Record<OptionalSystemFeature, string>> = {
   hlc: 'hybrid logical clocks (`config.causalTs.generation` is `hlc`)',
   relay: 'follower replication (`config.replication.mode` is not `leader`), and a zone with two stores',
   readers: 'a `reads` workload',

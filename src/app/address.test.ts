@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { runAtAddress } from './address.ts';
+import { runToOpenFromUrl } from './address.ts';
 
 describe('openedAt', () => {
   it('opens the default story when the address says nothing', async () => {
     for (const href of ['http://host/', 'http://host/#', 'http://host/#/']) {
-      expect(await runAtAddress(href)).toMatchObject({
+      expect(await runToOpenFromUrl(href)).toMatchObject({
         ok: true,
         value: { scenario: { id: 'a-store-dies' }, viewpoint: { at: 2_000_000, selection: null } },
       });
@@ -12,7 +12,7 @@ describe('openedAt', () => {
   });
 
   it('opens a story at a moment with a selection', async () => {
-    expect(await runAtAddress('http://host/path/#/first-light?t=12.5s&sel=region:3')).toMatchObject({
+    expect(await runToOpenFromUrl('http://host/path/#/first-light?t=12.5s&sel=region:3')).toMatchObject({
       ok: true,
       value: { scenario: { id: 'first-light' }, viewpoint: { at: 12_500_000, selection: 'region:3' } },
     });
@@ -24,7 +24,7 @@ describe('openedAt', () => {
       'http://host/#/run/v1.abcdef',
       'http://host/#/first-light?t=soon',
     ]) {
-      const read = await runAtAddress(href);
+      const read = await runToOpenFromUrl(href);
       expect(read.ok).toBe(false);
       if (!read.ok) expect(read.error.split('\n')).toHaveLength(1);
     }

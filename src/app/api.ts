@@ -5,20 +5,26 @@ import type { Moment, RaftideApi, TimedText, RangeSelection } from '../model/pag
 import { RANGE_MIN_US, type TimeRange } from '../model/range.ts';
 import { RELEASE_NAME } from '../model/release.ts';
 import { formatTimeToMs, parseDuration } from '../model/time.ts';
-import { isContinueRun } from '../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../scenario/document/continuation.ts';
 import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
-import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
+import {
+  editCommand,
+  switchToAbandonedBranch,
+  redo,
+  removeCommand,
+  undo,
+} from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
 import { fetchRangeTable, selectRange, zoomChartTo } from '../ui/state/range.ts';
 import { divergenceTimeOf } from '../ui/state/edit-history.ts';
 import type { Commands } from '../ui/state/edit-history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
-import { runOfScenario, runAtAddress, readDocument } from './address.ts';
+import { runToOpenFromScenario, runToOpenFromUrl, readScenarioDocument } from './address.ts';
 import type { RunToOpen } from './address.ts';
 import { ApiCallQueue } from './call-order.ts';
-import { checkedApi } from './checked-api.ts';
+import { withArgumentChecks } from './checked-api.ts';
 import type { RunOpener } from './opener.ts';
 import { isUserActingInLesson, exitLessonToFullView } from '../ui/state/lesson.ts';
 
@@ -57,7 +63,7 @@ export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): 
       [name]: (...args: never[]) => call(...args).catch((error: unknown) => fail(String(error))),
     });
   }
-  return checkedApi(api);
+  return withArgumentChecks(api);
 }
 
 /** The API calls that open a run and move its playhead. */
@@ -178,7 +184,7 @@ function editingCalls(page: Page, order: ApiCallQueue) {
         const branch = store.getState().versions.branches[index];
         return branch === undefined
           ? fail(say.timeline.noBranch)
-          : withMoment(page, await openBranch(controller, branch));
+          : withMoment(page, await switchToAbandonedBranch(controller, branch));
       }),
   } satisfies Partial<RaftideApi>;
 }
@@ -195,7 +201,8 @@ function lookingCalls(page: Page, order: ApiCallQueue) {
     });
   return {
     moment: () => peek(() => momentOf(page)),
-    show: (wanted) => order.onArrival(async () => (await import('./presenting.ts')).show(page, wanted)),
+    show: (wanted) =>
+      order.onArrival(async () => (await import('./presenting.ts')).applyShowOptions(page, wanted)),
     sentence: () =>
       order.next(async (release) => {
         release();
@@ -297,7 +304,7 @@ function readTime(at: string | number): Result<number> {
  * because a script relies on the indexes of its own commands.
  */
 function listedOf(commands: Commands): Commands {
-  return commands.filter((command) => !isContinueRun(command) && !isTestWrite(command, commands));
+  return commands.filter((command) => !isContinueRunCommand(command) && !isTestWrite(command, commands));
 }
 
 async function timedTexts(commands: Commands): Promise<TimedText[]> {
@@ -309,11 +316,11 @@ async function timedTexts(commands: Commands): Promise<TimedText[]> {
 }
 
 async function readSpec(spec: string | object): Promise<Result<RunToOpen>> {
-  if (typeof spec === 'object') return readDocument(spec);
+  if (typeof spec === 'object') return readScenarioDocument(spec);
   const { libraryDoc } = await import('../scenario/library/index.ts');
   const story = libraryDoc(spec);
-  if (story !== null) return { ok: true, value: runOfScenario(story) };
+  if (story !== null) return { ok: true, value: runToOpenFromScenario(story) };
   if (!spec.includes('#/'))
     return fail(`${say.errors.unknownSpec}, got ${JSON.stringify(spec.slice(0, 60))}`);
-  return runAtAddress(spec);
+  return runToOpenFromUrl(spec);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ok } from '../base/result.ts';
 import type { RaftideApi } from '../model/page-api.ts';
-import { checkedApi } from './checked-api.ts';
+import { withArgumentChecks } from './checked-api.ts';
 import { replyToMessage, needsReply } from './embed.ts';
 
 type Name = Exclude<keyof RaftideApi, 'version' | 'ready'>;
@@ -20,7 +20,7 @@ function bench() {
       reached.push([name, ...args]);
       return Promise.resolve(ok(true));
     };
-  const api = checkedApi(Object.fromEntries(NAMES.map((name) => [name, noting(name)])) as never);
+  const api = withArgumentChecks(Object.fromEntries(NAMES.map((name) => [name, noting(name)])) as never);
   const call = (name: Name, args: readonly unknown[]) =>
     Reflect.apply(api[name], api, args) as Promise<unknown>;
   return { api, call, reached };

@@ -21,7 +21,7 @@ import { LIMITS } from '../scenario/document/limits.ts';
 import { SELECTION_PATTERN } from '../scenario/link/viewpoint.ts';
 
 /** Wraps `api` with argument checks. A bad argument never reaches the page, where it could crash the simulator. */
-export function checkedApi(api: RaftideApi): RaftideApi {
+export function withArgumentChecks(api: RaftideApi): RaftideApi {
   return {
     ...api,
     load: (spec) => ifGood(runSpec('spec', spec), (good) => api.load(good)),

@@ -5,7 +5,7 @@ import type { CrashKind } from '../ui/state/store.ts';
 import { tabStorage } from '../ui/storage/storage.ts';
 import { WORKER_ENDED_ERROR, NOT_STARTED_ERROR } from '../worker/client.ts';
 import type { RunToOpen } from './address.ts';
-import { readDocument } from './address.ts';
+import { readScenarioDocument } from './address.ts';
 
 /** Matches the messages of Chromium, Firefox, Safari and Vite for a failed dynamic import, which has no error class of its own. */
 const UNFETCHED = /dynamically imported module|Importing a module script failed|Unable to preload/;
@@ -40,7 +40,7 @@ export async function takeSavedRun(): Promise<RunToOpen | null> {
   const kept = readKept();
   if (kept === null) return null;
   const { scenario, release, ...viewpoint } = kept;
-  const run = await readDocument(scenario);
+  const run = await readScenarioDocument(scenario);
   tabStorage.set(KEPT, null);
   const origin =
     release === undefined ? { ...UNKNOWN_LINK_ORIGIN, mayDiffer: true } : { ...UNKNOWN_LINK_ORIGIN, release };

@@ -1,10 +1,10 @@
 import { RELEASE_NAME } from '../model/release.ts';
-import { nonDefaultChoices } from '../scenario/link/choices.ts';
+import { nonDefaultDisplayChoices } from '../scenario/link/choices.ts';
 import { userCommandIndexesOf } from '../ui/state/original.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiStore } from '../ui/state/store.ts';
 import type { EngineClient } from '../worker/client.ts';
-import { defaultRun, runOfScenario } from './address.ts';
+import { defaultRunToOpen, runToOpenFromScenario } from './address.ts';
 import type { AddressBar } from './history.ts';
 import type { RunOpener } from './opener.ts';
 import { reloadWithRun, crashKindOf } from './crash-reload.ts';
@@ -47,13 +47,15 @@ export async function restartAfterCrash(
       scenario && {
         scenario,
         at: Math.floor(cursor),
-        ...nonDefaultChoices(state),
+        ...nonDefaultDisplayChoices(state),
         ...userCommandIndexesOf(state),
       },
     );
     return;
   }
-  const run = runOfScenario(await engine.document().catch(() => scenario ?? defaultRun().scenario));
+  const run = runToOpenFromScenario(
+    await engine.document().catch(() => scenario ?? defaultRunToOpen().scenario),
+  );
   const viewpoint = {
     at: crash?.keyframeAt ?? 0,
     selection: null,
@@ -65,7 +67,7 @@ export async function restartAfterCrash(
   else
     await address.open(() =>
       opener.openAddress(
-        scenario && { ...run, viewpoint: { ...viewpoint, selection, ...nonDefaultChoices(state) } },
+        scenario && { ...run, viewpoint: { ...viewpoint, selection, ...nonDefaultDisplayChoices(state) } },
       ),
     );
 }

@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { formatArgument } from '../model/arguments.ts';
 import type { EmbedView } from '../ui/state/tools.ts';
-import { VIEWS } from '../ui/state/tools.ts';
+import { VIEW_IDS } from '../ui/state/tools.ts';
 import { themeNamed } from '../ui/theme/theme.ts';
 import type { Theme } from '../ui/theme/theme.ts';
 import type { UiStore } from '../ui/state/store.ts';
@@ -33,7 +33,7 @@ export interface EmbedOptions {
 export function embedOptions(search: string): EmbedOptions | null {
   const query = new URLSearchParams(search);
   if (query.get('embed') !== 'v1') return null;
-  const pane = (['story', ...VIEWS] as const).find((id) => id === query.get('view')) ?? 'map';
+  const pane = (['story', ...VIEW_IDS] as const).find((id) => id === query.get('view')) ?? 'map';
   return { pane, theme: themeNamed(query.get('theme')) };
 }
 

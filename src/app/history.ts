@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import type { PageAddress } from '../scenario/link/address.ts';
-import { CHOICE_KEYS } from '../scenario/link/choices.ts';
+import { DISPLAY_CHOICE_KEYS } from '../scenario/link/choices.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
 import { brokenRuleOf, type HuntRequest, type Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
@@ -184,7 +184,12 @@ function isEdited(state: UiState, before: UiState): boolean {
 function choicesIn(state: UiState): readonly unknown[] {
   const { screen, lesson } = state;
   const stop = lesson?.isOpen === false ? null : (lesson?.index ?? 0);
-  return [brokenRuleOf(screen), lesson?.isAsking ?? false, stop, ...CHOICE_KEYS.map((key) => state[key])];
+  return [
+    brokenRuleOf(screen),
+    lesson?.isAsking ?? false,
+    stop,
+    ...DISPLAY_CHOICE_KEYS.map((key) => state[key]),
+  ];
 }
 
 /** True if the URL must keep the playhead's time across a reload: while a trade-off plot is shown, or after a lesson has been closed. */

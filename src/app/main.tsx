@@ -7,16 +7,16 @@ import { RELEASE_NAME } from '../model/release.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { AppShell } from '../ui/shell/app-shell.tsx';
 import { copyText } from '../ui/base/clipboard.ts';
-import { PAGE_HOST } from '../ui/state/page-host.ts';
+import { BROWSER_PAGE_ENVIRONMENT } from '../ui/state/page-host.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { storedLetterShortcutsOn } from '../ui/state/letter-keys.ts';
-import { applyLanguage, applyTheme, copiedLink, makeLink } from '../ui/state/page.ts';
+import { applyLanguage, applyTheme, linkForCopyButton, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { createUiStore, INITIAL_UI_STATE } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, stateWithToolOpen } from '../ui/state/tools.ts';
-import { openTradeOff } from '../ui/state/open-trade-off.ts';
+import { openTradeOffPlot } from '../ui/state/open-trade-off.ts';
 import { leaveTradeOff } from '../ui/state/trade-off.ts';
 import { say, storedLanguage } from '../ui/strings/index.ts';
 import {
@@ -27,7 +27,12 @@ import {
   watchSystemTheme,
 } from '../ui/theme/theme.ts';
 import '../ui/theme/tokens.css';
-import { guessInitialScreen, runOfScenario, readScenarioFile, releaseNamedInLink } from './address.ts';
+import {
+  guessInitialScreen,
+  runToOpenFromScenario,
+  readScenarioFile,
+  releaseNamedInLink,
+} from './address.ts';
 import { createApi } from './api.ts';
 import { restartAfterCrash, showCrash } from './crash.ts';
 import { watchFileDrops } from './drops.ts';
@@ -53,13 +58,13 @@ const controller = new Controller({
   engine,
   store,
   startSpareEngine,
-  host: PAGE_HOST,
+  host: BROWSER_PAGE_ENVIRONMENT,
   crashed: (error) => void crashed(error),
 });
 
 const address = new AddressBar(store, (more) => makeLink(engine, store, more), embedded !== null, window);
 const opener = new RunOpener(store, controller, address, embedded !== null, (viewpoint) =>
-  openTradeOff(page, viewpoint),
+  openTradeOffPlot(page, viewpoint),
 );
 const root = createRoot(must(document.getElementById('root'), 'the root element'));
 let isStarted = false;
@@ -75,7 +80,7 @@ const page: Page = {
   explainScreen: () => void opener.explainScreen(),
   openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
-  link: async () => withBase(await copiedLink(page)),
+  link: async () => withBase(await linkForCopyButton(page)),
   linkTo: async (wanted) => withBase(await encodeUrlFragment(wanted)),
   async copyLink(wanted) {
     const given = wanted ?? page.link();
@@ -97,7 +102,11 @@ const page: Page = {
     if (site !== null) window.open(site.newestAddress(), embedded === null ? '_self' : '_blank', 'noopener');
   },
   async openDocument(scenario, viewpoint = NO_VIEWPOINT, play = false) {
-    await opener.openAnother({ ...runOfScenario(scenario), viewpoint, play: play || viewpoint.at === null });
+    await opener.openAnother({
+      ...runToOpenFromScenario(scenario),
+      viewpoint,
+      play: play || viewpoint.at === null,
+    });
   },
   async openFile(file) {
     const run = await readScenarioFile(file);

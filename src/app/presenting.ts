@@ -9,7 +9,7 @@ import type { Page } from '../ui/state/page.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stripMarkup, convertCaptionMarkup } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
-import { showView, toggleDock, VIEWS } from '../ui/state/tools.ts';
+import { showView, toggleDock, VIEW_IDS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
 import { stepPageClock } from '../ui/state/page-host.ts';
@@ -17,14 +17,17 @@ import type { Controller } from '../ui/state/controller.ts';
 import { screenHidesRun } from '../ui/state/screen.ts';
 import { goToLessonStop } from '../ui/state/lesson-moves.ts';
 import { createAuthoredLesson, isUserActingInLesson, exitLessonToFullView } from '../ui/state/lesson.ts';
-import { viewChoicesForLink } from '../ui/state/viewpoint.ts';
+import { displayChoicesForLink } from '../ui/state/viewpoint.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
 /** Implements `raftide.show`. The choices are a script's and not the visitor's, so none is saved. If any field is invalid, nothing changes. */
-export async function show({ store, controller }: Page, wanted: ShowOptions): Promise<Result<true>> {
+export async function applyShowOptions(
+  { store, controller }: Page,
+  wanted: ShowOptions,
+): Promise<Result<true>> {
   const { look, theme, view: pane, caption, rate } = wanted;
-  const lists = { look: PAGE_MODES, theme: THEME_CHOICES, view: VIEWS };
+  const lists = { look: PAGE_MODES, theme: THEME_CHOICES, view: VIEW_IDS };
   for (const name of ['look', 'theme', 'view'] as const) {
     const value = wanted[name];
     if (value !== undefined && !lists[name].some((each) => each === value))
@@ -60,7 +63,7 @@ async function showLook(controller: Controller, look: PageMode): Promise<void> {
   }
   if (lesson === null && scenario !== null && scenario.beats.length > 0)
     store.setState({
-      lesson: createAuthoredLesson({ ...scenario, commands }, viewChoicesForLink(store.getState())),
+      lesson: createAuthoredLesson({ ...scenario, commands }, displayChoicesForLink(store.getState())),
     });
   await goToLessonStop(controller, lesson?.index ?? 0, lesson?.isAsking === true ? 'ask' : 'jump');
 }

@@ -10,37 +10,37 @@ const NOTHING = new Uint8Array(0);
  *
  *     objects   {a, b: [c, d]} {a, b: [e]}      columns   a a ┊ [2] [1] ┊ c d e
  */
-export class Column {
+export class SerialisedColumn {
   readonly out = new ByteWriter(ROOM);
   readonly from = new ByteReader(NOTHING);
-  private keysOfMaps: Column | null = null;
-  private itemsOfAll: Column | null = null;
+  private keysOfMaps: SerialisedColumn | null = null;
+  private itemsOfAll: SerialisedColumn | null = null;
 
   /**
    * `all` collects every column of one serialised state, in order of creation; the new column adds itself. If `all` is null, the column
    * stores the contents of containers itself, without child columns.
    */
-  constructor(private readonly all: Column[] | null) {
+  constructor(private readonly all: SerialisedColumn[] | null) {
     all?.push(this);
   }
 
   /** The child column for the keys of the maps in this column. */
-  get keys(): Column {
+  get keys(): SerialisedColumn {
     if (this.all === null) return this;
-    this.keysOfMaps ??= new Column(this.all);
+    this.keysOfMaps ??= new SerialisedColumn(this.all);
     return this.keysOfMaps;
   }
 
   /** The child column for the items and map values of the containers in this column. */
-  get items(): Column {
+  get items(): SerialisedColumn {
     if (this.all === null) return this;
-    this.itemsOfAll ??= new Column(this.all);
+    this.itemsOfAll ??= new SerialisedColumn(this.all);
     return this.itemsOfAll;
   }
 }
 
 /** Appends each column to `out` as one section, and clears the columns. What `out` already holds is the first section. */
-export function writeColumns(columns: readonly Column[], out: ByteWriter): SectionedBytes {
+export function writeColumns(columns: readonly SerialisedColumn[], out: ByteWriter): SectionedBytes {
   const ends = [out.length];
   for (const column of columns) {
     out.appendAll(column.out);
@@ -51,6 +51,10 @@ export function writeColumns(columns: readonly Column[], out: ByteWriter): Secti
 }
 
 /** Points each column's reader at the start of its section. Columns created after the state was written have no section. */
-export function rewindColumnReaders(columns: readonly Column[], { bytes, ends }: SectionedBytes): void {
-  for (let i = 0; i + 1 < ends.length; i++) (columns[i] as Column).from.begin(bytes, ends[i] as number);
+export function rewindColumnReaders(
+  columns: readonly SerialisedColumn[],
+  { bytes, ends }: SectionedBytes,
+): void {
+  for (let i = 0; i + 1 < ends.length; i++)
+    (columns[i] as SerialisedColumn).from.begin(bytes, ends[i] as number);
 }

@@ -5,8 +5,8 @@ import { DeltaPacker } from './pack.ts';
 import type { RecordStorage } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { SectionedBytes } from './sections.ts';
-import type { Normalisable } from './normalise.ts';
-import { NORMALISE } from './normalise.ts';
+import type { HasNormalisableLayout } from './normalise.ts';
+import { NORMALISE_LAYOUT_METHOD } from './normalise.ts';
 import { SharedAcrossCopies } from './shared.ts';
 
 class Tree extends SharedAcrossCopies {
@@ -171,9 +171,9 @@ describe('a state as bytes', () => {
   });
 
   test('has what settles in its settled layout', () => {
-    class Bag implements Normalisable {
+    class Bag implements HasNormalisableLayout {
       constructor(private things: number[]) {}
-      [NORMALISE](): void {
+      [NORMALISE_LAYOUT_METHOD](): void {
         this.things = this.things.sort((a, b) => a - b);
       }
     }

@@ -1,39 +1,39 @@
 import { assert, must } from './assert.ts';
 import { ByteReader } from './bytes.ts';
-import type { Column } from './column.ts';
+import type { SerialisedColumn } from './column.ts';
 import { rewindColumnReaders } from './column.ts';
 import type { ObjectReuse } from './object-reuse.ts';
 import {
-  BACK_REFERENCE,
-  ARRAY,
-  COMMON_OBJECT,
-  EMPTY_ARRAY,
-  FALSE,
-  FLOAT,
-  FUNCTION,
-  INFINITE,
-  INTEGER_ARRAYS,
-  TYPED_INTEGER_ARRAY,
-  LATIN1_STRING,
-  MAP,
-  NON_NEGATIVE_INTEGER,
-  NEAR_RECENT_NUMBER,
-  NEGATIVE,
-  NO_FIELDS,
-  NULL,
-  OBJECT,
-  PADDED_STRING,
-  RECORD,
-  RECORD_LIST,
-  SET,
-  SMALL_INTEGER,
-  RNG_STREAM,
-  TRUE,
-  UNDEFINED,
-  WIDE_STRING,
-  INTERNED_STRING,
+  BACK_REFERENCE_TAG,
+  ARRAY_TAG,
+  SHARED_OBJECT_TAG,
+  EMPTY_ARRAY_TAG,
+  FALSE_TAG,
+  FLOAT_TAG,
+  FUNCTION_TAG,
+  INFINITY_TAG,
+  INTEGER_ARRAY_CLASSES,
+  TYPED_INTEGER_ARRAY_TAG,
+  LATIN1_STRING_TAG,
+  MAP_TAG,
+  NON_NEGATIVE_INTEGER_TAG,
+  FIRST_NEAR_NUMBER_TAG,
+  NEGATIVE_INTEGER_TAG,
+  EMPTY_OBJECT_FIELDS,
+  NULL_TAG,
+  OBJECT_TAG,
+  PADDED_STRING_TAG,
+  FIRST_RECORD_TAG,
+  RECORD_LIST_TAG,
+  SET_TAG,
+  FIRST_SMALL_INTEGER_TAG,
+  RNG_STREAM_TAG,
+  TRUE_TAG,
+  UNDEFINED_TAG,
+  WIDE_STRING_TAG,
+  INTERNED_STRING_TAG,
 } from './graph-tags.ts';
-import type { Fields } from './graph-tags.ts';
+import type { ObjectFields } from './graph-tags.ts';
 import { readChars } from './chars.ts';
 import { RecentNumbers } from './recent-numbers.ts';
 import type { RecordStorage } from './record-list.ts';
@@ -71,7 +71,7 @@ export class GraphReader {
   private nextPlace = -1;
 
   /** The column that values are currently read from. */
-  private column: Column;
+  private column: SerialisedColumn;
   private from: ByteReader;
 
   constructor(
@@ -104,13 +104,13 @@ export class GraphReader {
   }
 
   /** Reads a record, whose fields are all in one column. */
-  record(column: Column): object {
+  record(column: SerialisedColumn): object {
     this.isPlain = true;
     this.goTo(column);
     return this.object(undefined);
   }
 
-  private goTo(column: Column): void {
+  private goTo(column: SerialisedColumn): void {
     this.column = column;
     this.from = column.from;
   }
@@ -121,47 +121,47 @@ export class GraphReader {
 
   private valueOf(tag: number, was: unknown): unknown {
     const { from } = this;
-    if (tag >= SMALL_INTEGER) return tag - SMALL_INTEGER;
-    if (tag >= NEAR_RECENT_NUMBER) return this.number(this.recent.named(tag - NEAR_RECENT_NUMBER));
-    if (tag >= RECORD) {
+    if (tag >= FIRST_SMALL_INTEGER_TAG) return tag - FIRST_SMALL_INTEGER_TAG;
+    if (tag >= FIRST_NEAR_NUMBER_TAG) return this.number(this.recent.named(tag - FIRST_NEAR_NUMBER_TAG));
+    if (tag >= FIRST_RECORD_TAG) {
       this.lastRecord += from.signed();
-      return this.records.get(this.lastRecord, tag - RECORD);
+      return this.records.get(this.lastRecord, tag - FIRST_RECORD_TAG);
     }
     switch (tag) {
-      case NULL:
+      case NULL_TAG:
         return null;
-      case UNDEFINED:
+      case UNDEFINED_TAG:
         return undefined;
-      case TRUE:
+      case TRUE_TAG:
         return true;
-      case FALSE:
+      case FALSE_TAG:
         return false;
-      case NON_NEGATIVE_INTEGER:
+      case NON_NEGATIVE_INTEGER_TAG:
         return this.number(from.varint());
-      case NEGATIVE:
+      case NEGATIVE_INTEGER_TAG:
         return -from.varint();
-      case FLOAT:
+      case FLOAT_TAG:
         return from.float64();
-      case INTERNED_STRING:
+      case INTERNED_STRING_TAG:
         return this.vocabulary.words[from.varint()];
-      case LATIN1_STRING:
-      case WIDE_STRING:
+      case LATIN1_STRING_TAG:
+      case WIDE_STRING_TAG:
         return this.letters(tag);
-      case PADDED_STRING:
+      case PADDED_STRING_TAG:
         return this.letters(from.byte()) + '.'.repeat(from.varint()) + this.letters(from.byte());
-      case BACK_REFERENCE:
+      case BACK_REFERENCE_TAG:
         return this.shared.get(from.varint());
-      case COMMON_OBJECT:
+      case SHARED_OBJECT_TAG:
         return this.vocabulary.common[from.varint()];
-      case INFINITE:
+      case INFINITY_TAG:
         return Infinity;
-      case FUNCTION:
+      case FUNCTION_TAG:
         if (typeof was === 'function') return was;
         this.isWhole = false;
         return null;
-      case OBJECT:
+      case OBJECT_TAG:
         return this.object(was);
-      case EMPTY_ARRAY:
+      case EMPTY_ARRAY_TAG:
         return this.empty(was);
       default:
         return this.container(tag, was);
@@ -169,7 +169,7 @@ export class GraphReader {
   }
 
   private letters(tag: number): string {
-    return readChars(this.from, this.from.varint(), tag === WIDE_STRING);
+    return readChars(this.from, this.from.varint(), tag === WIDE_STRING_TAG);
   }
 
   private number(value: number): number {
@@ -196,7 +196,7 @@ export class GraphReader {
     const { columns } = shape;
     let i = 0;
     for (const key in former) {
-      this.goTo(columns[i++] as Column);
+      this.goTo(columns[i++] as SerialisedColumn);
       const before = former[key];
       const value = this.value(before);
       if (value !== before) former[key] = value;
@@ -208,11 +208,11 @@ export class GraphReader {
    * Reads an immutable object. Returns `was`, the discarded state's object at this position, if all its fields are unchanged, and otherwise
    * a new object.
    */
-  private sameFields(was: Fields, { proto, keys, columns }: ObjectShape): Fields {
-    let object: Fields | null = null;
+  private sameFields(was: ObjectFields, { proto, keys, columns }: ObjectShape): ObjectFields {
+    let object: ObjectFields | null = null;
     let i = 0;
     for (const key in was) {
-      this.goTo(columns[i] as Column);
+      this.goTo(columns[i] as SerialisedColumn);
       const before = was[key];
       const value = this.value(before);
       if (object === null && value !== before) {
@@ -225,12 +225,12 @@ export class GraphReader {
     return object ?? was;
   }
 
-  private newFields({ proto, keys, columns }: ObjectShape, was: unknown, id: number): Fields {
+  private newFields({ proto, keys, columns }: ObjectShape, was: unknown, id: number): ObjectFields {
     const object = create(proto);
     if (id !== ALONE) this.shared.set(id, object);
-    const before = this.former?.fieldsOfOther(was) ?? NO_FIELDS;
+    const before = this.former?.fieldsOfOther(was) ?? EMPTY_OBJECT_FIELDS;
     for (let i = 0; i < keys.length; i++) {
-      if (!this.isPlain) this.goTo(columns[i] as Column);
+      if (!this.isPlain) this.goTo(columns[i] as SerialisedColumn);
       object[keys[i] as string] = this.value(before[keys[i] as string]);
     }
     return object;
@@ -239,18 +239,18 @@ export class GraphReader {
   private container(tag: number, was: unknown): object {
     const length = this.from.varint();
     switch (tag) {
-      case ARRAY:
+      case ARRAY_TAG:
         return this.array(length, was);
-      case MAP:
+      case MAP_TAG:
         return this.map(length, was);
-      case SET:
+      case SET_TAG:
         return this.set(length, was);
-      case RECORD_LIST:
+      case RECORD_LIST_TAG:
         return this.recordList(length, was);
-      case RNG_STREAM:
+      case RNG_STREAM_TAG:
         return this.stream(length, was);
       default:
-        assert(tag === TYPED_INTEGER_ARRAY, `no such thing in a state: ${tag}`);
+        assert(tag === TYPED_INTEGER_ARRAY_TAG, `no such thing in a state: ${tag}`);
         return this.integers(length, was);
     }
   }
@@ -315,7 +315,7 @@ export class GraphReader {
   }
 
   /** Reads a map. Returns `former` if it has the same entries in the same order, and otherwise a new map. */
-  private sameMap(former: Map<unknown, unknown>, column: Column): Map<unknown, unknown> {
+  private sameMap(former: Map<unknown, unknown>, column: SerialisedColumn): Map<unknown, unknown> {
     let done = 0;
     for (const [formerKey, formerValue] of former) {
       this.goTo(column.keys);
@@ -337,7 +337,7 @@ export class GraphReader {
     map: Map<unknown, unknown>,
     left: number,
     former: ReadonlyMap<unknown, unknown> | null,
-    column: Column,
+    column: SerialisedColumn,
     id: number,
   ): Map<unknown, unknown> {
     if (id !== ALONE) this.shared.set(id, map);
@@ -363,7 +363,7 @@ export class GraphReader {
   }
 
   private integers(length: number, was: unknown): object {
-    const kind = must(INTEGER_ARRAYS[this.from.byte()], 'kind of array');
+    const kind = must(INTEGER_ARRAY_CLASSES[this.from.byte()], 'kind of array');
     const list = this.former?.integers(was, kind, length) ?? new kind(length);
     const id = this.begin();
     if (id !== ALONE) this.shared.set(id, list);
@@ -388,8 +388,8 @@ export class GraphReader {
 /** An empty table of multiply referenced objects. It is used when reading a record, since the objects inside a record have no ids. */
 const NONE = new Map<number, object>();
 
-function create(proto: object | null): Fields {
-  return proto === Object.prototype ? {} : (Object.create(proto) as Fields);
+function create(proto: object | null): ObjectFields {
+  return proto === Object.prototype ? {} : (Object.create(proto) as ObjectFields);
 }
 
 function sameInOrder(a: ReadonlySet<unknown>, b: ReadonlySet<unknown>): boolean {

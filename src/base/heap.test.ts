@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TimedHeap } from './heap.ts';
-import { NORMALISE } from './normalise.ts';
+import { NORMALISE_LAYOUT_METHOD } from './normalise.ts';
 
 interface Entry {
   readonly key: number;
@@ -69,8 +69,8 @@ describe('the timed heap', () => {
     };
     const [heap, other] = [after(0), after(20)];
     expect(heap).not.toEqual(other);
-    heap[NORMALISE]();
-    other[NORMALISE]();
+    heap[NORMALISE_LAYOUT_METHOD]();
+    other[NORMALISE_LAYOUT_METHOD]();
     expect(heap).toEqual(other);
     heap.push(4, 1, { key: 4, tie: 1 });
     const drained = drain(heap);

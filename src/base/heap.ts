@@ -1,13 +1,13 @@
 import { assert } from './assert.ts';
-import type { Normalisable } from './normalise.ts';
-import { NORMALISE } from './normalise.ts';
+import type { HasNormalisableLayout } from './normalise.ts';
+import { NORMALISE_LAYOUT_METHOD } from './normalise.ts';
 
 /**
  * A priority queue of objects ordered by (key, tie): a 4-ary heap over typed arrays with the payloads in
  * slots. No closures, so it can be copied, listed and hashed. Ties are the caller's sequence numbers, which
  * makes the order total and therefore deterministic.
  */
-export class TimedHeap<T> implements Normalisable {
+export class TimedHeap<T> implements HasNormalisableLayout {
   private keys: Float64Array;
   private ties: Float64Array;
   private slots: Int32Array;
@@ -82,7 +82,7 @@ export class TimedHeap<T> implements Normalisable {
   }
 
   /** Puts the heap into canonical form before it is serialised: fully sorted, which is also a valid heap, with the slots in the same order. */
-  [NORMALISE](): void {
+  [NORMALISE_LAYOUT_METHOD](): void {
     const { keys, ties, slots, items, length } = this;
     const order = Array.from({ length }, (_, place) => ({
       key: keys[place] as number,

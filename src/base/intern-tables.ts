@@ -1,5 +1,5 @@
-import { Column } from './column.ts';
-import { EMPTY } from './lists.ts';
+import { SerialisedColumn } from './column.ts';
+import { SHARED_EMPTY_LIST } from './lists.ts';
 import { reachableObjects } from './reachable.ts';
 import { ShapeRegistry } from './shapes.ts';
 
@@ -11,7 +11,7 @@ const WORDS_MAX = 60_000;
 export class InternTables {
   readonly shapes: ShapeRegistry;
   /** The column that holds the root value of a serialised state. */
-  readonly root: Column;
+  readonly root: SerialisedColumn;
   readonly words: string[] = [];
   readonly common: unknown[] = [];
   readonly commonIds = new Map<unknown, number>();
@@ -20,8 +20,8 @@ export class InternTables {
   /** `kinds` has one list of field names for each kind of object that is stored apart as a record. */
   constructor(kinds: readonly (readonly string[])[]) {
     this.shapes = new ShapeRegistry(kinds);
-    this.root = new Column(this.shapes.columns);
-    this.commonId(EMPTY);
+    this.root = new SerialisedColumn(this.shapes.columns);
+    this.commonId(SHARED_EMPTY_LIST);
   }
 
   /** Interns a string and returns its id. Undefined if the string is too long, or the table is full. */

@@ -1,5 +1,5 @@
 /** Means "no slot", "no id" or "no kind" in {@link SeenObjectTable}. */
-export const NONE = -1;
+export const NOT_IN_TABLE = -1;
 const ROOM_MIN = 1_024;
 
 /**
@@ -15,18 +15,18 @@ export class SeenObjectTable {
   ordinal = new Int32Array(ROOM_MIN);
   /** For each seen object, by its slot in this table: the number of the last serialised state that referenced it more than once. */
   sharedIn = new Int32Array(ROOM_MIN);
-  /** For each seen object, by its slot in this table: its id if it is referenced more than once or is a record, otherwise `NONE`. */
+  /** For each seen object, by its slot in this table: its id if it is referenced more than once or is a record, otherwise `NOT_IN_TABLE`. */
   id = new Int32Array(ROOM_MIN);
-  /** For each seen object, by its slot in this table: its kind of record, or `NONE` if it is not a record. */
+  /** For each seen object, by its slot in this table: its kind of record, or `NOT_IN_TABLE` if it is not a record. */
   kind = new Int8Array(ROOM_MIN);
 
   get size(): number {
     return this.slots.size;
   }
 
-  /** Returns an object's slot in this table, or `NONE` if the object has not been seen. */
+  /** Returns an object's slot in this table, or `NOT_IN_TABLE` if the object has not been seen. */
   find(object: object): number {
-    return this.slots.get(object) ?? NONE;
+    return this.slots.get(object) ?? NOT_IN_TABLE;
   }
 
   /** Allocates a slot for an object that is seen for the first time. */
@@ -37,8 +37,8 @@ export class SeenObjectTable {
     this.state[slot] = state;
     this.ordinal[slot] = 0;
     this.sharedIn[slot] = 0;
-    this.id[slot] = NONE;
-    this.kind[slot] = NONE;
+    this.id[slot] = NOT_IN_TABLE;
+    this.kind[slot] = NOT_IN_TABLE;
     return slot;
   }
 

@@ -7,7 +7,7 @@
  * The shared empty list. It is sliced from a list of objects, because V8 types a literal `[]` as a list of integers, and code that sees
  * both kinds is slower.
  */
-export const EMPTY = [null as never].slice(1) as readonly never[];
+export const SHARED_EMPTY_LIST = [null as never].slice(1) as readonly never[];
 
 /** Returns the list with `item` appended. A list of two or more items grows in place. */
 export function appendedTo<T>(list: readonly T[], item: T): T[] {
@@ -18,8 +18,8 @@ export function appendedTo<T>(list: readonly T[], item: T): T[] {
   return list as T[];
 }
 
-/** Returns a copy of the items `[start, end)`, or the shared `EMPTY` list if the range is empty. */
+/** Returns a copy of the items `[start, end)`, or the shared `SHARED_EMPTY_LIST` list if the range is empty. */
 export function sliceOrSharedEmpty<T>(list: readonly T[], start = 0, end = list.length): readonly T[] {
-  if (start >= end) return EMPTY;
+  if (start >= end) return SHARED_EMPTY_LIST;
   return end - start === 1 ? [list[start] as T] : list.slice(start, end);
 }

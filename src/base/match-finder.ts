@@ -1,4 +1,4 @@
-import { RECENT_DISTANCES } from './pack-code.ts';
+import { RECENT_DISTANCE_COUNT } from './pack-code.ts';
 
 /** The match finder's hash table has 2^SLOT_BITS slots. Each holds a four-byte position, keyed by a hash of the bytes at that position. */
 const SLOT_BITS = 17;
@@ -16,7 +16,7 @@ const COPY_STRIDE = 8;
  * recently used distance (newest first), or elsewhere.
  */
 const HOME_BITS = 8;
-const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENT_DISTANCES };
+const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENT_DISTANCE_COUNT };
 const ELSEWHERE_BITS = 27;
 /** A match of this many bytes is long enough to end the search early, and ranks above any shorter match. */
 const LONG = 48;
@@ -30,16 +30,16 @@ export class RecentDistances {
     return this.list[place] as number;
   }
 
-  /** Returns the index of a distance in the list, or `RECENT_DISTANCES` if it is absent. */
+  /** Returns the index of a distance in the list, or `RECENT_DISTANCE_COUNT` if it is absent. */
   find(distance: number): number {
     let place = 0;
-    while (place < RECENT_DISTANCES && this.list[place] !== distance) place++;
+    while (place < RECENT_DISTANCE_COUNT && this.list[place] !== distance) place++;
     return place;
   }
 
   use(distance: number): void {
     const { list } = this;
-    for (let i = Math.min(this.find(distance), RECENT_DISTANCES - 1); i > 0; i--)
+    for (let i = Math.min(this.find(distance), RECENT_DISTANCE_COUNT - 1); i > 0; i--)
       list[i] = list[i - 1] as number;
     list[0] = distance;
   }
@@ -81,7 +81,7 @@ export class MatchFinder {
     this.gain = 0;
     this.offer(at, home, HOME_BITS);
     if (this.gain > 0 && this.length >= LONG) return true;
-    for (let i = 0; i < RECENT_DISTANCES; i++) {
+    for (let i = 0; i < RECENT_DISTANCE_COUNT; i++) {
       this.offer(at, recents.at(i), RECENT_BITS[i] as number);
       if (this.gain > 0 && this.length >= LONG) return true;
     }

@@ -1,6 +1,6 @@
 import { SharedAcrossCopies } from './shared.ts';
-import { NO_FIELDS } from './graph-tags.ts';
-import type { Fields, INTEGER_ARRAYS, IntegerArray } from './graph-tags.ts';
+import { EMPTY_OBJECT_FIELDS } from './graph-tags.ts';
+import type { ObjectFields, INTEGER_ARRAY_CLASSES, IntegerArray } from './graph-tags.ts';
 import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { ObjectShape } from './shapes.ts';
@@ -37,20 +37,20 @@ export class ObjectReuse {
   }
 
   /** Returns `value` if it has this shape and can be reused: to be overwritten or, if the shape is immutable, kept as it is. Otherwise null. */
-  fields(value: unknown, { proto, keys, isFixed }: ObjectShape): Fields | null {
+  fields(value: unknown, { proto, keys, isFixed }: ObjectShape): ObjectFields | null {
     if (typeof value !== 'object' || value === null) return null;
     if (Object.getPrototypeOf(value) !== proto || !hasKeys(value, keys)) return null;
-    return isFixed ? (value as Fields) : this.take(value as Fields);
+    return isFixed ? (value as ObjectFields) : this.take(value as ObjectFields);
   }
 
   /**
    * Returns the fields of the discarded object `value`, so that a deserialised object of another shape at the same position can reuse their
    * contents.
    */
-  fieldsOfOther(value: unknown): Readonly<Fields> {
+  fieldsOfOther(value: unknown): Readonly<ObjectFields> {
     return typeof value === 'object' && value !== null && !(value instanceof SharedAcrossCopies)
-      ? (value as Fields)
-      : NO_FIELDS;
+      ? (value as ObjectFields)
+      : EMPTY_OBJECT_FIELDS;
   }
 
   list(value: unknown): unknown[] | null {
@@ -81,7 +81,11 @@ export class ObjectReuse {
    * Returns `value` for reuse if it is a typed array of this kind and length. A typed array cannot be frozen, so it belongs to one state:
    * its owner copies it.
    */
-  integers(value: unknown, kind: (typeof INTEGER_ARRAYS)[number], length: number): IntegerArray | null {
+  integers(
+    value: unknown,
+    kind: (typeof INTEGER_ARRAY_CLASSES)[number],
+    length: number,
+  ): IntegerArray | null {
     return value instanceof kind && value.length === length ? this.take(value) : null;
   }
 

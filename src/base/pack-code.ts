@@ -13,8 +13,8 @@ const BYTES = 256;
  */
 export const SAME_OFFSET_COPY_SYMBOL = 0;
 export const FIRST_RECENT_COPY_SYMBOL = 1;
-export const RECENT_DISTANCES = 4;
-export const FIRST_TARGET_COPY_SYMBOL = FIRST_RECENT_COPY_SYMBOL + RECENT_DISTANCES;
+export const RECENT_DISTANCE_COUNT = 4;
+export const FIRST_TARGET_COPY_SYMBOL = FIRST_RECENT_COPY_SYMBOL + RECENT_DISTANCE_COUNT;
 export const FIRST_BASE_COPY_SYMBOL = FIRST_TARGET_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
 const DISTANCES = FIRST_BASE_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
 
@@ -109,7 +109,7 @@ export function extraBitCount(value: number): number {
   return value < PLAIN ? 0 : 30 - Math.clz32(value);
 }
 
-export function readNumber(symbol: number, from: BitReader): number {
+export function readIntegerOfSymbol(symbol: number, from: BitReader): number {
   if (symbol < PLAIN) return symbol;
   const bits = PLAIN_BITS - 1 + ((symbol - PLAIN) >> 1);
   return ((2 | (symbol & 1)) << bits) | from.read(bits);

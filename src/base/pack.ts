@@ -9,9 +9,9 @@ import {
   FIRST_TARGET_COPY_SYMBOL,
   FIRST_RECENT_COPY_SYMBOL,
   SAME_OFFSET_COPY_SYMBOL,
-  readNumber,
+  readIntegerOfSymbol,
   DeltaPrefixCodes,
-  RECENT_DISTANCES,
+  RECENT_DISTANCE_COUNT,
   SymbolStatistics,
   symbolOfInteger,
 } from './pack-code.ts';
@@ -163,7 +163,7 @@ export function unpackDelta(
   let at = start;
   for (;;) {
     places.goTo(at - start);
-    const copyAt = at + readNumber(places.code.fresh.read(from), from);
+    const copyAt = at + readIntegerOfSymbol(places.code.fresh.read(from), from);
     assert(copyAt <= all.length, 'more bytes than the whole has');
     while (at < copyAt) {
       places.goTo(at - start);
@@ -173,7 +173,7 @@ export function unpackDelta(
     }
     if (at === all.length) return { bytes: all.subarray(start), ends };
     places.goTo(at - start);
-    const length = readNumber(places.code.length.read(from), from);
+    const length = readIntegerOfSymbol(places.code.length.read(from), from);
     const distance = readDistance(from, code, places.home, recents);
     recents.use(distance);
     assert(distance > 0 && distance <= at && at + length <= all.length, 'a piece lies outside of the whole');
@@ -191,8 +191,8 @@ function readDistance(
   const symbol = code.distance.read(from);
   if (symbol === SAME_OFFSET_COPY_SYMBOL) return home;
   if (symbol < FIRST_TARGET_COPY_SYMBOL) return recents.at(symbol - FIRST_RECENT_COPY_SYMBOL);
-  if (symbol < FIRST_BASE_COPY_SYMBOL) return readNumber(symbol - FIRST_TARGET_COPY_SYMBOL, from);
-  return home + zigzagDecode(readNumber(symbol - FIRST_BASE_COPY_SYMBOL, from));
+  if (symbol < FIRST_BASE_COPY_SYMBOL) return readIntegerOfSymbol(symbol - FIRST_TARGET_COPY_SYMBOL, from);
+  return home + zigzagDecode(readIntegerOfSymbol(symbol - FIRST_BASE_COPY_SYMBOL, from));
 }
 
 /**
@@ -300,7 +300,7 @@ function visit(
     visitor.length(section, length);
     const recent = recents.find(distance);
     if (distance === home) visitor.distance(SAME_OFFSET_COPY_SYMBOL, 0);
-    else if (recent < RECENT_DISTANCES) visitor.distance(FIRST_RECENT_COPY_SYMBOL + recent, 0);
+    else if (recent < RECENT_DISTANCE_COUNT) visitor.distance(FIRST_RECENT_COPY_SYMBOL + recent, 0);
     else if (distance <= at) visitor.distance(FIRST_TARGET_COPY_SYMBOL, distance);
     else visitor.distance(FIRST_BASE_COPY_SYMBOL, zigzagEncode(distance - home));
     recents.use(distance);
@@ -330,16 +330,16 @@ function visitEnds(target: SectionedBytes, base: SectionedBytes, visitor: Visito
 }
 
 function readEnds(from: BitReader, code: DeltaPrefixCodes, base: SectionedBytes): number[] {
-  const sections = readNumber(code.size.read(from), from);
+  const sections = readIntegerOfSymbol(code.size.read(from), from);
   const ends: number[] = [];
   let end = 0;
   for (;;) {
-    for (let same = readNumber(code.sameSize.read(from), from); same > 0; same--) {
+    for (let same = readIntegerOfSymbol(code.sameSize.read(from), from); same > 0; same--) {
       end += sizeOf(base, ends.length);
       ends.push(end);
     }
     if (ends.length >= sections) return ends;
-    const more = zigzagDecode(readNumber(code.size.read(from), from));
+    const more = zigzagDecode(readIntegerOfSymbol(code.size.read(from), from));
     end += sizeOf(base, ends.length) + more;
     ends.push(end);
   }

@@ -6,7 +6,7 @@ const KEPT = 12;
 const REACH = 2;
 const NEIGHBOURS = 2 * REACH + 1;
 /** The number of short codes for numbers that are close to a recent one. */
-export const NEAR_CODE_COUNT = KEPT * NEIGHBOURS;
+export const NEAR_NUMBER_CODE_COUNT = KEPT * NEIGHBOURS;
 const NOT_NEAR = -1;
 
 /**

@@ -1,6 +1,6 @@
 import { must } from './assert.ts';
-import { Column } from './column.ts';
-import { NORMALISE } from './normalise.ts';
+import { SerialisedColumn } from './column.ts';
+import { NORMALISE_LAYOUT_METHOD } from './normalise.ts';
 
 /** The layout shared by all objects that have the same class and the same fields. */
 export interface ObjectShape {
@@ -8,7 +8,7 @@ export interface ObjectShape {
   readonly proto: object | null;
   readonly keys: readonly string[];
   /** One column for each of the shape's fields. */
-  readonly columns: readonly Column[];
+  readonly columns: readonly SerialisedColumn[];
   /** The shape's index in the list of record kinds; −1 if its objects are not records. */
   readonly record: number;
   readonly settles: boolean;
@@ -34,7 +34,7 @@ export class ShapeRegistry {
   private readonly roots = new Map<object | null, Step>();
   private readonly all: ObjectShape[] = [];
   /** The columns of all shapes, in order of creation. */
-  readonly columns: Column[] = [];
+  readonly columns: SerialisedColumn[] = [];
 
   private readonly kinds: readonly string[];
 
@@ -65,9 +65,9 @@ export class ShapeRegistry {
         id: this.all.length,
         proto,
         keys,
-        columns: keys.map(() => new Column(this.columns)),
+        columns: keys.map(() => new SerialisedColumn(this.columns)),
         record: this.kinds.indexOf(keys.join()),
-        settles: NORMALISE in object,
+        settles: NORMALISE_LAYOUT_METHOD in object,
         isFixed: proto === Object.prototype || Object.isFrozen(object),
       };
       this.all.push(step.shape);

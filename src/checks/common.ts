@@ -1,103 +1,103 @@
 import type { CheckSpec } from './check.ts';
-import { bankSum } from './txn/bank-sum.ts';
-import { causality } from './timestamps/causality.ts';
-import { checkpointSoundness } from './capture/checkpoint-soundness.ts';
-import { commitOrder } from './raft/commit-order.ts';
-import { downstreamEquality } from './capture/downstream-equality.ts';
-import { noReplicationLoop } from './capture/no-loop.ts';
+import { bankSumCheck } from './txn/bank-sum.ts';
+import { causalityCheck } from './timestamps/causality.ts';
+import { checkpointSoundnessCheck } from './capture/checkpoint-soundness.ts';
+import { commitOrderCheck } from './raft/commit-order.ts';
+import { downstreamEqualityCheck } from './capture/downstream-equality.ts';
+import { noReplicationLoopCheck } from './capture/no-loop.ts';
 import { ownerWritesCheck } from './capture/owner-writes.ts';
-import { redoCoverage } from './capture/redo-coverage.ts';
+import { redoCoverageCheck } from './capture/redo-coverage.ts';
 import { splitKeysCheck } from './regions/split-keys.ts';
-import { electionSafety } from './raft/election-safety.ts';
-import { epochArithmetic } from './regions/epoch-arithmetic.ts';
+import { electionSafetyCheck } from './raft/election-safety.ts';
+import { epochArithmeticCheck } from './regions/epoch-arithmetic.ts';
 import { leaderStabilityCheck } from './raft/leader-calm.ts';
-import { leaderCompleteness } from './raft/leader-completeness.ts';
+import { leaderCompletenessCheck } from './raft/leader-completeness.ts';
 import { committedLogKeptCheck } from './raft/log-kept.ts';
-import { logMatching } from './raft/log-matching.ts';
-import { pointInTimeConsistency } from './capture/point-in-time.ts';
+import { logMatchingCheck } from './raft/log-matching.ts';
+import { pointInTimeConsistencyCheck } from './capture/point-in-time.ts';
 import { storeTimestampOrderCheck } from './timestamps/provider-order.ts';
-import { mergeCompleteness } from './regions/merge-completeness.ts';
+import { mergeCompletenessCheck } from './regions/merge-completeness.ts';
 import { mergeRollbackCheck } from './regions/merge-rollback.ts';
-import { rangePartition } from './regions/range-partition.ts';
-import { scanSeesWrites } from './rawkv/scan-sees-writes.ts';
-import { readYourWrites } from './rawkv/read-your-writes.ts';
+import { rangePartitionCheck } from './regions/range-partition.ts';
+import { scanSeesWritesCheck } from './rawkv/scan-sees-writes.ts';
+import { readYourWritesCheck } from './rawkv/read-your-writes.ts';
 import { leaderClockAheadCheck } from './timestamps/region-max-ts.ts';
-import { resolvedTsSafety } from './capture/resolved-ts-safety.ts';
-import { stampedUnderLeadership } from './timestamps/stamped-under-leadership.ts';
-import { resolvedTsProgress } from './capture/resolved-ts-progress.ts';
-import { resolvedTsQuorum } from './capture/resolved-ts-quorum.ts';
-import { singleWriter } from './capture/single-writer.ts';
+import { resolvedTsSafetyCheck } from './capture/resolved-ts-safety.ts';
+import { stampedUnderLeadershipCheck } from './timestamps/stamped-under-leadership.ts';
+import { resolvedTsProgressCheck } from './capture/resolved-ts-progress.ts';
+import { resolvedTsQuorumCheck } from './capture/resolved-ts-quorum.ts';
+import { singleWriterCheck } from './capture/single-writer.ts';
 import { sinkMemoryQuotaCheck } from './capture/sink-memory.ts';
-import { sinkOrder } from './capture/sink-order.ts';
+import { sinkOrderCheck } from './capture/sink-order.ts';
 import { scanStreamBoundaryCheck } from './capture/snapshot-cut.ts';
 import { casChainCheck } from './rawkv/cas-chain.ts';
 import { gcSafePointCheck } from './capture/gc-safe-point.ts';
 import { memoryLockCheck } from './rawkv/key-guard.ts';
-import { leaseDisjoint } from './raft/lease-disjoint.ts';
-import { linearizability } from './rawkv/linearizability.ts';
+import { leaseDisjointCheck } from './raft/lease-disjoint.ts';
+import { linearizabilityCheck } from './rawkv/linearizability.ts';
 import { staleStoreIdCheck } from './regions/store-id.ts';
-import { versionUniqueness } from './rawkv/version-uniqueness.ts';
-import { snapshotIsolation } from './txn/snapshot-isolation.ts';
-import { stateMachineSafety } from './raft/state-machine-safety.ts';
-import { txnAtomicity } from './txn/txn-atomicity.ts';
-import { targetCompleteness } from './capture/target-completeness.ts';
-import { targetContents } from './targets/contents.ts';
-import { tsoMonotonic } from './timestamps/tso-monotonic.ts';
-import { tsoSingleIssuer } from './timestamps/tso-single-issuer.ts';
-import { tsoWindow } from './timestamps/tso-window.ts';
-import { watermarkOrder } from './capture/watermark-order.ts';
-import { writeAvailability } from './timestamps/write-availability.ts';
+import { versionUniquenessCheck } from './rawkv/version-uniqueness.ts';
+import { snapshotIsolationCheck } from './txn/snapshot-isolation.ts';
+import { stateMachineSafetyCheck } from './raft/state-machine-safety.ts';
+import { txnAtomicityCheck } from './txn/txn-atomicity.ts';
+import { targetCompletenessCheck } from './capture/target-completeness.ts';
+import { targetContentsCheck } from './targets/contents.ts';
+import { tsoMonotonicCheck } from './timestamps/tso-monotonic.ts';
+import { tsoSingleIssuerCheck } from './timestamps/tso-single-issuer.ts';
+import { tsoWindowCheck } from './timestamps/tso-window.ts';
+import { watermarkOrderCheck } from './capture/watermark-order.ts';
+import { writeAvailabilityCheck } from './timestamps/write-availability.ts';
 import { RECOVERY_CHECKS } from './recovery-demanded.ts';
 
 /** The checks that every run has, unless it selects its own. Each tests one guarantee. */
 export const COMMON_CHECKS: readonly CheckSpec[] = [
-  electionSafety,
-  logMatching,
+  electionSafetyCheck,
+  logMatchingCheck,
   committedLogKeptCheck,
-  leaderCompleteness,
-  stateMachineSafety,
-  commitOrder,
+  leaderCompletenessCheck,
+  stateMachineSafetyCheck,
+  commitOrderCheck,
   leaderStabilityCheck,
-  leaseDisjoint,
-  rangePartition,
-  epochArithmetic,
+  leaseDisjointCheck,
+  rangePartitionCheck,
+  epochArithmeticCheck,
   splitKeysCheck,
-  mergeCompleteness,
+  mergeCompletenessCheck,
   mergeRollbackCheck,
-  tsoMonotonic,
-  tsoWindow,
-  tsoSingleIssuer,
+  tsoMonotonicCheck,
+  tsoWindowCheck,
+  tsoSingleIssuerCheck,
   storeTimestampOrderCheck,
-  writeAvailability,
-  stampedUnderLeadership,
+  writeAvailabilityCheck,
+  stampedUnderLeadershipCheck,
   leaderClockAheadCheck,
-  causality,
-  readYourWrites,
-  scanSeesWrites,
-  linearizability,
-  versionUniqueness,
+  causalityCheck,
+  readYourWritesCheck,
+  scanSeesWritesCheck,
+  linearizabilityCheck,
+  versionUniquenessCheck,
   casChainCheck,
   memoryLockCheck,
-  txnAtomicity,
-  snapshotIsolation,
-  bankSum,
-  resolvedTsSafety,
+  txnAtomicityCheck,
+  snapshotIsolationCheck,
+  bankSumCheck,
+  resolvedTsSafetyCheck,
   scanStreamBoundaryCheck,
-  resolvedTsQuorum,
-  resolvedTsProgress,
+  resolvedTsQuorumCheck,
+  resolvedTsProgressCheck,
   sinkMemoryQuotaCheck,
-  sinkOrder,
-  singleWriter,
+  sinkOrderCheck,
+  singleWriterCheck,
   ownerWritesCheck,
   gcSafePointCheck,
-  checkpointSoundness,
-  downstreamEquality,
-  targetCompleteness,
-  targetContents,
-  pointInTimeConsistency,
-  redoCoverage,
-  watermarkOrder,
+  checkpointSoundnessCheck,
+  downstreamEqualityCheck,
+  targetCompletenessCheck,
+  targetContentsCheck,
+  pointInTimeConsistencyCheck,
+  redoCoverageCheck,
+  watermarkOrderCheck,
   staleStoreIdCheck,
-  noReplicationLoop,
+  noReplicationLoopCheck,
   ...RECOVERY_CHECKS,
 ];

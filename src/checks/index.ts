@@ -3,7 +3,7 @@ import { SharedCheckState } from './basis/shared-state.ts';
 import type { Check, CheckSpec } from './check.ts';
 import { COMMON_CHECKS } from './common.ts';
 import { TXN_CHECKS } from './txn/index.ts';
-import { safeTsSound } from './txn/safe-ts-sound.ts';
+import { safeTsSoundCheck } from './txn/safe-ts-sound.ts';
 import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
 
@@ -22,14 +22,14 @@ export type {
   Violation,
 } from './check.ts';
 
-export { COMMON_CHECKS, safeTsSound, SCHEMA_CHECKS, STREAM_CHECKS, TXN_CHECKS };
+export { COMMON_CHECKS, safeTsSoundCheck, SCHEMA_CHECKS, STREAM_CHECKS, TXN_CHECKS };
 
 /** The list of all correctness checks. */
 export const CHECKS: readonly CheckSpec[] = [
   ...COMMON_CHECKS,
   ...SCHEMA_CHECKS,
   ...STREAM_CHECKS,
-  safeTsSound,
+  safeTsSoundCheck,
   ...TXN_CHECKS,
 ];
 

@@ -5,7 +5,7 @@ import type { CompareReport, ComparedVariant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import type { Report } from '../model/report.ts';
 import { timersText } from '../model/timers.ts';
-import { endsBeforeChangeShows } from '../scenario/document/divergence.ts';
+import { endsTooSoonAfterDivergence } from '../scenario/document/divergence.ts';
 import { splitWords } from '../scenario/document/variant.ts';
 import type { Args, FlagsByName } from './args.ts';
 import { readArgs } from './args.ts';
@@ -74,7 +74,7 @@ async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Resu
   const effects = parts.effectsBetween(a.run, b.run, (figures) => measured.push(...figures));
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
-  const isTooSoon = endsBeforeChangeShows(a.run.scenario, b.run.scenario, b.report.outcome);
+  const isTooSoon = endsTooSoonAfterDivergence(a.run.scenario, b.run.scenario, b.report.outcome);
   await io.out(
     args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon, args.has('--all'), measured),
   );

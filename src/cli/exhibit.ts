@@ -16,7 +16,7 @@ import type { Io } from './io.ts';
 import type { CliDependencies } from './dependencies.ts';
 import { readJobsFlag, readSeeds } from './seeds.ts';
 import { formatTable } from './table.ts';
-import type { ExhibitAnswer, ExhibitTask } from './tasks.ts';
+import type { RuleDemonstrationResult, RuleDemonstrationTask } from './tasks.ts';
 
 const STANDARD_SEEDS = '0..199';
 
@@ -73,7 +73,7 @@ async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Resu
   if (!rules.ok) return rules;
 
   const exhibits: Exhibit[] = [];
-  const tasks: ExhibitTask[] = [];
+  const tasks: RuleDemonstrationTask[] = [];
   const hear: Listener[] = [];
   /** The results with the rule on, by story. Several rules share a story, which then runs only once for each seed. */
   const shared = new Map<string, Exhibit['on']>();
@@ -135,7 +135,7 @@ function counterOf(args: Args, io: Io, all: number): ProgressCounter {
 }
 
 async function runAll(
-  tasks: readonly ExhibitTask[],
+  tasks: readonly RuleDemonstrationTask[],
   jobs: number,
   parts: CliDependencies,
   hear: readonly Listener[],
@@ -143,7 +143,7 @@ async function runAll(
 ): Promise<string | null> {
   let problem: string | null = null;
   let done = 0;
-  await parts.runTasks(tasks, jobs, (answer: ExhibitAnswer) => {
+  await parts.runTasks(tasks, jobs, (answer: RuleDemonstrationResult) => {
     if (!answer.ok) {
       problem = answer.error;
       return false;

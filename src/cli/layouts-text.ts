@@ -3,7 +3,7 @@ import type { SeedMinMax, OperatorRemedy } from '../model/layouts.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { healthyMetricsOf, minMaxOf } from '../scenario/layouts/cells.ts';
-import type { FailureCell } from '../scenario/layouts/cells.ts';
+import type { LayoutFailureResult } from '../scenario/layouts/cells.ts';
 import { dataCopyCountOf, customTimersOf } from '../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../scenario/layouts/runs.ts';
 import { formatTable } from './table.ts';
@@ -53,7 +53,7 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
   ].join('\n');
 }
 
-function rowOf(cell: FailureCell): string[] {
+function rowOf(cell: LayoutFailureResult): string[] {
   const { failure, withoutServiceMs: stop, lostWrites, writeMsAfter } = cell;
   const stopped = stop?.max === 0 ? 'none' : spanOf(stop, 1_000, ' s');
   return [
@@ -67,7 +67,14 @@ function rowOf(cell: FailureCell): string[] {
   ];
 }
 
-function notesOf({ violated, remedy, runs, slower, slowestMsAfter, isStandbyStuck }: FailureCell): string {
+function notesOf({
+  violated,
+  remedy,
+  runs,
+  slower,
+  slowestMsAfter,
+  isStandbyStuck,
+}: LayoutFailureResult): string {
   const steps = runs.flatMap(({ step }) => step ?? []);
   const back = spanOf(minMaxOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
   const played =

@@ -9,7 +9,7 @@ import {
 import type { LayoutsPlan } from '../headless/layouts.ts';
 import { LAYOUT_WORKLOADS, LAYOUTS_MAX } from '../model/layouts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { droppedSettings } from '../scenario/layouts/dropped.ts';
+import { settingsIgnoredByLayout } from '../scenario/layouts/dropped.ts';
 import { reduceToLayout } from '../scenario/layouts/layout.ts';
 import {
   isPreset,
@@ -126,7 +126,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
     const layout = reduceToLayout(scenario);
     if (!layout.ok) return fail(`${scenario.id} cannot be run: ${layout.error}`);
     found.push(layout.value);
-    dropped.push(droppedSettings(scenario, layout.value));
+    dropped.push(settingsIgnoredByLayout(scenario, layout.value));
   }
   const seeds = Array.from({ length: count }, (_, i) => range.value.from + i);
   const plan = {

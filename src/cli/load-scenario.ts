@@ -22,9 +22,9 @@ import { parseScenarioText } from '../scenario/document/parse.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
 import { applyVariantChanges } from '../scenario/document/variant.ts';
 import { scaleTimeToTimers, withTimers } from '../scenario/document/with-timers.ts';
-import { CHECKED_RULES, storyShowsRule } from '../scenario/rules/index.ts';
+import { RULES_GUARDED_BY_CHECKS, storyShowsRule } from '../scenario/rules/index.ts';
 import { isScenarioForRule, withAndWithoutRule } from '../scenario/rules/with-and-without.ts';
-import { withPathHint } from '../scenario/trade-off/fields.ts';
+import { addFieldPathHintToError } from '../scenario/trade-off/fields.ts';
 import type { Args, FlagsByName } from './args.ts';
 import type { Io } from './io.ts';
 import { readLink } from './link.ts';
@@ -135,7 +135,7 @@ export async function loadScenario(
  * rule, and otherwise loads the rule's example scenario.
  */
 function withoutBrokenRule(source: LoadedScenario, io: Io): Result<LoadedScenario> {
-  const rule = CHECKED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);
+  const rule = RULES_GUARDED_BY_CHECKS.find(({ id }) => id === source.viewpoint.brokenRule);
   if (rule === undefined) return ok(source);
   const isOwn = isScenarioForRule(rule, source.scenario);
   const sides = withAndWithoutRule(rule, (isOwn ? null : libraryDoc(rule.story)) ?? source.scenario);
@@ -240,7 +240,7 @@ function override({ scenario: start, viewpoint }: LoadedScenario, args: Args): R
     off: args.all('--off'),
     do: args.all('--do'),
   });
-  if (!changed.ok) return fail(withPathHint(start, args.all('--set'), changed.error));
+  if (!changed.ok) return fail(addFieldPathHintToError(start, args.all('--set'), changed.error));
   let scenario = changed.value;
   const seed = args.value('--seed');
   if (seed !== null) {

@@ -1,15 +1,15 @@
 import { haveSameRoot, describeWait, currentWaitsOf } from '../model/cause.ts';
-import type { Wait } from '../model/cause.ts';
+import type { WaiterWithCause } from '../model/cause.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
 import {
   isLockWaitGap,
-  needsNoConfirmation,
+  isConclusiveAfterOnePair,
   isDeliveryStuck,
   gapLengthMs,
   RUN_PAIRS_TO_CONFIRM,
 } from '../model/outcome.ts';
-import { readEffectClause, regionsOfOutages } from '../model/describe-outcome.ts';
-import { isDisasterDamage } from '../model/verdict.ts';
+import { describeReadDifference, regionsOfOutages } from '../model/describe-outcome.ts';
+import { isDisasterDataLoss } from '../model/verdict.ts';
 import { countWithNoun, formatCount, formatRoundedMs } from '../model/words/amounts.ts';
 import type { WaitStatement } from '../model/words/causes.ts';
 import { english } from '../model/words/index.ts';
@@ -55,7 +55,8 @@ export function outcomeText(outcome: Outcome): string {
  */
 function waitLines(outcome: Outcome): string[] {
   const all = currentWaitsOf(outcome);
-  const isAlike = (a: Wait, b: Wait) => a.what[0] === b.what[0] && haveSameRoot(a.cause, b.cause);
+  const isAlike = (a: WaiterWithCause, b: WaiterWithCause) =>
+    a.what[0] === b.what[0] && haveSameRoot(a.cause, b.cause);
   return all
     .filter((wait) => wait.what[0] === 'waiter.writes' || all.find((other) => isAlike(wait, other)) === wait)
     .flatMap((wait) => {
@@ -218,7 +219,7 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     : `there has been no service for ${formatRoundedMs(longestMs)}`;
   const views = delivery.filter((each) => each.kind === 'view' && isDeliveryStuck(each));
   const loss = lost > 0 ? 'lost' : 'damaged';
-  const harm = damage.some(isDisasterDamage) ? 'lost in the disaster' : loss;
+  const harm = damage.some(isDisasterDataLoss) ? 'lost in the disaster' : loss;
   const troubles = [
     stalled && stall,
     failed > 0 && `${countWithNoun(failed, 'write')} failed`,
@@ -295,7 +296,7 @@ export function comparisonVerdictText(
   const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((way) =>
     [false, true].flatMap((certain) => {
       const some = effects.filter(
-        (each) => each.b > each.a === (way === 'worse') && needsNoConfirmation(each) === certain,
+        (each) => each.b > each.a === (way === 'worse') && isConclusiveAfterOnePair(each) === certain,
       );
       const pairs = certain ? '' : ` in ${RUN_PAIRS_TO_CONFIRM} of ${RUN_PAIRS_TO_CONFIRM} pairs of runs`;
       return some.length === 0 ? [] : [`b is ${way}${pairs}: ${some.map(effectText).join('; ')}`];
@@ -340,7 +341,7 @@ function effectText({ figure, subject, a, b, isUsual }: Effect): string {
     case 'violation':
       return `${countWithNoun(b, 'violation')} of ${subject}, not ${formatCount(a)}`;
     default:
-      return formatStatement(readEffectClause({ figure, subject, a, b }), english);
+      return formatStatement(describeReadDifference({ figure, subject, a, b }), english);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { HuntJobResult, HuntJob, RunJobs } from '../hunt/index.ts';
+import type { HuntJobResult, HuntJob, HuntJobExecutor } from '../hunt/index.ts';
 
 /** A worker thread that runs one job of a hunt at a time. */
 export interface HuntThread {
@@ -28,7 +28,7 @@ export class HuntThreadPool {
    * Runs a list of jobs on the pool. Does not wait for jobs that are no longer wanted: their threads take jobs of the next list when they
    * are free.
    */
-  readonly runJobs: RunJobs = async (jobs, onAnswer) => {
+  readonly runJobs: HuntJobExecutor = async (jobs, onAnswer) => {
     const arrived: (readonly [HuntJobResult, number])[] = [];
     for (let given = 0, heard = 0; heard < jobs.length && this.stop?.aborted !== true;) {
       if (this.failure !== null) throw this.failure;

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { pdCtlOutput, randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../dump/compose.ts';
+import { pdCtlOutput, randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../dump/compose.ts';
 import { FIRST_PD_ROUND_US } from '../dump/document/config.ts';
 import { scenarioOfImportedCluster } from '../dump/document/index.ts';
 import type { ImportedCluster } from '../dump/cluster.ts';
@@ -24,7 +24,7 @@ import { hasMajority } from '../dump/voting.ts';
  */
 
 function troubled(seed: number): string {
-  const sketch = randomClusterSketch(40, seed);
+  const sketch = randomSyntheticCluster(40, seed);
   const states = seed % 2 === 0 ? { 13: 'Down' } : { 16: 'Offline' };
   const stores = sketch.stores.map((store) => ({
     ...store,
@@ -70,7 +70,7 @@ const started = (imported: ImportedCluster, outage?: Outage) =>
 
 test('the simulated PD gives each Region the reason of the facts', () => {
   const seen = new Set<string | null>();
-  const healthy = randomClusterSketch(80, 7);
+  const healthy = randomSyntheticCluster(80, 7);
   // Clusters with problems are examined at once, because lagging replicas recover within moments. A healthy one is examined later, when PD
   // knows it from heartbeats alone.
   const moments = [

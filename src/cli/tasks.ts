@@ -1,8 +1,8 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
-import { playTradeOffPoint } from '../engine/figures/play-point.ts';
+import { simulateTradeOffPoint } from '../engine/figures/play-point.ts';
 import type { RuleOffRunResult, SeedTrialResult } from '../engine/index.ts';
-import { doHuntJob, playUntilViolation, playLayoutJob } from '../engine/index.ts';
+import { runFailureSearchJob, playUntilViolation, simulateLayoutJob } from '../engine/index.ts';
 import type { SweepTask } from '../headless/sweep.ts';
 import { runSweepTask } from '../headless/sweep.ts';
 import type { HuntJobResult, HuntJob } from '../hunt/index.ts';
@@ -24,7 +24,7 @@ export interface FuzzTask {
 }
 
 /** A task that runs the story of a protocol rule once, and stops soon after one of the `wanted` checks is violated. */
-export interface ExhibitTask {
+export interface RuleDemonstrationTask {
   readonly kind: 'exhibit';
   readonly scenario: ScenarioDoc;
   readonly wanted: readonly string[];
@@ -43,7 +43,7 @@ export interface LayoutTask {
 }
 
 /** A task that runs one point of a trade-off curve, for `vary`. */
-export interface VaryPointTask {
+export interface TradeOffPointTask {
   readonly kind: 'point';
   readonly scenario: ScenarioDoc;
 }
@@ -56,36 +56,36 @@ export interface RaftBenchTask {
 }
 
 /** The result of one seed of a sweep. An error means that the cluster cannot be built. */
-export type SweepAnswer = Result<SeedTrialResult>;
+export type SweepSeedResult = Result<SeedTrialResult>;
 
 /** The result of one run for the `exhibit` command, with the ids of the violated checks. */
-export type ExhibitAnswer = Result<RuleOffRunResult>;
+export type RuleDemonstrationResult = Result<RuleOffRunResult>;
 
 /** A long-running task for a worker thread. Tasks and their results are plain data. */
 export type Task =
   | FuzzTask
   | SweepTask
-  | ExhibitTask
+  | RuleDemonstrationTask
   | HuntTask
   | LayoutTask
-  | VaryPointTask
+  | TradeOffPointTask
   | RaftBenchTask
   | InspectTask;
 export type TaskResult<T extends Task> = T extends FuzzTask
   ? FuzzReport
   : T extends RaftBenchTask
     ? BenchFigure | null
-    : T extends ExhibitTask
-      ? ExhibitAnswer
+    : T extends RuleDemonstrationTask
+      ? RuleDemonstrationResult
       : T extends HuntTask
         ? HuntJobResult
         : T extends LayoutTask
           ? LayoutJobResult
-          : T extends VaryPointTask
+          : T extends TradeOffPointTask
             ? PointResults
             : T extends InspectTask
               ? InspectAnswer
-              : SweepAnswer;
+              : SweepSeedResult;
 
 /** Runs one task on the current thread. */
 export function doTask<T extends Task>(task: T): TaskResult<T>;
@@ -98,11 +98,11 @@ export function doTask(task: Task): TaskResult<Task> {
     case 'exhibit':
       return playUntilViolation(task.scenario, task.wanted);
     case 'hunt':
-      return doHuntJob(task.job);
+      return runFailureSearchJob(task.job);
     case 'layout':
-      return playLayoutJob(task.job);
+      return simulateLayoutJob(task.job);
     case 'point':
-      return playTradeOffPoint(task.scenario);
+      return simulateTradeOffPoint(task.scenario);
     case 'inspect':
       return runInspectTask(task);
     case 'sweep':

@@ -5,7 +5,7 @@ import type { Refusal } from '../engine/api.ts';
 import { createEngine, differencesBetweenRuns } from '../engine/index.ts';
 import type { Report } from '../model/report.ts';
 import { NO_REPLICATION, outcomeWith } from '../model/testing.ts';
-import type { SpaceTime } from '../model/spacetime.ts';
+import type { SpaceTimeDiagramData } from '../model/spacetime.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { runCli } from './app.ts';
@@ -64,7 +64,7 @@ class FakeEngine implements HeadlessEngine {
     return null;
   }
 
-  spaceTime(from: number, to: number): SpaceTime {
+  spaceTime(from: number, to: number): SpaceTimeDiagramData {
     return { from, to, items: [], pending: [], notes: [], cut: false };
   }
 

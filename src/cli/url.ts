@@ -4,7 +4,7 @@ import { linkBaseUrl } from '../headless/link-base.ts';
 import { formatTimeToMs } from '../model/time.ts';
 import { interactiveEndTime } from '../scenario/document/continuation.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
-import { isPageMode, isTool, SELECTION_PATTERN, TOOLS } from '../scenario/link/viewpoint.ts';
+import { isPageMode, isTool, SELECTION_PATTERN, TOOL_PANEL_IDS } from '../scenario/link/viewpoint.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
@@ -62,7 +62,7 @@ async function url(args: Args, io: Io, parts: CliDependencies): Promise<Result<n
     return fail(`--look: expected story, instruments or lesson, got ${JSON.stringify(look)}`);
   const tool = args.value('--tool');
   if (tool !== null && !isTool(tool))
-    return fail(`--tool: expected one of ${TOOLS.join(', ')}, got ${JSON.stringify(tool)}`);
+    return fail(`--tool: expected one of ${TOOL_PANEL_IDS.join(', ')}, got ${JSON.stringify(tool)}`);
   const {
     scenario,
     viewpoint: { tool: linked, ...viewpoint },

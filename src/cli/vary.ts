@@ -4,7 +4,7 @@ import { escapeControlChars } from '../base/text.ts';
 import { checkedVaryPlan, varyReportInEnglish } from '../headless/vary.ts';
 import {
   flatCurveReasonOf,
-  hiddenLowerBounds,
+  unplottedLowerBoundFigures,
   isFigureLowerBound,
   PLOTTED_FIGURE_IDS,
   type PlottedFigureId,
@@ -13,9 +13,9 @@ import {
 import { flatCurveWords, tradeOffRemarkWords } from '../model/words/point.ts';
 import { formatSeconds } from '../scenario/actions/index.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
-import { designOf } from '../scenario/library/design-of.ts';
-import type { DesignId } from '../scenario/library/designs.ts';
-import { DIAL_IDS, ETCD_PAUSE_US, type DialId } from '../scenario/trade-off/dials.ts';
+import { publishedDesignOf } from '../scenario/library/design-of.ts';
+import type { PublishedDesignId } from '../scenario/library/designs.ts';
+import { TRADE_OFF_DIAL_IDS, ETCD_PAUSE_US, type TradeOffDialId } from '../scenario/trade-off/dials.ts';
 import { notesOnTradeOff } from '../scenario/trade-off/notes.ts';
 import type { VaryPlan } from '../scenario/trade-off/plan.ts';
 import { varyCsv, type VaryPoint, type VaryReport } from '../scenario/trade-off/report.ts';
@@ -33,7 +33,7 @@ import { formatTable } from './table.ts';
 export const VARY_COMMAND: CliCommand = {
   name: 'vary',
   summary: 'Run a scenario once for each value of a setting, beside its alternative.',
-  details: `Each point is a whole run on one seed. Without --over it runs the story's dial; ${DIAL_IDS.join(', ')} have one. It exits with 1 if a point is broken, or none was judged.`,
+  details: `Each point is a whole run on one seed. Without --over it runs the story's dial; ${TRADE_OFF_DIAL_IDS.join(', ')} have one. It exits with 1 if a point is broken, or none was judged.`,
   ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> [--over PATH=V1,V2,…] [--against FLAGS]'],
   flags: {
@@ -110,7 +110,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<VaryPlan>> {
   });
 }
 
-const BASELINES: Readonly<Record<DesignId, string>> = {
+const BASELINES: Readonly<Record<PublishedDesignId, string>> = {
   'rawkv-cdc': 'no CDC',
   ticdc: 'no capture dies',
   undo: 'the other of undo and a redo log',
@@ -119,8 +119,8 @@ const BASELINES: Readonly<Record<DesignId, string>> = {
 };
 
 function baselineText({ against, request, dial, runs }: VaryPlan): string | undefined {
-  const design = designOf(runs[0] ?? null);
-  const ofDials: Partial<Record<DialId, string>> = {
+  const design = publishedDesignOf(runs[0] ?? null);
+  const ofDials: Partial<Record<TradeOffDialId, string>> = {
     'ycsb-a': 'each write asks PD',
     'capture-joins': `no capture dies, but etcd pauses for ${formatSeconds(ETCD_PAUSE_US)}`,
   };
@@ -163,7 +163,7 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
   const notes = notesOnTradeOff(plan);
   const added =
     plan.request.figures === undefined
-      ? points.flatMap((point) => hiddenLowerBounds(point, plan.figures))
+      ? points.flatMap((point) => unplottedLowerBoundFigures(point, plan.figures))
       : [];
   const columns = [...plan.figures, ...new Set(added)];
   const rows = points.map((point) => [

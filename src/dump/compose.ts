@@ -4,7 +4,7 @@ import type { Region } from './read/reading.ts';
 
 /** Writes invented clusters as pd-ctl prints them: for the example on the page, the benchmark and tests. */
 
-export interface StoreSketch {
+export interface SyntheticStore {
   readonly id: number;
   readonly labels?: Readonly<Record<string, string>>;
   readonly state?: string;
@@ -12,12 +12,12 @@ export interface StoreSketch {
   readonly status?: object;
 }
 
-export type RegionSketch = Pick<Region, 'id' | 'voters'> & Partial<Region>;
+export type SyntheticRegion = Pick<Region, 'id' | 'voters'> & Partial<Region>;
 
-export interface ClusterSketch {
-  readonly stores: readonly StoreSketch[];
+export interface SyntheticCluster {
+  readonly stores: readonly SyntheticStore[];
   /** The Regions in key order. A Region without its own `end` ends where the next begins. */
-  readonly regions: readonly RegionSketch[];
+  readonly regions: readonly SyntheticRegion[];
 }
 
 /** The memcomparable form of a key in hexadecimal. */
@@ -36,7 +36,7 @@ export function encodedTidbRowKey(table: number, row = 0): string {
 export const pdCtlOutput = (command: string, value: unknown): string =>
   `» ${command}\n${JSON.stringify(value, null, 2)}\n`;
 
-export function pdCtlStoreOutput({ stores, regions }: ClusterSketch): string {
+export function pdCtlStoreOutput({ stores, regions }: SyntheticCluster): string {
   const list = stores.map(({ id, labels = {}, state = 'Up', status }) => {
     const held = regions.filter(({ voters, learners }) => voters.includes(id) || learners?.includes(id));
     const mib = sum(held, (region) => region.mib ?? 96);
@@ -60,7 +60,10 @@ export function pdCtlStoreOutput({ stores, regions }: ClusterSketch): string {
   return pdCtlOutput('store', { count: list.length, stores: list });
 }
 
-export function pdCtlRegionOutput({ regions }: Pick<ClusterSketch, 'regions'>, command = 'region'): string {
+export function pdCtlRegionOutput(
+  { regions }: Pick<SyntheticCluster, 'regions'>,
+  command = 'region',
+): string {
   const list = regions.map(({ id, voters, learners = [], leader = voters[0], mib = 96, ...rest }, i) => {
     const { outgoing = [] } = rest;
     const roleOf = (store: number): string => {
@@ -89,14 +92,14 @@ export function pdCtlRegionOutput({ regions }: Pick<ClusterSketch, 'regions'>, c
  * Returns a random cluster of nine stores in three zones, with skewed leaders and load. About one Region in fifty has two voters in one
  * zone.
  */
-export function randomClusterSketch(count: number, seed: number): ClusterSketch {
+export function randomSyntheticCluster(count: number, seed: number): SyntheticCluster {
   const rng = Rng.fromSeed(seed);
   const skewed = (): number => Math.min(rng.below(3), rng.below(4));
   const stores = Array.from({ length: 9 }, (_, i) => ({
     id: i + 11,
     labels: { zone: `site-${Math.floor(i / 3)}` },
   }));
-  const regions = Array.from({ length: count }, (_, i): RegionSketch => {
+  const regions = Array.from({ length: count }, (_, i): SyntheticRegion => {
     const voters = rng.chance(1, 50)
       ? [14, 15, 17 + skewed()]
       : [11, 14, 17].map((first) => first + skewed());

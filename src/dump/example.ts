@@ -1,8 +1,8 @@
 import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './compose.ts';
-import type { ClusterSketch } from './compose.ts';
+import type { SyntheticCluster } from './compose.ts';
 
 /** A small example cluster with one of each common problem. */
-export const EXAMPLE_CLUSTER: ClusterSketch = {
+export const EXAMPLE_CLUSTER: SyntheticCluster = {
   stores: ['east', 'east', 'north', 'north', 'west', 'west'].map((zone, i) => ({
     id: i + 1,
     labels: { zone, host: `machine-${i + 1}` },

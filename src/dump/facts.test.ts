@@ -9,7 +9,7 @@ import { libraryDoc } from '../scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
 import {
   pdCtlOutput,
-  randomClusterSketch,
+  randomSyntheticCluster,
   pdCtlRegionOutput,
   encodedTidbRowKey,
   pdCtlStoreOutput,
@@ -31,14 +31,14 @@ import {
   clusterFromTexts,
   logLine,
   NOW_S,
-  OPERATOR_QUESTION_CASES,
+  TROUBLESHOOTING_TEST_CASES,
   safePointText,
   findingSentencesOf,
   slowTableLine,
   storeOutputWithStatuses,
   tsoSecondsAgo,
 } from './testing.ts';
-import { english } from './words/index.ts';
+import { englishSentences } from './words/index.ts';
 import type { Sentence } from './words/index.ts';
 
 const STORES = pdCtlStoreOutput(EXAMPLE_CLUSTER);
@@ -65,7 +65,7 @@ const JOINT = ['Voter', 'Voter', 'IncomingVoter', 'DemotingVoter'].map((role_nam
 }));
 
 const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
-  ...OPERATOR_QUESTION_CASES,
+  ...TROUBLESHOOTING_TEST_CASES,
   ['a line without stages', SLOW, SINK],
   ['a line from grep, with curly quotes', `cdc.log:${SLOW.replace(/"(.*?)"/, '“$1”')}`, SINK],
   ['a line from Docker', JSON.stringify({ log: SLOW, stream: 'stderr' }), SINK],
@@ -247,7 +247,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
       .flatMap((_line, i) => [lines.slice(0, i).join('\n'), lines.slice(i).join('\n')])
       .filter((part) => {
         const said = findingSentencesOf(clusterFromTexts(part));
-        const words = said.map((sentence) => formatStatement(sentence, english)).join(' ');
+        const words = said.map((sentence) => formatStatement(sentence, englishSentences)).join(' ');
         const claimsAll = said.some(([id]) => id.startsWith('all.')) || /\b(no|every) Region/i.test(words);
         return (
           !words.includes(' ') ||
@@ -385,7 +385,7 @@ test('losses are those of a plain count, and lie within the bounds that stores a
 test.each([1_001, 3_500, 10_000])(
   '%i Regions are reduced with each share within one point of a hundred, and fit into a link',
   async (count) => {
-    const sketch = randomClusterSketch(count, count);
+    const sketch = randomSyntheticCluster(count, count);
     const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
     const { groups } = groupRegions(imported, 1_000);
     const reduced = groups.flatMap(({ members, representative }) =>

@@ -19,7 +19,10 @@ const REGIONS_MIN = 60;
  * Makes up Regions for stores that do not exist yet; none if the rules let no store lead some Region. Each Region goes on about the
  * emptiest stores that the rules allow, as PD places them in the long run.
  */
-export function inventedRegions(readings: readonly ParsedText[], stores: readonly Store[]): Region[] {
+export function generateRegionsForNewStores(
+  readings: readonly ParsedText[],
+  stores: readonly Store[],
+): Region[] {
   const version = readings.findLast((each) => each.version !== '')?.version ?? '';
   const settings = importedSettingsOf(new Map(readings.flatMap(({ config }) => [...config])), version, 3);
   const { ruleList } = placementRulesInForce(readings, settings);

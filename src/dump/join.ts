@@ -1,13 +1,13 @@
-import { maxByPerKey, groupBy, maxBy, withKnownFields, sum } from './lists.ts';
-import { inventedRegions } from './invent.ts';
+import { maxByPerKey, groupBy, maxBy, filterByNonNullFields, sum } from './lists.ts';
+import { generateRegionsForNewStores } from './invent.ts';
 import { emptyParsedText, isTiflash } from './read/reading.ts';
 import type {
   ListCompleteness,
   PastedContentKind,
   ParsedText,
   Region,
-  RegionDetail,
-  Server,
+  PartialRegionInfo,
+  ServerKnownByAddress,
   Store,
 } from './read/reading.ts';
 import { fallbackLeader } from './read/regions.ts';
@@ -124,7 +124,7 @@ export function mergeParsedTexts(pasted: readonly ParsedText[]) {
     pasted.every(({ kinds }) => [...kinds].every((kind) => WITHOUT_IDS.includes(kind)));
   if (isInvented) {
     for (const [name, value] of LAYOUT_DEFAULTS) if (!first.config.has(name)) first.config.set(name, value);
-    for (const region of inventedRegions([first, ...pasted], stores)) last.regions.push(region);
+    for (const region of generateRegionsForNewStores([first, ...pasted], stores)) last.regions.push(region);
   }
   return { readings: [first, ...pasted, last], members, details, isInvented };
 }
@@ -141,9 +141,13 @@ function namesStores(pasted: readonly ParsedText[]): boolean {
  * Matches servers, which are known only by address, to the listed stores, and gives them those stores' ids. The remaining servers get new
  * ids if `mayNumber` says that is safe, and otherwise stay unmatched.
  */
-function matchServers(servers: readonly Server[], listed: readonly Store[], mayNumber: boolean) {
+function matchServers(
+  servers: readonly ServerKnownByAddress[],
+  listed: readonly Store[],
+  mayNumber: boolean,
+) {
   const matched: Store[] = [];
-  const others: Server[] = [];
+  const others: ServerKnownByAddress[] = [];
   for (const server of servers) {
     // Earlier stores on the same machine had the same address, so take the newest store that is no tombstone.
     const store = maxBy(
@@ -175,7 +179,10 @@ function areAllStores(ofServers: ListCompleteness, isListLikely: boolean): ListC
   return ofServers === 'part' && isListLikely ? 'likely' : ofServers;
 }
 
-export function isAtServerAddress(store: Store, server: Pick<Server, 'address' | 'ports'>): boolean {
+export function isAtServerAddress(
+  store: Store,
+  server: Pick<ServerKnownByAddress, 'address' | 'ports'>,
+): boolean {
   const { address } = store;
   // In Kubernetes, a store's address starts with its pod's name.
   if (address === server.address || address.startsWith(`${server.address}.`)) return true;
@@ -194,8 +201,8 @@ function serversOf(pasted: readonly ParsedText[]) {
     .flatMap(({ serverLists }) => serverLists)
     .sort((a, b) => Number(b.isPlanned) - Number(a.isPlanned));
   const all = lists.flatMap(({ servers }) => servers);
-  const own = (list: (typeof lists)[number] | undefined, isMember: boolean): Server[] => {
-    const isWanted = ({ role }: Server): boolean => (role === 'pd') === isMember;
+  const own = (list: (typeof lists)[number] | undefined, isMember: boolean): ServerKnownByAddress[] => {
+    const isWanted = ({ role }: ServerKnownByAddress): boolean => (role === 'pd') === isMember;
     const known =
       list === undefined
         ? all
@@ -203,7 +210,7 @@ function serversOf(pasted: readonly ParsedText[]) {
             .slice(list.isPlanned ? 0 : lists.indexOf(list))
             .filter((each) => each === list || each.isPlanned === list.isPlanned)
             .flatMap(({ servers }) => servers);
-    const keyOf = (server: Server): string | undefined =>
+    const keyOf = (server: ServerKnownByAddress): string | undefined =>
       known.find((each) => isAtServerAddress(server, each))?.address;
     const matched = all.filter((server) => isWanted(server) && keyOf(server) !== undefined);
     return mergeStoreReports(matched, keyOf);
@@ -232,21 +239,21 @@ function areAll(regions: readonly Region[], stores: readonly Store[]): ListCompl
   if (tikv.every(({ leaders }) => leaders !== null) && !storesLackLeaders(tikv))
     return agrees(
       regions.length,
-      sum(withKnownFields(tikv, 'leaders'), ({ leaders }) => leaders),
+      sum(filterByNonNullFields(tikv, 'leaders'), ({ leaders }) => leaders),
     );
   const held = regions.flatMap(({ voters, learners }) => [...voters, ...learners]);
   if (tikv.every(({ replicas }) => replicas !== null))
     return agrees(
       held.length,
-      sum(withKnownFields(tikv, 'replicas'), ({ replicas }) => replicas),
+      sum(filterByNonNullFields(tikv, 'replicas'), ({ replicas }) => replicas),
     );
   return regions.length >= tikv.length && tikv.every(({ id, state }) => state !== 'Up' || held.includes(id))
     ? 'likely'
     : 'part';
 }
 
-function mergedDetails(details: readonly RegionDetail[]): ReadonlyMap<number, RegionDetail> {
-  const merged = new Map<number, RegionDetail>();
+function mergedDetails(details: readonly PartialRegionInfo[]): ReadonlyMap<number, PartialRegionInfo> {
+  const merged = new Map<number, PartialRegionInfo>();
   for (const detail of details) merged.set(detail.id, { ...merged.get(detail.id), ...detail });
   return merged;
 }
@@ -254,7 +261,7 @@ function mergedDetails(details: readonly RegionDetail[]): ReadonlyMap<number, Re
 /** Completes Regions from a SQL table or from jq: sizes and keys come from other tables, and replicas on TiFlash become learners. */
 function completed(
   regions: readonly Region[],
-  details: ReadonlyMap<number, RegionDetail>,
+  details: ReadonlyMap<number, PartialRegionInfo>,
   stores: readonly Store[],
   isWhole: boolean,
 ): Region[] {

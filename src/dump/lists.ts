@@ -37,7 +37,7 @@ export function commonest<T>(values: readonly T[]): T | undefined {
 }
 
 /** Returns the items in which none of the named fields is null. */
-export function withKnownFields<T, K extends keyof T>(items: readonly T[], ...names: K[]) {
+export function filterByNonNullFields<T, K extends keyof T>(items: readonly T[], ...names: K[]) {
   return items.filter((item): item is T & Record<K, number> => names.every((name) => item[name] !== null));
 }
 

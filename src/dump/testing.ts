@@ -5,7 +5,7 @@ import type { ImportedCluster } from './cluster.ts';
 import { EXAMPLE_CLUSTER, examplePdCtlOutput } from './example.ts';
 import { diagnoseCluster } from './questions/index.ts';
 import { parsePastedText } from './read/text.ts';
-import { english } from './words/index.ts';
+import { englishSentences } from './words/index.ts';
 import type { Sentence } from './words/index.ts';
 
 /** Invented outputs in the formats of pd-ctl, cdc and the servers' logs. For tests only. */
@@ -25,7 +25,7 @@ export function findingSentencesOf(imported: ImportedCluster): Sentence[] {
 /** Returns all findings about the pasted texts as one English string. */
 export const findingsText = (...texts: string[]): string =>
   findingSentencesOf(clusterFromTexts(...texts))
-    .map((sentence) => formatStatement(sentence, english).replaceAll('`', ''))
+    .map((sentence) => formatStatement(sentence, englishSentences).replaceAll('`', ''))
     .join(' ');
 
 /** The current time in tests, in seconds: 2025-03-04 10:00:00 UTC, as in `pdCtlStoreOutput`. */
@@ -124,60 +124,63 @@ Actor 9: \`totals\` [912.4s]
 `;
 
 /** Typical questions of operators, each with a text that they would paste and the expected answer. */
-export const OPERATOR_QUESTION_CASES: readonly (readonly [question: string, text: string, answer: string])[] =
+export const TROUBLESHOOTING_TEST_CASES: readonly (readonly [
+  question: string,
+  text: string,
+  answer: string,
+])[] = [
   [
-    [
-      'who holds the checkpoint',
-      slowTableLine(600, 595, [1, 591, 595]),
-      'Table 108 is 10 min behind. The puller adds 9 min 50 s.',
-    ],
-    [
-      'why empty Regions stay',
-      examplePdCtlOutput(),
-      'It lies in another table, and enable-cross-table-merge is off.',
-    ],
-    [
-      'why leaders are uneven',
-      storeOutputWithStatuses({ leader_count: 450 }, { leader_count: 0 }, { leader_count: 450 }) +
-        pdCtlOutput('scheduler config evict-leader-scheduler', { 'store-id-ranges': { 2: [] } }),
-      'evict-leader-scheduler keeps leaders off store 2.',
-    ],
-    [
-      'why a store stays Offline',
-      storeOutputWithStatuses({}, {}, { state: 'Offline' }),
-      'Store 3 stays Offline: no store can take its replicas. It needs 3 other stores Up, and has 2.',
-    ],
-    [
-      'what stops when a zone dies',
-      pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER),
-      'If north dies, 1 Region stops and 3 leaders move.',
-    ],
-    [
-      'what crosses zones',
-      pdCtlRegionOutput(EXAMPLE_CLUSTER) + pdCtlStoreOutput(EXAMPLE_CLUSTER),
-      'Replication sends 304 MB a minute between zones, for 154 MB written.',
-    ],
-    [
-      'why one node slows everybody',
-      logLine('[store 5] handle 9 pending peers include 9 ready, 4 entries, 20 messages and 0 snapshots', {
-        takes: 5_200,
-      }),
-      'Store 5 stood still for 5.2 s over 4 log entries: its disk or its CPU stalled.',
-    ],
-    [
-      'who holds garbage collection',
-      safePointText(['gc_worker', tsoSecondsAgo(600)], ['ticdc-7', tsoSecondsAgo(7_200), 3_600]),
-      'ticdc-7 holds garbage collection at 2025-03-04 08:00:00 UTC.',
-    ],
-    [
-      'how long the lag lasts after a restart',
-      storeOutputWithStatuses({ leader_count: 300 }, { leader_count: 540 }) +
-        logLine('cdc resolver initialized and schedule resolver ready', { takes: '40.2s', region_id: 52 }),
-      'After a restart of store 2, TiCDC scans up to 540 Regions again: 1 min 30 s of lag if a scan takes one second.',
-    ],
-    [
-      'which actor holds the barrier',
-      AWAIT_TREE,
-      'Actor 8 holds the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
-    ],
-  ];
+    'who holds the checkpoint',
+    slowTableLine(600, 595, [1, 591, 595]),
+    'Table 108 is 10 min behind. The puller adds 9 min 50 s.',
+  ],
+  [
+    'why empty Regions stay',
+    examplePdCtlOutput(),
+    'It lies in another table, and enable-cross-table-merge is off.',
+  ],
+  [
+    'why leaders are uneven',
+    storeOutputWithStatuses({ leader_count: 450 }, { leader_count: 0 }, { leader_count: 450 }) +
+      pdCtlOutput('scheduler config evict-leader-scheduler', { 'store-id-ranges': { 2: [] } }),
+    'evict-leader-scheduler keeps leaders off store 2.',
+  ],
+  [
+    'why a store stays Offline',
+    storeOutputWithStatuses({}, {}, { state: 'Offline' }),
+    'Store 3 stays Offline: no store can take its replicas. It needs 3 other stores Up, and has 2.',
+  ],
+  [
+    'what stops when a zone dies',
+    pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER),
+    'If north dies, 1 Region stops and 3 leaders move.',
+  ],
+  [
+    'what crosses zones',
+    pdCtlRegionOutput(EXAMPLE_CLUSTER) + pdCtlStoreOutput(EXAMPLE_CLUSTER),
+    'Replication sends 304 MB a minute between zones, for 154 MB written.',
+  ],
+  [
+    'why one node slows everybody',
+    logLine('[store 5] handle 9 pending peers include 9 ready, 4 entries, 20 messages and 0 snapshots', {
+      takes: 5_200,
+    }),
+    'Store 5 stood still for 5.2 s over 4 log entries: its disk or its CPU stalled.',
+  ],
+  [
+    'who holds garbage collection',
+    safePointText(['gc_worker', tsoSecondsAgo(600)], ['ticdc-7', tsoSecondsAgo(7_200), 3_600]),
+    'ticdc-7 holds garbage collection at 2025-03-04 08:00:00 UTC.',
+  ],
+  [
+    'how long the lag lasts after a restart',
+    storeOutputWithStatuses({ leader_count: 300 }, { leader_count: 540 }) +
+      logLine('cdc resolver initialized and schedule resolver ready', { takes: '40.2s', region_id: 52 }),
+    'After a restart of store 2, TiCDC scans up to 540 Regions again: 1 min 30 s of lag if a scan takes one second.',
+  ],
+  [
+    'which actor holds the barrier',
+    AWAIT_TREE,
+    'Actor 8 holds the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
+  ],
+];

@@ -6,13 +6,13 @@ import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
-import type { HeatWindow } from '../model/heat.ts';
+import type { HeatMapWindow } from '../model/heat.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
-import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
+import type { WriteAndLagWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
 import type { CoverageListener } from '../model/coverage-points.ts';
-import type { SpaceTime } from '../model/spacetime.ts';
+import type { SpaceTimeDiagramData } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind, TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
@@ -198,10 +198,10 @@ export interface Engine {
   /** Returns latencies, lags and rates up to the latest time computed (`newest`), even after a seek back. */
   series(from: SimTime, to: SimTime, points: number): SeriesWindow;
   /** Returns a heat map of the key space over time, up to the latest time computed; empty without the `history` option. */
-  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow;
+  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow;
   trace(filter: TraceFilter): TraceWindow;
   /** Returns the writes and checkpoints between two times, at most up to the latest time computed. Needs the `history` option. */
-  journal(from: SimTime, to: SimTime): JournalWindow;
+  journal(from: SimTime, to: SimTime): WriteAndLagWindow;
   /**
    * Returns the Raft messages that arrived or were lost after `after` and up to the current time; empty without `history`. A large run
    * gives only a sample.
@@ -212,7 +212,7 @@ export interface Engine {
   /** Follows the first put to a Region after `from`, on a copy of the run; needs `history`. */
   followWrite(from: SimTime, region: RegionId): NextWriteLookahead;
   /** Every item handled in `[from, to]`, with its cause. Replays that interval on a copy of the run, and so needs `history`. */
-  spaceTime(from: SimTime, to: SimTime): SpaceTime;
+  spaceTime(from: SimTime, to: SimTime): SpaceTimeDiagramData;
   /** The full details of one entity, in English; null if it does not exist. */
   inspect(ref: EntityRef): Inspection<string> | null;
   /** Like `inspect`, but returns statements, which the page formats in its own language. */

@@ -7,24 +7,29 @@ import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
-import type { HeatWindow } from '../model/heat.ts';
+import type { HeatMapWindow } from '../model/heat.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
-import type { ExperimentSpec, CommandWriteProgress } from '../model/experiment.ts';
-import type { JournalWindow, RaftMessageRef, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
+import type { ExperimentSpec, UserWriteProgress } from '../model/experiment.ts';
+import type {
+  WriteAndLagWindow,
+  RaftMessageRef,
+  RaftMessageContent,
+  RaftMessageRow,
+} from '../model/journal.ts';
 import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { CoverageListener } from '../model/coverage-points.ts';
 import type { SorterView } from '../model/sorter-view.ts';
-import type { SpaceTime } from '../model/spacetime.ts';
+import type { SpaceTimeDiagramData } from '../model/spacetime.ts';
 import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import {
-  isContinueRun,
+  isContinueRunCommand,
   keepsRunFromFinishing,
   interactiveEndTime,
 } from '../scenario/document/continuation.ts';
-import { waitThresholdUs } from '../scenario/document/distances.ts';
+import { slowWriteThresholdUs } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { firstDifferingTime, sortCommands } from '../scenario/document/commands.ts';
 import type {
@@ -41,7 +46,7 @@ import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import { hasReadWorkloads, hasTransactions } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
 import { WithAndWithoutExperiment } from './experiment/experiment.ts';
-import { CommandWriteLookahead } from './experiment/follow-command.ts';
+import { UserWriteLookahead } from './experiment/follow-command.ts';
 import { committedTxnsIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
 import { NextWriteLookahead } from './experiment/follow-write.ts';
@@ -54,7 +59,7 @@ import { ReplayCheck } from './history/replay-check.ts';
 import { FingerprintLog } from './history/fingerprint-log.ts';
 import { whySinkIsUnfit } from '../scenario/document/sinks.ts';
 import { whyFaultIsFutile } from './actions/futile.ts';
-import { whyRefusedFromUser, whyImpossible } from './actions/index.ts';
+import { whyUserActionIsRefused, whyActionIsImpossible } from './actions/index.ts';
 import { resolveProcessRoles } from './actions/roles.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { RunAnalysis } from './analysis/analysis.ts';
@@ -70,9 +75,9 @@ import type { DescribeEvent } from './history/trace-store.ts';
 import { ConditionWatcher } from './history/run-until.ts';
 import { TXN_TIMELINE_KINDS } from '../model/txn-timeline-reader.ts';
 import { RunMeter } from './figures/meter.ts';
-import { measureRange } from './figures/range.ts';
+import { measureTimeRange } from './figures/range.ts';
 import { summarizeTimeRange, type RunWithMeasurements } from './figures/summary.ts';
-import { findMergeFreeze } from './experiment/find-freeze.ts';
+import { findPrepareMergeTime } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
 import type { LagSampleRef, LagWaterfall, WriteId } from '../model/waterfall.ts';
 
@@ -138,7 +143,7 @@ export class EngineCore implements Omit<
           ),
           selfTest: new ReplaySelfTest(),
           journal: new WriteAndLagJournal(
-            waitThresholdUs(run.scenario),
+            slowWriteThresholdUs(run.scenario),
             new RunMeter(run),
             hasReadWorkloads(run.scenario) ? new ReadHistory(run.scenario) : null,
           ),
@@ -349,7 +354,7 @@ export class EngineCore implements Omit<
         ? Infinity
         : Math.max(this.rest.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
     // Adding or removing `continueRun` changes whether and when the run ends.
-    const isEndMoved = document.commands.some(isContinueRun) !== sorted.some(isContinueRun);
+    const isEndMoved = document.commands.some(isContinueRunCommand) !== sorted.some(isContinueRunCommand);
     const endsAt = isEndMoved
       ? Math.min(this.rest.firstQuietAt ?? Infinity, this.newestAt, untilUs)
       : Infinity;
@@ -375,7 +380,7 @@ export class EngineCore implements Omit<
   /** True if `action` continues a run that has ended. A run that a violation or the memory budget stopped cannot be continued. */
   private revives(action: Action): boolean {
     return (
-      isContinueRun(action) &&
+      isContinueRunCommand(action) &&
       this.state === 'ended' &&
       this.at < this.documentWith([{ ...action, at: this.at }]).untilUs
     );
@@ -398,8 +403,8 @@ export class EngineCore implements Omit<
     const at = conductor.situation(this.document, world);
     const unfit = whySinkIsUnfit(action, world.now, this.document);
     return (
-      whyImpossible(action, at) ??
-      whyRefusedFromUser(action, at) ??
+      whyActionIsImpossible(action, at) ??
+      whyUserActionIsRefused(action, at) ??
       (unfit === null ? whyFaultIsFutile(action, world) : ['no.sink', unfit])
     );
   }
@@ -435,14 +440,14 @@ export class EngineCore implements Omit<
   }
 
   measureRange(range: TimeRange): RangeFigures {
-    return measureRange(this.recorded, range);
+    return measureTimeRange(this.recorded, range);
   }
 
   private get recorded(): RunWithMeasurements {
     return { run: this.run, meter: this.past.journal.meter, analysis: this.analysisHistory.analysis };
   }
 
-  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow {
+  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow {
     return this.analysisHistory.analysis.heat.window(from, to, columnsMax, bandsMax);
   }
 
@@ -457,7 +462,7 @@ export class EngineCore implements Omit<
     );
   }
 
-  journal(from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
+  journal(from: SimTime, to: SimTime, shownFrom = from): WriteAndLagWindow {
     return this.past.journal.window(this.run, from, to, shownFrom);
   }
 
@@ -502,11 +507,11 @@ export class EngineCore implements Omit<
   }
 
   freezesAt(region: RegionId): SimTime | null {
-    return findMergeFreeze(this.copyAt(this.at), region);
+    return findPrepareMergeTime(this.copyAt(this.at), region);
   }
 
-  followCommand(write: CommandWriteProgress['write']): CommandWriteLookahead {
-    return new CommandWriteLookahead(this.copyAt(write.at - 1), write);
+  followCommand(write: UserWriteProgress['write']): UserWriteLookahead {
+    return new UserWriteLookahead(this.copyAt(write.at - 1), write);
   }
 
   sorter(changefeed: ChangefeedId, key: string): SorterView {
@@ -527,7 +532,7 @@ export class EngineCore implements Omit<
     to: SimTime,
     region: RegionId = 0,
     contentOf?: MessageDisplayOptions['contentOf'],
-  ): SpaceTime {
+  ): SpaceTimeDiagramData {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot draw the past');
     const copy = this.givenUp(history.keyframes.nearest(Math.max(0, from - 1), this.document));

@@ -2,9 +2,9 @@
 
 export { createEngine } from './engine.ts';
 export type * from './api.ts';
-export { doHuntJob } from './hunt/job.ts';
+export { runFailureSearchJob } from './hunt/job.ts';
 export { shrinkFailingScenario, type ShrinkResult } from './hunt/shrink.ts';
-export { playLayoutJob } from './layouts/play.ts';
+export { simulateLayoutJob } from './layouts/play.ts';
 export { playUntilViolation, type RuleOffRunResult } from './sweep/exhibit.ts';
 export { runTrial, type TrialFailure, type SeedTrialResult, type TrialOptions } from './sweep/trial.ts';
 export { runToCompletion, DisasterDrill } from './drill/drill.ts';

@@ -22,7 +22,7 @@ const params = [
   ),
 ];
 
-export const clockSkew: FaultKind = {
+export const clockSkewFault: FaultKind = {
   id: 'clock-skew',
   about: 'Sets the wall clock of a process wrong and lets it drift; its monotonic clock is not touched.',
   source: 'jepsen: jepsen/src/jepsen/nemesis/time.clj',

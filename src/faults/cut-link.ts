@@ -1,11 +1,11 @@
 import type { FaultKind } from './fault.ts';
 import { checkParams } from './fault.ts';
-import { linkParams, linkEndsAndDirection, linkEffects } from './link.ts';
+import { linkParams, linkEndsAndDirection, linkEffectsPerDirection } from './link.ts';
 
 const params = linkParams();
 
 /** The fault that blocks all messages on a link. With `ways=one` it is an asymmetric partition. */
-export const cutLink: FaultKind = {
+export const cutLinkFault: FaultKind = {
   id: 'cut-link',
   about: 'Cuts the connection between two processes or zones, both ways or one way.',
   source: 'jepsen: jepsen/src/jepsen/net.clj',
@@ -13,5 +13,5 @@ export const cutLink: FaultKind = {
   example: { from: 'store-1', to: 'store-2' },
   check: (given) => checkParams('cut-link', params, given),
   says: (given) => ['fault.link-cut', ...linkEndsAndDirection(given)],
-  effects: (given) => linkEffects(given, (from, to) => ({ type: 'link-cut', from, to })),
+  effects: (given) => linkEffectsPerDirection(given, (from, to) => ({ type: 'link-cut', from, to })),
 };

@@ -14,6 +14,6 @@ export const AFFECTED_WRITES_PARAM = choiceParam(
 );
 
 /** Returns `items` if the disk fault affects the whole device (`io=all`), and otherwise an empty list. */
-export function ifWholeDiskAffected<const T extends unknown[]>(given: FaultParams, ...items: T): T | [] {
+export function itemsIfWholeDiskAffected<const T extends unknown[]>(given: FaultParams, ...items: T): T | [] {
   return given['io'] === 'all' ? items : [];
 }

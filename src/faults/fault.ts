@@ -1,7 +1,7 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Effect } from '../model/effect.ts';
+import type { FaultEffect } from '../model/effect.ts';
 import type { ZoneId } from '../model/ids.ts';
 import { parseSignedDuration } from '../model/time.ts';
 import type { FaultStatement } from '../model/words/faults.ts';
@@ -32,7 +32,7 @@ export interface FaultKind {
   /** Returns the message that describes the fault, as a message id with arguments. The parameters must have been checked. */
   says(params: FaultParams): FaultStatement;
   /** Returns the effects that hold while the fault lasts. The parameters must have been checked. */
-  effects(params: FaultParams, world: FaultWorld): readonly Effect[];
+  effects(params: FaultParams, world: FaultWorld): readonly FaultEffect[];
 }
 
 export interface FaultParam {

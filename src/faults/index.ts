@@ -1,17 +1,17 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
-import { clockSkew } from './clock-skew.ts';
-import { cutLink } from './cut-link.ts';
+import { clockSkewFault } from './clock-skew.ts';
+import { cutLinkFault } from './cut-link.ts';
 import type { FaultKind } from './fault.ts';
-import { lossyLink } from './lossy-link.ts';
-import { lyingDisk } from './lying-disk.ts';
-import { partitionZone } from './partition-az.ts';
-import { slowDisk } from './slow-disk.ts';
-import { slowLink } from './slow-link.ts';
-import { stallDisk } from './stall-disk.ts';
-import { stallLane } from './stall-lane.ts';
-import { targetError } from './target-error.ts';
+import { lossyLinkFault } from './lossy-link.ts';
+import { lyingDiskFault } from './lying-disk.ts';
+import { partitionZoneFault } from './partition-az.ts';
+import { slowDiskFault } from './slow-disk.ts';
+import { slowLinkFault } from './slow-link.ts';
+import { stallDiskFault } from './stall-disk.ts';
+import { stallLaneFault } from './stall-lane.ts';
+import { targetErrorFault } from './target-error.ts';
 
 export type { FaultKind, FaultParam, FaultParams, FaultWorld } from './fault.ts';
 
@@ -20,16 +20,16 @@ export type { FaultKind, FaultParam, FaultParams, FaultWorld } from './fault.ts'
  * action. A new kind is a file and a line here.
  */
 export const FAULTS: readonly FaultKind[] = [
-  partitionZone,
-  cutLink,
-  slowLink,
-  lossyLink,
-  slowDisk,
-  stallDisk,
-  clockSkew,
-  stallLane,
-  lyingDisk,
-  targetError,
+  partitionZoneFault,
+  cutLinkFault,
+  slowLinkFault,
+  lossyLinkFault,
+  slowDiskFault,
+  stallDiskFault,
+  clockSkewFault,
+  stallLaneFault,
+  lyingDiskFault,
+  targetErrorFault,
 ];
 
 /** Returns the fault kind called `id`, or a refusal that lists the known kinds. */

@@ -1,4 +1,4 @@
-import type { Effect } from '../model/effect.ts';
+import type { FaultEffect } from '../model/effect.ts';
 import type { LinkDirections } from '../model/words/faults.ts';
 import type { FaultParam, FaultParams } from './fault.ts';
 import { choiceParam, endpointParam, paramText } from './fault.ts';
@@ -24,7 +24,10 @@ export function linkEndsAndDirection(
 }
 
 /** Returns a link fault's effect for one or both directions, as its `ways` parameter says. */
-export function linkEffects(params: FaultParams, effect: (from: string, to: string) => Effect): Effect[] {
+export function linkEffectsPerDirection(
+  params: FaultParams,
+  effect: (from: string, to: string) => FaultEffect,
+): FaultEffect[] {
   const from = paramText(params, 'from');
   const to = paramText(params, 'to');
   return paramText(params, 'ways') === 'one' ? [effect(from, to)] : [effect(from, to), effect(to, from)];

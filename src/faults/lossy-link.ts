@@ -1,6 +1,6 @@
 import type { FaultKind } from './fault.ts';
 import { checkParams, paramNumber, numberParam } from './fault.ts';
-import { linkParams, linkEndsAndDirection, linkEffects } from './link.ts';
+import { linkParams, linkEndsAndDirection, linkEffectsPerDirection } from './link.ts';
 
 /** The default loss is one message in a hundred. Over TCP, a permanent loss shows as a reset of the connection. */
 const params = [
@@ -15,7 +15,7 @@ const params = [
   ),
 ];
 
-export const lossyLink: FaultKind = {
+export const lossyLinkFault: FaultKind = {
   id: 'lossy-link',
   about: 'Breaks the connection between two processes or zones again and again, at random.',
   source: 'jepsen: jepsen/src/jepsen/net.clj',
@@ -24,7 +24,7 @@ export const lossyLink: FaultKind = {
   check: (given) => checkParams('lossy-link', params, given),
   says: (given) => ['fault.link-lossy', ...linkEndsAndDirection(given), paramNumber(given, 'lossPpm')],
   effects: (given) =>
-    linkEffects(given, (from, to) => ({
+    linkEffectsPerDirection(given, (from, to) => ({
       type: 'link-lossy',
       from,
       to,

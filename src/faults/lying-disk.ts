@@ -3,7 +3,7 @@ import { checkParams, processParam, paramText } from './fault.ts';
 
 const params = [processParam('process', 'a store')];
 
-export const lyingDisk: FaultKind = {
+export const lyingDiskFault: FaultKind = {
   id: 'lying-disk',
   about:
     'Acknowledges each fsync of a store and keeps the data in a cache, as a disk without write barriers does; a crash meanwhile loses all of it.',

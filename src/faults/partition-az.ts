@@ -1,11 +1,11 @@
-import type { Effect } from '../model/effect.ts';
+import type { FaultEffect } from '../model/effect.ts';
 import type { FaultKind } from './fault.ts';
 import { zoneParam, checkParams, paramText } from './fault.ts';
 
 const params = [zoneParam('az', 'the zone that is cut off')];
 
 /** The fault that isolates a zone: its processes can reach each other, but nobody outside. */
-export const partitionZone: FaultKind = {
+export const partitionZoneFault: FaultKind = {
   id: 'partition-az',
   about: 'Cuts a zone off from all others; inside it everything still works.',
   source: 'jepsen: jepsen/src/jepsen/nemesis.clj',
@@ -17,7 +17,7 @@ export const partitionZone: FaultKind = {
     const zone = paramText(given, 'az');
     return world.zones
       .filter((other) => other !== zone)
-      .flatMap((other): Effect[] => [
+      .flatMap((other): FaultEffect[] => [
         { type: 'link-cut', from: `az:${zone}`, to: `az:${other}` },
         { type: 'link-cut', from: `az:${other}`, to: `az:${zone}` },
       ]);

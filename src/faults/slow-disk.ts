@@ -1,4 +1,4 @@
-import { ifWholeDiskAffected, AFFECTED_WRITES_PARAM } from './disk-io.ts';
+import { itemsIfWholeDiskAffected, AFFECTED_WRITES_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, durationParam, paramNumber, processParam, paramText } from './fault.ts';
 
@@ -9,7 +9,7 @@ const params = [
   AFFECTED_WRITES_PARAM,
 ];
 
-export const slowDisk: FaultKind = {
+export const slowDiskFault: FaultKind = {
   id: 'slow-disk',
   about: 'Makes every fsync of a process take longer.',
   source: 'etcd FAQ, on slow disks',
@@ -20,13 +20,13 @@ export const slowDisk: FaultKind = {
     'fault.disk-slow',
     paramText(given, 'process'),
     paramNumber(given, 'addUs'),
-    ...ifWholeDiskAffected(given, 'all'),
+    ...itemsIfWholeDiskAffected(given, 'all'),
   ],
   effects: (given) => {
     const delay = { process: paramText(given, 'process'), addUs: paramNumber(given, 'addUs') };
     return [
       { type: 'disk-slow', ...delay },
-      ...ifWholeDiskAffected(given, { type: 'lane-slow', lane: 'apply', ...delay }),
+      ...itemsIfWholeDiskAffected(given, { type: 'lane-slow', lane: 'apply', ...delay }),
     ];
   },
 };

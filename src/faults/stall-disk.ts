@@ -1,22 +1,26 @@
-import { ifWholeDiskAffected, AFFECTED_WRITES_PARAM } from './disk-io.ts';
+import { itemsIfWholeDiskAffected, AFFECTED_WRITES_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, processParam, paramText } from './fault.ts';
 
 const params = [processParam('process', 'whose disk'), AFFECTED_WRITES_PARAM];
 
-export const stallDisk: FaultKind = {
+export const stallDiskFault: FaultKind = {
   id: 'stall-disk',
   about: 'Lets no fsync of a process complete; a crash meanwhile loses what was waiting.',
   source: 'etcd FAQ, on slow disks; jepsen: jepsen/src/jepsen/lazyfs.clj',
   params,
   example: { process: 'store-1' },
   check: (given) => checkParams('stall-disk', params, given),
-  says: (given) => ['fault.disk-stalled', paramText(given, 'process'), ...ifWholeDiskAffected(given, 'all')],
+  says: (given) => [
+    'fault.disk-stalled',
+    paramText(given, 'process'),
+    ...itemsIfWholeDiskAffected(given, 'all'),
+  ],
   effects: (given) => {
     const process = paramText(given, 'process');
     return [
       { type: 'disk-stalled', process },
-      ...ifWholeDiskAffected(given, { type: 'lane-stalled', process, lane: 'apply' }),
+      ...itemsIfWholeDiskAffected(given, { type: 'lane-stalled', process, lane: 'apply' }),
     ];
   },
 };

@@ -1,4 +1,4 @@
-import { regionWorkTag } from '../model/effect.ts';
+import { workerTaskTagOfRegion } from '../model/effect.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, choiceParam, paramNumber, numberParam, processParam, paramText } from './fault.ts';
 
@@ -11,7 +11,7 @@ const params = [
   numberParam('region', 'only the work of this Region; 0 for all', 0, 0, 1_000_000_000, 'region'),
 ];
 
-export const stallLane: FaultKind = {
+export const stallLaneFault: FaultKind = {
   id: 'stall-lane',
   about:
     'Stops a worker of a store, for all or for one Region: stamped writes are not proposed, what was committed is not applied, applied writes do not reach the captures, scans stand still, or questions who leads are not answered.',
@@ -32,6 +32,6 @@ export const stallLane: FaultKind = {
       process: paramText(given, 'process'),
       lane: paramText(given, 'lane'),
     } as const;
-    return [region === 0 ? effect : { ...effect, tag: regionWorkTag(region) }];
+    return [region === 0 ? effect : { ...effect, tag: workerTaskTagOfRegion(region) }];
   },
 };

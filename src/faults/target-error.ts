@@ -18,7 +18,7 @@ const params = [
   ),
 ];
 
-export const targetError: FaultKind = {
+export const targetErrorFault: FaultKind = {
   id: 'target-error',
   about:
     'Makes a database, queue or bucket answer writes with an error of its own, and carry none of them out.',

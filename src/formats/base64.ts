@@ -4,7 +4,7 @@ const PADDING = '='.charCodeAt(0);
 const BLOCK_BYTES = 3 * 2_048;
 
 /** Base64-encodes a string that holds one byte per character. */
-export function base64(bytes: string): string {
+export function encodeBase64(bytes: string): string {
   const blocks: string[] = [];
   for (let at = 0; at < bytes.length; at += BLOCK_BYTES)
     blocks.push(encodeBlock(bytes.slice(at, at + BLOCK_BYTES)));
@@ -12,7 +12,7 @@ export function base64(bytes: string): string {
 }
 
 /** Encodes a text as UTF-8, with one byte per character of the result. A lone surrogate becomes U+FFFD, as in Go. */
-export function utf8(text: string): string {
+export function toUtf8ByteString(text: string): string {
   return text.replaceAll(/\P{ASCII}/gu, (char) =>
     encodeURIComponent(char.replace(/\p{Cs}/u, '\uFFFD')).replaceAll(/%(..)/g, (_, hex: string) =>
       String.fromCharCode(Number.parseInt(hex, 16)),

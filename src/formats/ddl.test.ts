@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { initialTables, withCommittedJob } from '../model/catalogue.ts';
 import type { CommittedDdlJob } from '../model/catalogue.ts';
 import { must } from '../base/assert.ts';
-import { firstSchema, planDdlJob } from '../model/schema.ts';
+import { initialSchema, planDdlJob } from '../model/schema.ts';
 import type { DdlRequest } from '../model/schema.ts';
 import { composeTs } from '../model/ts.ts';
 import { formatRealTso } from '../model/wire-time.ts';
@@ -17,7 +17,7 @@ const ADD_FEE = 'ALTER TABLE `bank`.`journal` ADD COLUMN `fee` BIGINT DEFAULT 7'
 
 function jobOf(request: DdlRequest): CommittedDdlJob {
   const initial = initialTables([{ name: 'journal' }]);
-  const job = planDdlJob(firstSchema(initial), request);
+  const job = planDdlJob(initialSchema(initial), request);
   if (!job.ok) throw new Error(job.error[0]);
   return must(withCommittedJob({ initial, jobs: [] }, job.value, TS).jobs[0], 'job');
 }

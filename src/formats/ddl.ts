@@ -1,5 +1,5 @@
 import { must } from '../base/assert.ts';
-import { singleTableJobs } from '../model/catalogue.ts';
+import { splitIntoSingleTableJobs } from '../model/catalogue.ts';
 import type { DdlJob, DdlOp, CommittedDdlJob } from '../model/catalogue.ts';
 import { ACCOUNTS_TABLE } from '../model/table-row.ts';
 import type { Table } from '../model/table-row.ts';
@@ -46,7 +46,7 @@ export function ddlStatement(job: DdlJob): string {
     case 'truncateTable':
       return `TRUNCATE TABLE ${table}`;
     case 'renameTable':
-      return `RENAME TABLE ${singleTableJobs(job).map(renaming).join(', ')}`;
+      return `RENAME TABLE ${splitIntoSingleTableJobs(job).map(renaming).join(', ')}`;
     case 'dropTable':
       return `DROP TABLE ${table}`;
   }

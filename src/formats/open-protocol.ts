@@ -1,7 +1,7 @@
 import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
 import { expandPadding } from '../model/value.ts';
-import { base64, utf8 } from './base64.ts';
+import { encodeBase64, toUtf8ByteString } from './base64.ts';
 import { TIDB_DDL_ACTION_CODES, ddlStatement, tableAfterDdlJob } from './ddl.ts';
 import type { KeyValueChange, ColumnInfo, RowChange } from './row-change.ts';
 import { toUnixMs, formatRealTso } from '../model/wire-time.ts';
@@ -15,12 +15,12 @@ import { toUnixMs, formatRealTso } from '../model/wire-time.ts';
  */
 
 /** An Open Protocol event, before it gets its length prefixes and is packed into a message. */
-export interface OpenEvent {
+export interface OpenProtocolEvent {
   readonly key: string;
   readonly value: string;
 }
 
-export interface OpenMessage {
+export interface OpenProtocolMessage {
   readonly key: string;
   readonly value: string;
 }
@@ -39,7 +39,7 @@ const RAW_PUT = 1;
 const RAW_DELETE = 2;
 const U64_BYTES = 8;
 
-export function encodeOpenRow(change: RowChange): OpenEvent {
+export function encodeOpenRow(change: RowChange): OpenProtocolEvent {
   const { schema, table, columns, type, commitTs, data, old } = change;
   // Sort the columns by name, because Go's JSON encoder sorts a map's keys.
   const sorted = [...columns.entries()].toSorted(([, a], [, b]) => (a.name < b.name ? -1 : 1));
@@ -56,7 +56,7 @@ export function encodeOpenRow(change: RowChange): OpenEvent {
   };
 }
 
-export function encodeOpenDdl(job: CommittedDdlJob): OpenEvent {
+export function encodeOpenDdl(job: CommittedDdlJob): OpenProtocolEvent {
   const { schema, table } = tableAfterDdlJob(job);
   return {
     key: `{"ts":${formatRealTso(job.ts)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${DDL}}`,
@@ -70,11 +70,12 @@ export function apiV2Key(key: string): string {
 }
 
 /** Encodes a raw key's change as an Open Protocol event of TiKV-CDC (migration: cdc/cdc/sink/codec/json.go). */
-export function encodeOpenRawKvChange({ key, value, ts, expireS }: KeyValueChange): OpenEvent {
+export function encodeOpenRawKvChange({ key, value, ts, expireS }: KeyValueChange): OpenProtocolEvent {
   const ex = expireS === undefined ? '' : `,"ex":${toUnixMs(expireS * 1_000) / 1_000}`;
-  const v = value === null || value === '' ? '' : `,"v":"${base64(utf8(expandPadding(value)))}"`;
+  const v =
+    value === null || value === '' ? '' : `,"v":"${encodeBase64(toUtf8ByteString(expandPadding(value)))}"`;
   return {
-    key: `{"ts":${formatRealTso(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
+    key: `{"ts":${formatRealTso(ts)},"k":"${encodeBase64(apiV2Key(key))}","t":${RAW}}`,
     value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${v}${ex}}`,
   };
 }
@@ -86,7 +87,7 @@ export const RECORD_OVERHEAD_BYTES = 36;
  * Divides events among messages. A new message begins when the last one is full or the next event would not fit, so only a single
  * event can be too large (tiflow: pkg/sink/codec/open/open_protocol_encoder.go).
  */
-export function batchOpenEvents<Event extends OpenEvent>(
+export function batchOpenEvents<Event extends OpenProtocolEvent>(
   events: readonly Event[],
   eventsMax: number,
   bytesMax: number,
@@ -106,7 +107,7 @@ export function batchOpenEvents<Event extends OpenEvent>(
   return batches;
 }
 
-export function encodeOpenMessage(events: readonly OpenEvent[]): OpenMessage {
+export function encodeOpenMessage(events: readonly OpenProtocolEvent[]): OpenProtocolMessage {
   return {
     key: u64(1) + events.map(({ key }) => u64(key.length) + key).join(''),
     value: events.map(({ value }) => u64(value.length) + value).join(''),
@@ -114,7 +115,7 @@ export function encodeOpenMessage(events: readonly OpenEvent[]): OpenMessage {
 }
 
 /** Encodes a watermark, which says that everything up to `ts` has been sent at least once. */
-export function encodeOpenWatermark(ts: Ts): OpenMessage {
+export function encodeOpenWatermark(ts: Ts): OpenProtocolMessage {
   return encodeOpenMessage([{ key: `{"ts":${formatRealTso(ts)},"t":${RESOLVED}}`, value: '' }]);
 }
 

@@ -10,7 +10,7 @@ import type { ClusterFindings } from '../dump/questions/index.ts';
 import { diagnoseCluster, diagnoseProblemsOnly } from '../dump/questions/index.ts';
 import type { ParsedText } from '../dump/read/reading.ts';
 import type { Sentence } from '../dump/words/index.ts';
-import { english } from '../dump/words/index.ts';
+import { englishSentences } from '../dump/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 
 /** What `inspect --json` prints. */
@@ -19,7 +19,7 @@ export type InspectReport = ReturnType<typeof worded> & {
   readonly plan?: PlanReport;
 };
 
-export const sentenceInEnglish = (sentence: Sentence): string => formatStatement(sentence, english);
+export const sentenceInEnglish = (sentence: Sentence): string => formatStatement(sentence, englishSentences);
 
 /**
  * Imports a cluster with its zones taken from the store label `label`. Fails if no store has that label; `option` names the argument in the

@@ -1,10 +1,10 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { LayoutWorkload, LayoutRun, SeedMinMax, OperatorRemedy } from '../model/layouts.ts';
+import type { LayoutWorkload, LayoutRunResult, SeedMinMax, OperatorRemedy } from '../model/layouts.ts';
 import type { Outcome } from '../model/outcome.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { healthyMetricsOf, failureCellOf, minMaxOf } from '../scenario/layouts/cells.ts';
-import type { HealthyMetrics, FailureCell, FinishedLayoutRuns } from '../scenario/layouts/cells.ts';
+import { healthyMetricsOf, layoutFailureResultOf, minMaxOf } from '../scenario/layouts/cells.ts';
+import type { HealthyMetrics, LayoutFailureResult, FinishedLayoutRuns } from '../scenario/layouts/cells.ts';
 import { possibleFailuresOf } from '../scenario/layouts/failures.ts';
 import { dataCopyCountOf, regionCount } from '../scenario/layouts/layout.ts';
 import { failureReplayScenario, layoutRunIds, FAILURE_REPLAY_FROM } from '../scenario/layouts/runs.ts';
@@ -88,7 +88,7 @@ export function layoutJobsOfPlan({ layouts, load, seeds, only }: LayoutsPlan): L
 
 /** Collects the answers to the jobs of a plan, which must come in the order of the jobs. */
 export class LayoutResults {
-  private readonly played = new Map<ScenarioDoc, Map<string, { run: LayoutRun; outcome: Outcome }[]>>();
+  private readonly played = new Map<ScenarioDoc, Map<string, { run: LayoutRunResult; outcome: Outcome }[]>>();
 
   constructor(private readonly plan: LayoutsPlan) {}
 
@@ -106,9 +106,9 @@ export class LayoutResults {
     );
   }
 
-  cellsOf(layout: ScenarioDoc): FailureCell[] {
+  cellsOf(layout: ScenarioDoc): LayoutFailureResult[] {
     const known = this.runsOf(layout);
-    return possibleFailuresOf(layout).flatMap((failure) => failureCellOf(failure, known) ?? []);
+    return possibleFailuresOf(layout).flatMap((failure) => layoutFailureResultOf(failure, known) ?? []);
   }
 
   /** Builds the layouts report, with links that begin with `base`. */
@@ -131,7 +131,11 @@ export class LayoutResults {
     return { v: 1, load, seeds, ok: layouts.every(held), layouts };
   }
 
-  private async failureReport(layout: ScenarioDoc, cell: FailureCell, base: string): Promise<FailureReport> {
+  private async failureReport(
+    layout: ScenarioDoc,
+    cell: LayoutFailureResult,
+    base: string,
+  ): Promise<FailureReport> {
     const { failure, remedy, withoutServiceMs, lostWrites, writeMsAfter, slowestMsAfter } = cell;
     const { load, seeds } = this.plan;
     const steps = cell.runs.flatMap(({ step }) => step ?? []);

@@ -93,7 +93,7 @@ const VOID: readonly WhyNotJudged[] = ['memory', 'recovery', 'idle'];
  * True if a sweep is inconclusive: every seed ended without a verdict, for one of the reasons in `VOID`. Always false for a single shard,
  * since the other shards may have verdicts.
  */
-export function provesNothing({ seeds, notJudged, coverage }: SweepReport): boolean {
+export function isSweepInconclusive({ seeds, notJudged, coverage }: SweepReport): boolean {
   const voided = new Set(notJudged.filter(({ why }) => VOID.includes(why)).map(({ seed }) => seed));
   return coverage.shard.of === 1 && seeds > 0 && voided.size === seeds;
 }

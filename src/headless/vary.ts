@@ -4,7 +4,7 @@ import { tradeOffRemarkWords } from '../model/words/point.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { planVary, type VaryPlan } from '../scenario/trade-off/plan.ts';
-import { varyReport, type PlanResults, type VaryReport } from '../scenario/trade-off/report.ts';
+import { varyReport, type TradeOffRunResults, type VaryReport } from '../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../scenario/trade-off/request.ts';
 import { invalidFaultError } from './commands.ts';
 import { linkBaseUrl } from './link-base.ts';
@@ -30,7 +30,7 @@ export function checkedVaryPlan(
 
 export function varyReportInEnglish(
   plan: VaryPlan,
-  answers: PlanResults,
+  answers: TradeOffRunResults,
   base: string | null,
 ): Promise<VaryReport> {
   return varyReport(plan, answers, linkBaseUrl(base), (why) =>

@@ -1,8 +1,8 @@
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { Feature, RuleSpec } from '../scenario/rules/rule.ts';
+import type { OptionalSystemFeature, RuleSpec } from '../scenario/rules/rule.ts';
 import { hasReadWorkloads } from '../scenario/workloads/traits.ts';
 
-const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
+const HAS: Readonly<Record<OptionalSystemFeature, (scenario: ScenarioDoc) => boolean>> = {
   hlc: ({ config }) => config.causalTs.generation === 'hlc',
   // In follower replication, an agent relays entries within its zone, so some zone must have two stores.
   relay: ({ config, cluster: { stores } }) =>

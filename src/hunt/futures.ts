@@ -3,13 +3,18 @@ import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { migrationCommandsOf } from '../scenario/document/migration-commands.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
-import { stuckAfterUs } from '../scenario/document/stuck-after.ts';
+import { noProgressTimeoutUs } from '../scenario/document/stuck-after.ts';
 import { faultEndingCommands, isFaultRepairCommand } from './healing.ts';
 import type { HuntJob } from './job.ts';
 import type { HuntJobRunner } from './runner.ts';
-import type { FuturesAtMoment, FailingRun, AlternativeFutureResults, LaterCommandsPolicy } from './state.ts';
+import type {
+  BranchPointResults,
+  FailingRun,
+  BranchedRerunResults,
+  CommandsAfterBranchPoint,
+} from './state.ts';
 
-export const FUTURES_PER_MOMENT = 12;
+export const RERUNS_PER_BRANCH_POINT = 12;
 const MOMENTS = 12;
 /** When a failing run is rerun with new random draws, branch points are placed around at most this many of its last command times. */
 const COMMANDS_MAX = 5;
@@ -19,15 +24,15 @@ const RESOLUTION_US = 10 * US_PER_MS;
  * Returns a scenario that replays `scenario` up to and including `at`, and continues with other random draws. `future` numbers that
  * continuation, from 0.
  */
-export function rerolledScenarioFrom(
+export function scenarioReseededAt(
   scenario: ScenarioDoc,
   at: SimTime,
-  later: LaterCommandsPolicy,
+  later: CommandsAfterBranchPoint,
   future: number,
 ): ScenarioDoc {
   const after = later === 'kept' ? scenario.commands : neededToRecover(scenario, at);
   // Allow extra time: the verdict on a hang comes a fixed time after the last progress, which other random draws may delay.
-  const graceUs = expectsRecovery(scenario) ? stuckAfterUs(scenario) : 0;
+  const graceUs = expectsRecovery(scenario) ? noProgressTimeoutUs(scenario) : 0;
   return {
     ...scenario,
     untilUs: Math.min(LIMITS.untilUs, scenario.untilUs + graceUs),
@@ -99,35 +104,35 @@ function middleOf(from: SimTime, to: SimTime): SimTime | null {
  * Branches off a failing run at several times, each time with new random draws, and reports the results as they arrive. The branches run
  * first without the commands that follow the branch point, and then with them.
  */
-export async function exploreFutures(
+export async function rerunFromBranchPoints(
   run: FailingRun,
   judged: Pick<HuntJob, 'goal' | 'checks'>,
   runner: HuntJobRunner,
-  onFutures: (futures: AlternativeFutureResults) => void,
+  onFutures: (futures: BranchedRerunResults) => void,
 ): Promise<void> {
   const { scenario } = run;
-  let futures: AlternativeFutureResults = { dropped: [], kept: [], inevitable: null };
-  const update = (change: Partial<AlternativeFutureResults>) => {
+  let futures: BranchedRerunResults = { dropped: [], kept: [], inevitable: null };
+  const update = (change: Partial<BranchedRerunResults>) => {
     futures = { ...futures, ...change };
     onFutures(futures);
   };
-  const add = (later: LaterCommandsPolicy, branching: FuturesAtMoment) =>
+  const add = (later: CommandsAfterBranchPoint, branching: BranchPointResults) =>
     update({ [later]: [...futures[later], branching].sort((a, b) => a.at - b.at) });
-  const jobsAt = (at: SimTime, later: LaterCommandsPolicy): HuntJob[] =>
-    Array.from({ length: FUTURES_PER_MOMENT }, (_, future) => ({
+  const jobsAt = (at: SimTime, later: CommandsAfterBranchPoint): HuntJob[] =>
+    Array.from({ length: RERUNS_PER_BRANCH_POINT }, (_, future) => ({
       ...judged,
-      scenario: rerolledScenarioFrom(scenario, at, later, future),
+      scenario: scenarioReseededAt(scenario, at, later, future),
       nemesis: false,
       control: null,
     }));
-  const curve = (moments: readonly SimTime[], later: LaterCommandsPolicy) => {
+  const curve = (moments: readonly SimTime[], later: CommandsAfterBranchPoint) => {
     const fails: boolean[] = [];
     return runner.each(
       moments.flatMap((at) => jobsAt(at, later)),
       ({ finding }, i) => {
         fails.push(finding !== null);
-        if (fails.length === FUTURES_PER_MOMENT)
-          add(later, { at: moments[Math.floor(i / FUTURES_PER_MOMENT)] ?? 0, fails: fails.splice(0) });
+        if (fails.length === RERUNS_PER_BRANCH_POINT)
+          add(later, { at: moments[Math.floor(i / RERUNS_PER_BRANCH_POINT)] ?? 0, fails: fails.splice(0) });
         return true;
       },
     );
@@ -146,11 +151,11 @@ export async function exploreFutures(
       let failed = 0;
       await runner.each(jobsAt(at, 'dropped'), ({ finding }) => finding !== null && ++failed > 0);
       if (runner.halted) return;
-      if (failed === FUTURES_PER_MOMENT) doomed = at;
+      if (failed === RERUNS_PER_BRANCH_POINT) doomed = at;
       else open = at;
     }
     if (!moments.includes(doomed))
-      add('dropped', { at: doomed, fails: Array.from({ length: FUTURES_PER_MOMENT }, () => true) });
+      add('dropped', { at: doomed, fails: Array.from({ length: RERUNS_PER_BRANCH_POINT }, () => true) });
     const command = scenario.commands.findLast(({ at }) => at === doomed) ?? null;
     update({ inevitable: { at: doomed, command } });
   }

@@ -6,7 +6,7 @@ import {
   DEFAULT_EVENT_BUDGET,
   type FailingRun,
   type FailingTrial,
-  type HarmSearch,
+  type UserVisibleHarmSearch,
   type HuntPlan,
 } from './state.ts';
 import type { PlannedTrial, TrialPlanner } from './trials.ts';
@@ -25,12 +25,12 @@ export async function huntUserVisibleHarm(
   plan: HuntPlan,
   trials: TrialPlanner,
   runner: HuntJobRunner,
-  onHarm: (harm: HarmSearch) => void,
+  onHarm: (harm: UserVisibleHarmSearch) => void,
 ): Promise<void> {
-  let harm: HarmSearch = { runs: 0, find: null, shrunk: null };
+  let harm: UserVisibleHarmSearch = { runs: 0, find: null, shrunk: null };
   let left = (Math.min(plan.budget, DEFAULT_EVENT_BUDGET) * BUDGET_PERCENT) / 100;
   let last: Omit<PlannedTrial, 'hear'> | undefined;
-  const update = (change: Partial<HarmSearch>) => {
+  const update = (change: Partial<UserVisibleHarmSearch>) => {
     harm = { ...harm, ...change };
     onHarm(harm);
   };

@@ -1,13 +1,13 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { exploreFutures } from './futures.ts';
+import { rerunFromBranchPoints } from './futures.ts';
 import { huntUserVisibleHarm } from './harm.ts';
-import type { TrialResult, RunJobs, StopFlag } from './job.ts';
+import type { TrialResult, HuntJobExecutor, StopFlag } from './job.ts';
 import { isHang } from './job.ts';
 import { TRIALS_PER_ROUND, HuntJobRunner } from './runner.ts';
 import { shrinkFailure } from './shrink.ts';
 import type { TrialSummary, FailingRun, FailingTrial, HuntPlan, HuntState } from './state.ts';
-import { isUnchangedTrial } from './state.ts';
+import { runsGivenScenarioUnchanged } from './state.ts';
 import type { PlannedTrial } from './trials.ts';
 import { TrialPlanner } from './trials.ts';
 import { addCoverage, EMPTY_COVERAGE, coverageOfTrial } from './coverage.ts';
@@ -19,7 +19,7 @@ import { addCoverage, EMPTY_COVERAGE, coverageOfTrial } from './coverage.ts';
  */
 export async function hunt(
   plan: HuntPlan,
-  runJobs: RunJobs,
+  runJobs: HuntJobExecutor,
   onState: (state: HuntState) => void,
   stop: StopFlag = { aborted: false },
   isSpent: () => boolean = () => false,
@@ -58,13 +58,13 @@ export async function hunt(
     update({ shrunk });
     // If the given scenario failed unchanged, search from that same trial: shrinking cut the run off at its first violation, and a
     // user-visible one may come later.
-    const harmFrom = isUnchangedTrial(plan, find.trial) ? find.trial : state.next;
+    const harmFrom = runsGivenScenarioUnchanged(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
       await huntUserVisibleHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) =>
         update({ phase: 'harm', harm }),
       );
     if (plan.futures && !runner.halted)
-      await exploreFutures(smallest, { goal, checks }, runner, (futures) =>
+      await rerunFromBranchPoints(smallest, { goal, checks }, runner, (futures) =>
         update({ phase: 'futures', futures }),
       );
   }

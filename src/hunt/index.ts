@@ -1,7 +1,7 @@
 /** The entry point of the hunt, a randomized search for failing runs. */
 export {
-  rerolledScenarioFrom,
-  FUTURES_PER_MOMENT,
+  scenarioReseededAt,
+  RERUNS_PER_BRANCH_POINT,
   branchTimesOfFailingRun,
   expectsRecovery,
 } from './futures.ts';

@@ -5,9 +5,9 @@ import type { SimTime } from '../model/time.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
-import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../model/coverage-points.ts';
+import type { SearchBranchPoint, CoverageHit, CoveragePointId } from '../model/coverage-points.ts';
 
-/** One run for `doHuntJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
+/** One run for `runFailureSearchJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
 export interface HuntJob {
   readonly scenario: ScenarioDoc;
   readonly goal: RunCondition;
@@ -16,7 +16,7 @@ export interface HuntJob {
   /** True if the random fault injector must not change the scenario's load and settings. */
   readonly asGiven?: boolean;
   /** The point up to which the scenario's commands are replayed. From there on, the random fault injector adds new faults. */
-  readonly branch?: TrialBranchPoint | undefined;
+  readonly branch?: SearchBranchPoint | undefined;
   /** The rare code branches (coverage points) that few trials have reached, at which the fault injector should strike. */
   readonly rare?: readonly CoveragePointId[];
   /** Makes the injected faults last longer. The run is replayed, and all but the first `percent` % of its commands are postponed by `us`. */
@@ -104,7 +104,7 @@ export type HuntJobResult = Result<TrialResult>;
  * Runs jobs, lower indexes first, and reports each answer with the index of its job, in any order. Once `onAnswer` has returned false, no
  * other job is started, and those under way may be dropped. Resolving with answers missing stops the hunt.
  */
-export type RunJobs = (
+export type HuntJobExecutor = (
   jobs: readonly HuntJob[],
   onAnswer: (answer: HuntJobResult, index: number) => boolean,
 ) => Promise<void>;

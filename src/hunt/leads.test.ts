@@ -3,7 +3,7 @@ import { Rng } from '../base/rng.ts';
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
-import { nemesisTikv } from '../scenario/library/nemesis-tikv.ts';
+import { nemesisTikvStory } from '../scenario/library/nemesis-tikv.ts';
 import type { TrialResult } from './job.ts';
 import { trialBranchingFrom, CoverageGuidedCorpus } from './leads.ts';
 
@@ -11,7 +11,12 @@ const S = US_PER_S;
 
 function played(id: string, ...marks: CoveragePointId[]): TrialResult {
   return {
-    ...{ scenario: { ...nemesisTikv, id }, finding: null, control: null, print: { steps: 0, digits: [] } },
+    ...{
+      scenario: { ...nemesisTikvStory, id },
+      finding: null,
+      control: null,
+      print: { steps: 0, digits: [] },
+    },
     ...{ events: 1, refused: [], actions: {}, paths: {}, isJudged: true },
     marks: marks.map((mark) => ({ mark, process: 'store-1', region: 1, at: 2 * S })),
   };
@@ -45,7 +50,7 @@ test('a branch keeps the commands up to its moment, and of the later ones only t
     { at: 7 * S, do: 'expectRecovery' },
   ];
   const { scenario } = trialBranchingFrom(
-    { ...nemesisTikv, commands },
+    { ...nemesisTikvStory, commands },
     { at: 2 * S, process: null, region: null },
     Rng.fromSeed(0),
   );

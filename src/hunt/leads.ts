@@ -1,6 +1,6 @@
 import type { Rng } from '../base/rng.ts';
 import {
-  type TrialBranchPoint,
+  type SearchBranchPoint,
   type CoverageHit,
   COVERAGE_POINT_IDS,
   type CoveragePointId,
@@ -89,9 +89,9 @@ export class CoverageGuidedCorpus {
  */
 export function trialBranchingFrom(
   played: ScenarioDoc,
-  { at, process, region }: Omit<TrialBranchPoint, 'salt'>,
+  { at, process, region }: Omit<SearchBranchPoint, 'salt'>,
   rng: Rng,
-): { readonly scenario: ScenarioDoc; readonly branch: TrialBranchPoint } {
+): { readonly scenario: ScenarioDoc; readonly branch: SearchBranchPoint } {
   const ending = migrationCommandsOf(played);
   const isLastOfEnding = (command: ScenarioCommand): boolean =>
     ending.findLast((step) => step.do === command.do) === command;

@@ -1,4 +1,4 @@
-import type { HuntJobResult, HuntJob, TrialResult, RunJobs, StopFlag } from './job.ts';
+import type { HuntJobResult, HuntJob, TrialResult, HuntJobExecutor, StopFlag } from './job.ts';
 
 /** The number of trials that are planned at once. It must not depend on the number of workers, or the hunt's result would. */
 export const TRIALS_PER_ROUND = 16;
@@ -10,7 +10,7 @@ export class HuntJobRunner {
   private abandoned = false;
 
   constructor(
-    private readonly runJobs: RunJobs,
+    private readonly runJobs: HuntJobExecutor,
     private readonly stop: StopFlag,
   ) {}
 

@@ -44,7 +44,10 @@ export const DEFAULT_HUNT_PLAN: HuntPlan = {
  * True for trial 0 of a hunt in a given scenario, which runs that scenario unchanged. Another seed, or one more fault, could spoil the
  * timing that makes it fail.
  */
-export function isUnchangedTrial({ scenario }: { readonly scenario: unknown }, trial: number): boolean {
+export function runsGivenScenarioUnchanged(
+  { scenario }: { readonly scenario: unknown },
+  trial: number,
+): boolean {
   return scenario !== null && trial === 0;
 }
 
@@ -89,25 +92,25 @@ export interface ShrunkRun extends FailingRun {
 }
 
 /** Whether reruns that branch off a run at some time keep or drop the commands after that time. */
-export type LaterCommandsPolicy = 'dropped' | 'kept';
+export type CommandsAfterBranchPoint = 'dropped' | 'kept';
 
 /**
- * The results of rerunning a failing run from one time on, each time with new random draws. `rerolledScenarioFrom` gives the scenario of
+ * The results of rerunning a failing run from one time on, each time with new random draws. `scenarioReseededAt` gives the scenario of
  * each rerun.
  */
-export interface FuturesAtMoment {
+export interface BranchPointResults {
   readonly at: SimTime;
   /** For each rerun with new random draws, true if it fails too. */
   readonly fails: readonly boolean[];
 }
 
-export interface AlternativeFutureResults {
+export interface BranchedRerunResults {
   /**
    * The results of rerunning the failing run with new random draws and without its later commands, for each branch time done so far, in
    * order. `kept` has the results with those commands.
    */
-  readonly dropped: readonly FuturesAtMoment[];
-  readonly kept: readonly FuturesAtMoment[];
+  readonly dropped: readonly BranchPointResults[];
+  readonly kept: readonly BranchPointResults[];
   /**
    * The time from which the failure is inevitable: all reruns that branch off from then on fail, even without the later commands. `command`
    * is the one given at that time, if any. Null until the time is known, and if a rerun from the last branch time still passes.
@@ -116,7 +119,7 @@ export interface AlternativeFutureResults {
 }
 
 /** The state of the search for a run in which a broken internal invariant harms users. */
-export interface HarmSearch {
+export interface UserVisibleHarmSearch {
   readonly runs: number;
   /** The run in which users notice a violation; null while none has been found. */
   readonly find: FailingTrial | null;
@@ -142,6 +145,6 @@ export interface HuntState {
    * The follow-up search for a user-visible violation. Null unless the plan asks for it and the failure found is one that no user would
    * notice.
    */
-  readonly harm: HarmSearch | null;
-  readonly futures: AlternativeFutureResults | null;
+  readonly harm: UserVisibleHarmSearch | null;
+  readonly futures: BranchedRerunResults | null;
 }

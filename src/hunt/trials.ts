@@ -16,7 +16,7 @@ import { drawRegionRaceScenario } from './draw/race.ts';
 import type { HuntJob, TrialResult } from './job.ts';
 import { type trialBranchingFrom, CoverageGuidedCorpus } from './leads.ts';
 import { TRIALS_PER_ROUND } from './runner.ts';
-import { type HuntPlan, isUnchangedTrial } from './state.ts';
+import { type HuntPlan, runsGivenScenarioUnchanged } from './state.ts';
 import { withStressedSettings } from './stress.ts';
 import { prepareForFaultInjection, varyScenarioRandomly, withOneIncident } from './vary.ts';
 import { must } from '../base/assert.ts';
@@ -89,7 +89,7 @@ export class TrialPlanner {
   }
 
   next(trial: number): PlannedTrial {
-    if (isUnchangedTrial(this.plan, trial)) return this.unchanged();
+    if (runsGivenScenarioUnchanged(this.plan, trial)) return this.unchanged();
     // The first round only varies the scripts of example scenarios, if the hunt has any: they are small and often suffice, and a failure in
     // one is easier to read.
     const isOfStories =

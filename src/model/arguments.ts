@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from './condition.ts';
-import { parseStopCondition, WATCHED_LAGS } from './condition.ts';
+import { parseStopCondition, STOP_CONDITION_METRICS } from './condition.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
 
 /**
@@ -104,7 +104,7 @@ const CONDITION_FIELDS: { readonly [On in Kind]: Validator<Omit<Extract<RunCondi
   {
     leader: fieldsValidator({ region }),
     violation: fieldsValidator({}),
-    lag: fieldsValidator({ of: choiceValidator(WATCHED_LAGS), aboveMs: millis }),
+    lag: fieldsValidator({ of: choiceValidator(STOP_CONDITION_METRICS), aboveMs: millis }),
     caption: fieldsValidator({}),
     log: fieldsValidator({ words: textValidator }),
     thing: fieldsValidator({ region, process: nullableValidator(textValidator) }),

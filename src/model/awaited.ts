@@ -39,7 +39,7 @@ export type AwaitedReply =
     };
 
 /** A range whose resolved ts a capture waits for. */
-export interface AwaitedRange {
+export interface RangeAwaitingResolvedTs {
   readonly range: KeyRange;
   /** The range's subscription at a store; null while the range has to be subscribed again. */
   readonly subscription: {

@@ -51,7 +51,7 @@ export interface Catalogue {
 }
 
 /** The catalogue of a scenario without `cluster.tables`: only the accounts table. */
-export const ACCOUNTS_ONLY_HISTORY: Catalogue = { initial: [ACCOUNTS_TABLE], jobs: [] };
+export const ACCOUNTS_ONLY_CATALOGUE: Catalogue = { initial: [ACCOUNTS_TABLE], jobs: [] };
 
 export function qualifiedTableName(name: string): string {
   return `bank.${name}`;
@@ -83,7 +83,7 @@ export function decodeJob(value: string): DdlJob {
 }
 
 /** Splits a multi-table RENAME into one job for each table, which is how a changefeed executes it (tiflow: cdc/entry/schema_storage.go). */
-export function singleTableJobs({ more = [], ...first }: DdlJob): readonly DdlJob[] {
+export function splitIntoSingleTableJobs({ more = [], ...first }: DdlJob): readonly DdlJob[] {
   return [first, ...more.map((step, i) => ({ ...first, ...step, version: first.version + 1 + i }))];
 }
 
@@ -94,7 +94,7 @@ export function lastSchemaVersionOf({ version, more = [] }: DdlJob): number {
 /** Returns the catalogue with `job` committed at `ts`. Adding the same job again changes nothing. */
 export function withCommittedJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
   if (catalogue.jobs.some(({ version }) => version === job.version)) return catalogue;
-  const done = singleTableJobs(job).map((step) => ({
+  const done = splitIntoSingleTableJobs(job).map((step) => ({
     ...step,
     ts,
     after: step.after && { ...step.after, changedTs: ts },
@@ -103,8 +103,8 @@ export function withCommittedJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Cat
 }
 
 /** Returns the tables after `job` has run, ascending by id. */
-export function tablesAfter(tables: readonly Table[], job: DdlJob): readonly Table[] {
-  if (job.more !== undefined) return singleTableJobs(job).reduce(tablesAfter, tables);
+export function tablesAfterDdlJob(tables: readonly Table[], job: DdlJob): readonly Table[] {
+  if (job.more !== undefined) return splitIntoSingleTableJobs(job).reduce(tablesAfterDdlJob, tables);
   const { before, after } = job;
   const others = tables.filter(({ id }) => id !== before?.id);
   return after === null ? others : [...others, after].toSorted((a, b) => a.id - b.id);
@@ -117,7 +117,7 @@ export function tableIdsOf({ initial, jobs }: Catalogue): number[] {
 
 /** Returns the tables as they are after all DDL jobs up to and including `ts`. */
 export function tablesAt({ initial, jobs }: Catalogue, ts: number): readonly Table[] {
-  return jobs.filter((job) => job.ts <= ts).reduce(tablesAfter, initial);
+  return jobs.filter((job) => job.ts <= ts).reduce(tablesAfterDdlJob, initial);
 }
 
 /** Returns a table's definition after all DDL jobs up to and including `ts`; null before it is created, and once it is dropped or truncated. */
@@ -182,11 +182,11 @@ export function ddlVerbAndTable({ op, before, after }: DdlJob): readonly [verb: 
 }
 
 /** Returns the pseudo changefeed id under which a capture subscribes to the DDL job table. A real changefeed id has no slash. */
-export function ddlFeedIdOf(changefeed: string): string {
+export function ddlSubscriptionIdOf(changefeed: string): string {
   return `${changefeed}/ddl`;
 }
 
-export function isDdlFeedId(name: string): boolean {
+export function isDdlSubscriptionId(name: string): boolean {
   return name.endsWith('/ddl');
 }
 

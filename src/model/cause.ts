@@ -57,7 +57,7 @@ export function waitNeedsUserAction({ end }: Pick<Cause, 'end'>): boolean {
 }
 
 /** True if the cause blocks all progress until somebody acts. */
-export function blocksUntilAction(cause: Cause | null): boolean {
+export function blocksUntilUserActs(cause: Cause | null): boolean {
   return cause !== null && waitNeedsUserAction(cause) && cause.end !== 'heal-delay';
 }
 
@@ -78,7 +78,7 @@ export function innermostChainLink<K extends WaitChainLink[0]>({ chain }: Pick<C
 }
 
 /** Something that is waiting now, such as writes or a changefeed, with the cause. */
-export interface Wait {
+export interface WaiterWithCause {
   readonly what: WaiterStatement;
   readonly cause: Cause;
   /** True if the writes fail at once instead of waiting. It is then their store that waits. */
@@ -86,10 +86,13 @@ export interface Wait {
 }
 
 /** Returns every current wait, starting with those that the application notices. */
-export function currentWaitsOf({ service, reads, delivery, notCarriedOut }: Outcome): Wait[] {
+export function currentWaitsOf({ service, reads, delivery, notCarriedOut }: Outcome): WaiterWithCause[] {
   const wait = (what: WaiterStatement, cause: Cause | null) => (cause === null ? [] : [{ what, cause }]);
   return [
-    ...service.waits.map(({ regions, ...rest }): Wait => ({ what: ['waiter.writes', regions], ...rest })),
+    ...service.waits.map(({ regions, ...rest }): WaiterWithCause => ({
+      what: ['waiter.writes', regions],
+      ...rest,
+    })),
     ...(reads?.waits ?? []).flatMap(({ reader, cause }) => wait(['waiter.reader', reader], cause)),
     ...delivery.flatMap(({ kind, id, cause }) => wait([`waiter.${kind}`, id], cause)),
     ...notCarriedOut.flatMap(({ says, cause }) => wait(['waiter.command', says], cause)),
@@ -97,7 +100,7 @@ export function currentWaitsOf({ service, reads, delivery, notCarriedOut }: Outc
 }
 
 /** Describes in one sentence who waits, why, and until what. The sentence has no duration, so it does not change with every frame. */
-export function describeWait({ what, cause, refused }: Wait): WaitStatement {
+export function describeWait({ what, cause, refused }: WaiterWithCause): WaitStatement {
   if (refused === true && what[0] === 'waiter.writes') return ['wait.refused', what[1], cause.says];
   if (cause.end === 'step') return ['wait.while', what, cause.says];
   return ['wait.because', what, cause.says, [`end.${cause.end}`]];

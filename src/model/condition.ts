@@ -2,7 +2,7 @@ import type { ProcessId, RegionId } from './ids.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
 
 /** The lags and latencies for which a stop condition can set a limit. */
-export type WatchedLag = 'write' | 'resolved-ts' | 'checkpoint';
+export type StopConditionMetric = 'write' | 'resolved-ts' | 'checkpoint';
 
 /** A condition at which playback stops, as data: the page asks for it and the engine recognises it. */
 export type RunCondition =
@@ -11,7 +11,7 @@ export type RunCondition =
   /** Stops when a check is violated. */
   | { readonly on: 'violation' }
   /** Stops when a write's latency, or a sampled lag of the changefeed furthest behind, exceeds `aboveMs`. */
-  | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: number }
+  | { readonly on: 'lag'; readonly of: StopConditionMetric; readonly aboveMs: number }
   /** Stops when the scenario's next caption is shown. */
   | { readonly on: 'caption' }
   /** Stops at a log line that contains `words`, ignoring case. */
@@ -23,7 +23,7 @@ export type RunCondition =
 export type Condition =
   | string
   | RunCondition
-  | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: string };
+  | { readonly on: 'lag'; readonly of: StopConditionMetric; readonly aboveMs: string };
 
 /** Converts a condition from a program into a `RunCondition`; null if its text cannot be parsed. */
 export function toRunCondition(given: Condition): RunCondition | null {
@@ -34,7 +34,7 @@ export function toRunCondition(given: Condition): RunCondition | null {
   return aboveUs === null ? null : { ...given, aboveMs: aboveUs / US_PER_MS };
 }
 
-export const WATCHED_LAGS: readonly WatchedLag[] = ['write', 'resolved-ts', 'checkpoint'];
+export const STOP_CONDITION_METRICS: readonly StopConditionMetric[] = ['write', 'resolved-ts', 'checkpoint'];
 
 /** Parses a stop condition such as `leader`, `leader region=3`, `violation`, `lag checkpoint 500ms` or `log split`; null if it is invalid. */
 export function parseStopCondition(text: string): RunCondition | null {
@@ -53,7 +53,7 @@ export function parseStopCondition(text: string): RunCondition | null {
       if (tail === '') return { on: 'caption' };
       break;
     case 'lag': {
-      const of = WATCHED_LAGS.find((lag) => lag === rest[0]);
+      const of = STOP_CONDITION_METRICS.find((lag) => lag === rest[0]);
       const aboveUs = parseDuration(rest[1] ?? '');
       if (of !== undefined && aboveUs !== null && rest.length === 2)
         return { on: 'lag', of, aboveMs: aboveUs / US_PER_MS };

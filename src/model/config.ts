@@ -1,9 +1,9 @@
 import type { SETTINGS } from './settings/index.ts';
 import type { PD_SCHEDULERS } from './settings/pd.ts';
-import type { ValuesOf } from './settings/setting.ts';
+import type { SettingValuesOf } from './settings/setting.ts';
 
 /** Settings of the simulated systems, as plain data: what `settings/` declares. */
-export type SystemConfig = { readonly [S in keyof typeof SETTINGS]: ValuesOf<(typeof SETTINGS)[S]> };
+export type SystemConfig = { readonly [S in keyof typeof SETTINGS]: SettingValuesOf<(typeof SETTINGS)[S]> };
 
 export type StoreConfig = SystemConfig['store'];
 export type CausalTsConfig = SystemConfig['causalTs'];
@@ -16,7 +16,7 @@ export type NetConfig = SystemConfig['net'];
 export type DiskConfig = SystemConfig['disk'];
 
 /** The mechanisms that delay a changefeed of RawKV, and that a changefeed of tables does not need. */
-export interface RawKvDelays {
+export interface RawKvCdcDelaySources {
   /** Stores cache timestamps from their start, as under API V2. Otherwise they ask PD for each. */
   readonly cachesTimestamps: boolean;
   /** The spans whose resolved ts is lowered by the safe interval; `raw` are those that reach into the raw keys. */
@@ -34,14 +34,14 @@ export interface RuleSet {
 }
 
 /** Decides, each time that a server consults one rule, whether the rule holds. `engine/fork` uses it to switch a rule on in mid-run. */
-export interface RuleSwitch {
+export interface MidRunRuleSwitch {
   readonly rule: string;
   consult(): boolean;
 }
 
 /** The protocol rules of a running simulation: the scenario's, and optionally a `switch` that turns one rule on in mid-run. */
 export interface RunRules extends RuleSet {
-  readonly switch?: RuleSwitch;
+  readonly switch?: MidRunRuleSwitch;
 }
 
 /** True if the protocol rule `id`, which the real systems have, is in force. It is unless the run switches it off. */
@@ -55,6 +55,6 @@ export function extraRuleOn(rules: RunRules, id: string): boolean {
 }
 
 /** True if Raft leaders need to know the zones of replicas: for follower replication or group commit. */
-export function leadersNeedZones({ replication }: SystemConfig): boolean {
+export function leadersNeedReplicaZones({ replication }: SystemConfig): boolean {
   return replication.mode !== 'leader' || replication.groupCommit;
 }

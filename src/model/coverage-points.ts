@@ -223,7 +223,7 @@ export interface CoverageHit {
 }
 
 /** The point at which a search for a failing run branches off from an earlier run that it replays. Each `salt` gives another continuation. */
-export interface TrialBranchPoint extends Omit<CoverageHit, 'mark' | 'process'> {
+export interface SearchBranchPoint extends Omit<CoverageHit, 'mark' | 'process'> {
   readonly process: ProcessId | null;
   readonly salt: number;
 }

@@ -4,11 +4,16 @@ import {
   isLockWaitGap,
   isDeliveryStuck,
   gapLengthMs,
-  DOWNSTREAM_TARGET,
+  DOWNSTREAM_CLUSTER_TARGET_ID,
 } from './outcome.ts';
-import { isAnyCheckpointRefuted } from './refuted.ts';
+import { isAnyCheckpointProvenWrong } from './refuted.ts';
 import { isUpstreamWriteLoss } from './verdict.ts';
-import type { DeliveryName, NamedRegions, OutcomeStatement, ReadEffectClause } from './words/outcome.ts';
+import type {
+  ReplicationTargetName,
+  RegionIdsOrCount,
+  OutcomeStatement,
+  ReadDifferenceStatement,
+} from './words/outcome.ts';
 
 /**
  * Chooses the sentences that describe a run's outcome. They lead with the lengths of outages rather than percentiles, which hardly move
@@ -84,12 +89,12 @@ export function describeReads(outcome: Outcome): OutcomeStatement[] {
     : [['outcome.reads-answered', outcome.reads.answered]];
 }
 
-export function readEffectClause({
+export function describeReadDifference({
   figure,
   subject,
   a,
   b,
-}: Effect & { readonly figure: ReadClientMetric }): ReadEffectClause {
+}: Effect & { readonly figure: ReadClientMetric }): ReadDifferenceStatement {
   return [`effect.${figure}`, subject ?? '', b, a];
 }
 
@@ -160,7 +165,7 @@ function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
 }
 
 /** Returns the Regions that the write outages affect, or only their real number for a sampled import. Empty if any outage affects all keys. */
-export function regionsOfOutages(gaps: readonly Gap[]): NamedRegions {
+export function regionsOfOutages(gaps: readonly Gap[]): RegionIdsOrCount {
   if (gaps.some(({ regions }) => regions.length === 0)) return [];
   const weights = new Map(
     gaps.flatMap(({ regions, standsFor }) => regions.map((id, i) => [id, standsFor?.[i] ?? 1] as const)),
@@ -180,8 +185,8 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
   const views = delivery.filter(({ kind }) => kind === 'view');
   const stuck = changefeeds.filter(isDeliveryStuck);
   const worst = stuck.find(({ state }) => state === 'failed') ?? mostLaggingDelivery(stuck, 'changefeed');
-  const nameOf = (each: Delivery): DeliveryName =>
-    each.target === DOWNSTREAM_TARGET && changefeeds.length === 1
+  const nameOf = (each: Delivery): ReplicationTargetName =>
+    each.target === DOWNSTREAM_CLUSTER_TARGET_ID && changefeeds.length === 1
       ? ['name.second-cluster']
       : ['name.changefeed', each.id];
 
@@ -199,7 +204,9 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
   if (told.length > 0 || last === null) return [...told, ...overtaken];
   if (last.starting) return [['outcome.starting', nameOf(last)]];
   const hasAll =
-    atRest && changefeeds.every(({ lacking }) => (lacking ?? 0) === 0) && !isAnyCheckpointRefuted(outcome);
+    atRest &&
+    changefeeds.every(({ lacking }) => (lacking ?? 0) === 0) &&
+    !isAnyCheckpointProvenWrong(outcome);
   return [
     hasAll ? ['outcome.has-all', nameOf(last)] : ['outcome.follows', nameOf(last), last.lagMs ?? 0],
     ...overtaken,
@@ -209,7 +216,7 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
 /** Describes a changefeed that is not keeping up: its state, since when, and why. */
 export function describeStuckChangefeed(
   { id, state, lagMs, lacking, sinceMs, why, restarts }: Delivery,
-  name: DeliveryName = ['name.changefeed', id],
+  name: ReplicationTargetName = ['name.changefeed', id],
 ): OutcomeStatement[] {
   const behind: OutcomeStatement = ['outcome.behind', name, lagMs ?? 0, lacking ?? 0, false];
   if (sinceMs === null || why === null) return [behind];

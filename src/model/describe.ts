@@ -1,9 +1,9 @@
 import type { TraceEvent } from './trace.ts';
 import { english } from './words/index.ts';
-import { englishLines } from './words/log/index.ts';
+import { eventLogLinesEn } from './words/log/index.ts';
 import { formatLogLine } from './words/log/lines.ts';
 
 /** Describes a trace event in English, for the terminal, for files and for searching the log. */
 export function describe(event: TraceEvent): string {
-  return formatLogLine(event, englishLines, english);
+  return formatLogLine(event, eventLogLinesEn, english);
 }

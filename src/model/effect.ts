@@ -5,7 +5,7 @@ import type { WriteRefusal } from './target-errors.ts';
  * What a fault does while it is active, as data. The kernel folds the effects of all active faults into the condition
  * of each link, disk, clock and lane; healing removes one fault's effects, so overlapping faults compose.
  */
-export type Effect =
+export type FaultEffect =
   /** Nothing passes from `from` to `to`; each is a process or a whole AZ (`az:az-1`). One-way: give both for a cut. */
   | { readonly type: 'link-cut'; readonly from: LinkEndpoint; readonly to: LinkEndpoint }
   /** Adds latency to each message from `from` to `to`. */
@@ -48,7 +48,7 @@ export type Effect =
     };
 
 /** Returns the tag that marks a worker's tasks for one Region, so that a fault can stall only those. */
-export function regionWorkTag(region: RegionId): string {
+export function workerTaskTagOfRegion(region: RegionId): string {
   return `region:${region}`;
 }
 

@@ -29,7 +29,7 @@ export function excerpt(text: string, max: number, others: readonly (string | nu
 }
 
 /** Whether `part` can be an {@link excerpt} of `text` that leaves out its beginning. */
-export function isInnerExcerpt(part: string, text: string): boolean {
+export function isMidTextExcerptOf(part: string, text: string): boolean {
   if (!part.startsWith('…') || part.length <= LEAD) return false;
   return part.endsWith('…') ? text.includes(uncut(part.slice(1))) : text.endsWith(part.slice(1));
 }

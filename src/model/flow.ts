@@ -12,13 +12,13 @@ export interface MessageContent {
   readonly of: readonly string[];
   /** The message's name in the real system, such as `MsgTimeoutNow`. */
   readonly name: string;
-  readonly facts: readonly (readonly [name: MessageFact, value: string])[];
+  readonly facts: readonly (readonly [name: MessageFieldName, value: string])[];
 }
 
-export type MessageFact = 'region' | 'term' | 'index' | 'commit' | 'ts' | 'key';
+export type MessageFieldName = 'region' | 'term' | 'index' | 'commit' | 'ts' | 'key';
 
 /** A request for the sequence diagram of a command: its action, and the protocol steps that were found for it in the trace. */
-export interface FlowSpec {
+export interface MessageFlowSpec {
   readonly action: Action;
   readonly from: SimTime;
   /** The steps of the command. `record` is the number of the trace record in which a step was found, if known. */
@@ -26,13 +26,13 @@ export interface FlowSpec {
 }
 
 /** An event in a sequence diagram. If the event follows a pause that a timer ended, `timer` is that timer's kind; otherwise ''. */
-export interface FlowEvent {
+export interface MessageFlowEvent {
   readonly at: SimTime;
   readonly timer: string;
 }
 
 /** One message of a sequence diagram, sent at `at`. For a Raft batch, only the part for one Region. */
-export interface FlowArrow extends FlowEvent {
+export interface MessageFlowArrow extends MessageFlowEvent {
   readonly seq: number;
   readonly from: ProcessId;
   readonly to: ProcessId;
@@ -45,7 +45,7 @@ export interface FlowArrow extends FlowEvent {
 }
 
 /** A process's role for the Regions and spans that a sequence diagram is about, until the role next changes. */
-export interface FlowRole {
+export interface MessageFlowRole {
   readonly health: ProcessHealth;
   readonly leads: readonly RegionId[];
   readonly campaigns: readonly RegionId[];
@@ -53,21 +53,21 @@ export interface FlowRole {
   readonly spans: readonly SpanState[];
 }
 
-export interface FlowLane {
+export interface MessageFlowLane {
   /** The id of a lane in a sequence diagram: a process, or `pd`, `etcd` or `downstream` for several that share the lane. */
   readonly id: string;
   readonly processes: readonly ProcessId[];
   /** The roles of a lane's process over time, starting with its role before the command. A lane that several processes share has none. */
-  readonly roles: readonly (FlowEvent & FlowRole)[];
+  readonly roles: readonly (MessageFlowEvent & MessageFlowRole)[];
 }
 
 /** The messages of one command, as a sequence diagram shows them. */
-export interface Flow {
-  readonly lanes: readonly FlowLane[];
+export interface MessageFlow {
+  readonly lanes: readonly MessageFlowLane[];
   /** The messages, in the order in which they were sent. */
-  readonly arrows: readonly FlowArrow[];
+  readonly arrows: readonly MessageFlowArrow[];
   /** One mark in the sequence diagram for each step of the command. `process` is '' if the step belongs to no process. */
-  readonly marks: readonly (FlowEvent & { readonly process: ProcessId })[];
+  readonly marks: readonly (MessageFlowEvent & { readonly process: ProcessId })[];
   /** The total number of messages sent between the command and its last step. */
   readonly sent: number;
 }

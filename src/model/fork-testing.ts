@@ -1,5 +1,5 @@
 import { must } from '../base/assert.ts';
-import type { EventCard, CardEvent, TimedViolation, SentMessage } from './fork.ts';
+import type { ExplanationCard, ExplanationEvent, TimedViolation, SentMessage } from './fork.ts';
 import { US_PER_MS } from './time.ts';
 import type { TraceEvent, TraceRecord } from './trace.ts';
 import type { ViolationStatement } from './words/violations/index.ts';
@@ -19,13 +19,13 @@ export function parseTestEvent(text: string): TraceEvent {
 }
 
 interface CardRecord extends TraceRecord {
-  readonly event: CardEvent;
+  readonly event: ExplanationEvent;
 }
 
 export interface TestTrace {
   readonly records: readonly CardRecord[];
   /** One event card for each line of the test trace that is marked with `*` or `!`. */
-  readonly cards: readonly EventCard[];
+  readonly cards: readonly ExplanationCard[];
 }
 
 /**
@@ -34,21 +34,25 @@ export interface TestTrace {
  * record's queue item is its line number, from 1.
  */
 export function parseTestTrace(text: string): TestTrace {
-  const cards: EventCard[] = [];
+  const cards: ExplanationCard[] = [];
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const records = lines.map((line, n): CardRecord => {
     const [, mark, time, item = n + 1, process = '', rest = ''] = must(
       /^\s*([*!])?\s*([\d.]+)(?:#(\d+))?\s+(\S+)\s+(.*)$/.exec(line),
       `a record in "${line}"`,
     );
-    const [by, event] = [process === '-' ? '' : process, parseTestEvent(rest) as CardEvent];
+    const [by, event] = [process === '-' ? '' : process, parseTestEvent(rest) as ExplanationEvent];
     if (mark !== undefined) cards.push(testCard(Number(time), by, { events: [event], isStep: mark === '!' }));
     return { n, at: ms(Number(time)), by, item: Number(item), cause: 0, event };
   });
   return { records, cards };
 }
 
-export function testCard(time: number, process: string, more: Partial<EventCard> = {}): EventCard {
+export function testCard(
+  time: number,
+  process: string,
+  more: Partial<ExplanationCard> = {},
+): ExplanationCard {
   const plain = { events: [], isStep: false, healedAt: null, appliedAt: null, messages: [] };
   return { at: ms(time), process, ...plain, ...more };
 }

@@ -1,4 +1,4 @@
-import type { RaceHistory } from './history.ts';
+import type { RaceDiagramData } from './history.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
@@ -20,7 +20,7 @@ export interface TimedViolation {
  * The kinds of trace events that the explanation of a violation ("Why it broke") can show on a card. Each has a plain sentence in every
  * language.
  */
-export type CardEventKind =
+export type ExplanationEventKind =
   | 'fault.began'
   | 'process.crashed'
   | 'process.paused'
@@ -111,7 +111,7 @@ export type CardEventKind =
   | 'stream.restarting'
   | 'stream.opening';
 
-export type CardEvent = EventOf<CardEventKind>;
+export type ExplanationEvent = EventOf<ExplanationEventKind>;
 
 export interface SentMessage {
   readonly kind: string;
@@ -124,7 +124,7 @@ export interface SentMessage {
 }
 
 /** One card in the explanation of a violation ("Why it broke"): the events of one process at one moment. */
-export interface EventCard {
+export interface ExplanationCard {
   readonly at: SimTime;
   /** The process in which this card's events happened, in a violation's explanation; empty for a fault that affects no single process. */
   readonly process: ProcessId;
@@ -132,7 +132,7 @@ export interface EventCard {
    * The trace events on this card of a violation's explanation. The card for the step at which the disabled rule mattered may have none,
    * since an omission leaves no record. Simultaneous faults share a card.
    */
-  readonly events: readonly CardEvent[];
+  readonly events: readonly ExplanationEvent[];
   readonly isStep: boolean;
   /** When the faults on this card of a violation's explanation were healed; null unless that was before the violation. */
   readonly healedAt: SimTime | null;
@@ -146,20 +146,20 @@ export interface EventCard {
  * An arrow in the explanation of a violation: the messages that lead from one event card to a later one. `from` and `to` are indexes of
  * cards.
  */
-export interface CardArrow {
+export interface ExplanationArrow {
   readonly from: number;
   readonly to: number;
   readonly messages: readonly SentMessage[];
 }
 
 /** Explains why a run failed with a protocol rule off: the events that led to the violation, and how the run would have ended with the rule. */
-export interface Fork {
+export interface ForkExplanation {
   /**
    * The event cards that explain the violation, in time order. At most one is the step at which the disabled rule mattered, and none is if
    * no such step was confirmed.
    */
-  readonly cards: readonly EventCard[];
-  readonly arrows: readonly CardArrow[];
+  readonly cards: readonly ExplanationCard[];
+  readonly arrows: readonly ExplanationArrow[];
   /**
    * The commands needed to cause the violation, as indexes in the scenario. `all` has every one, and `commands` those that the
    * explanation's cards do not show. If `isProved` is false, the search hit its limit, and these are only the commands that it has not
@@ -171,11 +171,11 @@ export interface Fork {
     readonly isProved: boolean;
   };
   /** The diagram of the operations that raced; null unless the violation comes from a race. */
-  readonly history: RaceHistory | null;
+  readonly history: RaceDiagramData | null;
   /** The violation that the explanation's events lead to. The violation named in the page's headline is the same or a later one. */
   readonly origin: TimedViolation;
   /** The events that happen instead if the disabled rule is switched on at the step where it mattered. */
-  readonly instead: readonly EventCard[];
+  readonly instead: readonly ExplanationCard[];
   /**
    * How the run ends if the disabled rule is switched on at the step where it mattered, or from the start if there is no such step.
    * `spared`: only other checks still fail. `later`: the same check fails, but later.

@@ -19,7 +19,7 @@ import type { RehearsalProgress } from './rehearsal.ts';
 import type { RecoveryReport } from './report.ts';
 import type { Schema } from './schema.ts';
 import type { ProcessKind } from './servers.ts';
-import type { ReadableChange } from './short-sql.ts';
+import type { FormattedRowChange } from './short-sql.ts';
 import type { TargetKind } from './sink-uri.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState, RaftRole } from './trace.ts';
@@ -27,7 +27,7 @@ import type { Ts } from './ts.ts';
 import type { TransactionsRow } from './txn.ts';
 import type { Caveat } from './verdict.ts';
 import type { FaultStatement } from './words/faults.ts';
-import type { HoldReason } from './words/held.ts';
+import type { ResolvedTsHoldReason } from './words/held.ts';
 import type { OperatorStatement } from './words/operators.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
@@ -87,7 +87,7 @@ export interface Frame {
   /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
   /** The progress of an undo recovery; null until one has found its syncpoint. */
-  readonly undo: UndoRow | null;
+  readonly undo: UndoRecoveryRow | null;
   /** The progress of the change to a real cluster that the scenario rehearses; null in any other scenario. */
   readonly rehearsal: RehearsalProgress | null;
   /** The Region and replica counts, scaled to the real cluster; null unless the scenario was imported from one. */
@@ -230,7 +230,7 @@ export interface RegionRow {
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
   /** What holds the Region's resolved ts back: the lack of a leader, or what the leader's store reports. Null if that store reports nothing. */
-  readonly heldBy: HoldReason | null;
+  readonly heldBy: ResolvedTsHoldReason | null;
   /** True if the Region's resolved ts is late, or missing while its changefeed waits. The first 32 such Regions also have a `cause`. */
   readonly isLate?: true;
   readonly cause?: Cause;
@@ -262,7 +262,7 @@ export interface InFlightWrite {
 /** The protocol that a message belongs to. Each has its own colour. */
 export type MessageFamily = 'raft' | 'client' | 'pd' | 'cdc' | 'sink' | 'etcd' | 'capture' | 'check-leader';
 /** How a message is drawn: filled for a request, hollow with + or − for a reply. */
-export type MessageShape = 'request' | 'accepted' | 'rejected' | 'stream';
+export type MessageIconShape = 'request' | 'accepted' | 'rejected' | 'stream';
 
 export interface InFlightMessageRow {
   /** The message's sequence number in the simulator's queue, which is stable while it is in flight. */
@@ -271,7 +271,7 @@ export interface InFlightMessageRow {
   readonly to: ProcessId;
   /** The message's short label, such as `append` or `vote reply`. */
   readonly label: string;
-  readonly shape: MessageShape;
+  readonly shape: MessageIconShape;
   readonly family: MessageFamily;
   /** The Region that the message concerns; 0 for none or several. */
   readonly region: RegionId;
@@ -403,7 +403,7 @@ export interface ChangefeedRow {
    * What holds the changefeed's checkpoint back, outermost reason first; usually its slowest span. The root cause of a lag is in
    * `outcome.delivery`.
    */
-  readonly heldBy: readonly HoldReason[];
+  readonly heldBy: readonly ResolvedTsHoldReason[];
 }
 
 /** The schema changes that a changefeed's owner knows of and has not finished. */
@@ -449,7 +449,7 @@ export interface TargetRow {
   readonly process: ProcessId;
   readonly kind: TargetKind;
   readonly health: ProcessHealth;
-  readonly parts: readonly SinkTargetPart[];
+  readonly parts: readonly SinkPartitionProgress[];
   /** The target's tables. Only for a SQL database, in a scenario with `cluster.tables`. */
   readonly tables?: readonly SqlTableRow[];
   /** How the changefeed's target differs from upstream; null before there is anything to compare. */
@@ -476,7 +476,7 @@ export interface TopicConsumerRow {
   readonly beforeDdl: number;
 }
 
-export interface SinkTargetPart {
+export interface SinkPartitionProgress {
   readonly name: string;
   /** The number of messages in a partition, files in a folder, or rows in a table. */
   readonly count: number;
@@ -596,7 +596,7 @@ export interface FollowerRelayRow {
 }
 
 /** The progress of an undo recovery. */
-export interface UndoRow {
+export interface UndoRecoveryRow {
   readonly mode: UndoMode;
   readonly phase: 'reads' | 'writes' | 'over';
   /** When the undo recovery's current phase began; in the phase `over`, when its writing began. */
@@ -610,7 +610,7 @@ export interface UndoRow {
     readonly number: number;
     readonly state: 'next' | 'running' | 'done';
     readonly ts: Ts;
-    readonly rows: readonly ReadableChange[];
+    readonly rows: readonly FormattedRowChange[];
     readonly count: number;
   }[];
 }

@@ -5,7 +5,7 @@ import type { SimTime } from './time.ts';
  * several bands shares its writes evenly among them. Cells are stored column by column: cell (c, b) is at `c * bands + b`; band 0 holds the
  * smallest keys.
  */
-export interface HeatWindow {
+export interface HeatMapWindow {
   readonly from: SimTime;
   readonly columnUs: SimTime;
   readonly columns: number;

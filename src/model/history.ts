@@ -1,13 +1,13 @@
-import type { CardEvent, SentMessage } from './fork.ts';
+import type { ExplanationEvent, SentMessage } from './fork.ts';
 import type { ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
 
 /**
- * The process states that a race diagram (`RaceHistory`) draws as bars, each with the event that begins it. A leader's lease has no trace
+ * The process states that a race diagram (`RaceDiagramData`) draws as bars, each with the event that begins it. A leader's lease has no trace
  * record, so it has an event type of its own here.
  */
-export interface RaceStateEvents {
+export interface StartEventByRaceState {
   readonly leads: EventOf<'raft.role-changed'>;
   readonly asks: EventOf<'raft.role-changed'>;
   readonly uncommitted: EventOf<'raft.role-changed'>;
@@ -36,11 +36,11 @@ export interface RaceStateEvents {
   readonly 'lost-lock': EventOf<'txn.locked'>;
 }
 
-export type RaceStateId = keyof RaceStateEvents;
+export type RaceStateId = keyof StartEventByRaceState;
 
-export interface RaceBarOf<State extends RaceStateId> {
+export interface RaceDiagramBarOf<State extends RaceStateId> {
   readonly state: State;
-  readonly event: RaceStateEvents[State];
+  readonly event: StartEventByRaceState[State];
   /** The process in whose lane of the race diagram this state is drawn; empty for a fault that affects no single process. */
   readonly lane: ProcessId;
   readonly from: SimTime;
@@ -51,41 +51,41 @@ export interface RaceBarOf<State extends RaceStateId> {
 }
 
 /** A bar in a race diagram: one state of one process, for as long as it lasts. */
-export type RaceBar = { readonly [State in RaceStateId]: RaceBarOf<State> }[RaceStateId];
+export type RaceDiagramBar = { readonly [State in RaceStateId]: RaceDiagramBarOf<State> }[RaceStateId];
 
-export interface HistoryMessage extends SentMessage {
+export interface RaceDiagramMessage extends SentMessage {
   /** For a Raft batch, the types of its messages for the Regions that the violation affects. */
   readonly types: readonly string[];
 }
 
 /** Two bars of a race diagram, by index, whose states overlap in time although they must not. */
-export interface ForbiddenOverlap {
+export interface ForbiddenStateOverlap {
   readonly bars: readonly [number, number];
   readonly from: SimTime;
   readonly to: SimTime | null;
 }
 
-export type RaceMarkEvent = CardEvent | EventOf<'client.failed'>;
+export type RaceDiagramEvent = ExplanationEvent | EventOf<'client.failed'>;
 
 /** One way in which a race diagram changes if the disabled protocol rule is switched on. Bars and event cards are referred to by index. */
-export type RuleDifference =
+export type DifferenceWithRuleOn =
   /**
    * An event that happens only with the protocol rule on: either one from the explanation's `instead`, or a different answer to the
    * request that the violation is about.
    */
-  | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: RaceMarkEvent }
+  | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: RaceDiagramEvent }
   | { readonly is: 'no-event'; readonly card: number }
   | { readonly is: 'no-answer'; readonly card: number }
   | { readonly is: 'end'; readonly bar: number; readonly at: SimTime }
   | { readonly is: 'no-bar'; readonly bar: number };
 
 /** The diagram of a race: the states and messages of processes, over the period that the explanation of a violation covers. */
-export interface RaceHistory {
+export interface RaceDiagramData {
   readonly lanes: readonly ProcessId[];
-  readonly bars: readonly RaceBar[];
-  readonly flights: readonly HistoryMessage[];
-  readonly overlaps: readonly ForbiddenOverlap[];
-  readonly differences: readonly RuleDifference[];
+  readonly bars: readonly RaceDiagramBar[];
+  readonly flights: readonly RaceDiagramMessage[];
+  readonly overlaps: readonly ForbiddenStateOverlap[];
+  readonly differences: readonly DifferenceWithRuleOn[];
   /** The key that the violation affects; '' if there is none. */
   readonly key: string;
 }

@@ -1,7 +1,7 @@
 import type { Action } from './command.ts';
 import type { StoreId } from './ids.ts';
 import type { RefusalStatement } from './words/refusals.ts';
-import type { Phrase, Statement } from './words/index.ts';
+import type { TextOrStatement, Statement } from './words/index.ts';
 
 /**
  * A reference to something selectable: `region:3`, `store:2`, `peer:3@2`, `capture:capture-a`, `message:123`, `process:pd-1`,
@@ -10,7 +10,7 @@ import type { Phrase, Statement } from './words/index.ts';
 export type EntityRef = string;
 
 /** The details that the inspector shows for the selection. `Text` is `string` once they have been translated. */
-export interface Inspection<Text = Phrase> {
+export interface Inspection<Text = TextOrStatement> {
   readonly ref: EntityRef;
   readonly title: Text;
   readonly subtitle: Text;
@@ -21,7 +21,7 @@ export interface Inspection<Text = Phrase> {
   readonly actions: readonly OfferedAction[];
 }
 
-export interface InspectionFact<Text = Phrase> {
+export interface InspectionFact<Text = TextOrStatement> {
   readonly group: Text;
   readonly name: Text;
   readonly value: Text;

@@ -75,7 +75,7 @@ export interface ReplicatedRow {
 }
 
 /** What clients and changefeeds experienced between two moments. Nothing in it is later than `to`. */
-export interface JournalWindow {
+export interface WriteAndLagWindow {
   readonly to: SimTime;
   /** The latency above which a write counts as delayed: by default `WAIT_THRESHOLD_US` plus an allowance for this run's network distances. */
   readonly waitsUs: number;

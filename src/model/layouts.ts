@@ -28,7 +28,7 @@ export type OperatorRemedy =
   | 'investigate';
 
 /** The result of running a deployment layout with one failure. */
-export interface FailureRun {
+export interface FailureRunResult {
   readonly is: 'failure';
   /** The commands of the failure, and of the operator's remedy if one was simulated, written as for `--do`. */
   readonly commands: readonly string[];
@@ -75,7 +75,7 @@ export interface FailureRun {
 }
 
 /** The result of running a layout without a failure, with clients in one zone. Its metrics are null if no write was answered. */
-export interface HealthyRun {
+export interface HealthyRunResult {
   readonly is: 'rest';
   readonly violated: readonly string[];
   readonly writeMs: number | null;
@@ -90,13 +90,13 @@ export interface CityReadLatencies {
 }
 
 /** The result of running a deployment layout with two read clients in each city: one for leader reads and one for stale reads. */
-export interface ReadsRun {
+export interface ReadLatencyRunResult {
   readonly is: 'reads';
   readonly violated: readonly string[];
   readonly cities: Readonly<Record<string, CityReadLatencies>>;
 }
 
-export type LayoutRun = FailureRun | HealthyRun | ReadsRun;
+export type LayoutRunResult = FailureRunResult | HealthyRunResult | ReadLatencyRunResult;
 
 /** The least and the greatest value of a metric over all seeds. */
 export interface SeedMinMax {

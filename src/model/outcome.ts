@@ -225,7 +225,7 @@ export interface Delivery {
   /** The number of acknowledged changes that will never be delivered. */
   readonly lost: number;
   /** The server that a changefeed writes to; null for a view and for a blackhole. */
-  readonly target: ProcessId | typeof DOWNSTREAM_TARGET | null;
+  readonly target: ProcessId | typeof DOWNSTREAM_CLUSTER_TARGET_ID | null;
   /**
    * `sinceMs` is when the changefeed or view stopped, failed or entered an error state. `why` is the reason for that, or for being behind.
    * Each is null if it does not apply.
@@ -238,7 +238,7 @@ export interface Delivery {
   readonly restarts: number;
 }
 
-export const DOWNSTREAM_TARGET = 'second-cluster';
+export const DOWNSTREAM_CLUSTER_TARGET_ID = 'second-cluster';
 
 /** True if a changefeed or view should be delivering, but is not. */
 export function isDeliveryStuck({ state }: Pick<Delivery, 'state'>): boolean {
@@ -297,7 +297,7 @@ export function isReadClientEffect(effect: Effect): effect is Effect & { readonl
 }
 
 /** True if this difference between two runs counts after the first pair of runs, without confirmation by further pairs. */
-export function needsNoConfirmation({ figure }: Effect): boolean {
+export function isConclusiveAfterOnePair({ figure }: Effect): boolean {
   return figure === 'violation' || figure === 'lost' || figure === 'failedWrites';
 }
 
@@ -308,4 +308,4 @@ export function needsNoConfirmation({ figure }: Effect): boolean {
 export const RUN_PAIRS_TO_CONFIRM = 3;
 
 /** The relative change above which the cross-zone traffic of two runs counts as different. */
-export const TRAFFIC_CHANGE_MIN = 0.15;
+export const SIGNIFICANT_TRAFFIC_CHANGE = 0.15;

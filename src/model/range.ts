@@ -66,6 +66,6 @@ export interface RangeTable {
  * Returns the range that ends 1 µs before the given one and starts `to − from` earlier, cut off at time 0. Null if the given range starts
  * at time 0.
  */
-export function rangeBefore({ from, to }: TimeRange): TimeRange | null {
+export function precedingTimeRange({ from, to }: TimeRange): TimeRange | null {
   return from === 0 ? null : { from: Math.max(0, from - (to - from)), to: from - 1 };
 }

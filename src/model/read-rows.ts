@@ -5,7 +5,7 @@ import type { ReadPolicy, ReadMethod } from './reads.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 import type { ClientFailure } from './words/clients.ts';
-import type { HoldReason } from './words/held.ts';
+import type { ResolvedTsHoldReason } from './words/held.ts';
 import type { KeyRange } from './region.ts';
 
 /** The part of a frame that describes the `reads` workloads and the replicas' safe timestamps. */
@@ -66,7 +66,7 @@ export interface SafeTsRow {
   /** The replica's safe ts; TS_ZERO while it has none. */
   readonly ts: Ts;
   /** What holds the safe ts back, according to the stores; null while it keeps up. */
-  readonly heldBy: HoldReason | null;
+  readonly heldBy: ResolvedTsHoldReason | null;
   /** Why the replica's safe ts has not advanced on schedule; null while it keeps up, and before its first advance. */
   readonly cause: Cause | null;
 }

@@ -4,7 +4,7 @@ import type { ProcessId } from './ids.ts';
  * How a write ended. `aborted`: by a conflict, which counts as an answer. `failed`: given up, with no effect. `unknown`: it may have had an
  * effect.
  */
-export type WriteEnding = 'acked' | 'aborted' | 'failed' | 'unknown';
+export type WriteResultKind = 'acked' | 'aborted' | 'failed' | 'unknown';
 
 export type WriteOp = 'put' | 'delete' | 'cas' | 'txn';
 
@@ -28,5 +28,5 @@ export type RequestEvent =
    */
   | { readonly is: 'write-advanced'; readonly request: number }
   /** A write ended. Only the first end after a beginning counts: a transaction is answered before its thread is free. */
-  | { readonly is: 'write-ended'; readonly request: number; readonly how: WriteEnding }
+  | { readonly is: 'write-ended'; readonly request: number; readonly how: WriteResultKind }
   | { readonly is: 'read-failed'; readonly client: ProcessId };

@@ -16,7 +16,7 @@ export function ruleFlags<Table extends RuleTable>(
   const flags: Record<string, unknown> = { ...table };
   for (const [name, id] of Object.entries(table))
     flags[name] = (extra.includes(id) ? extraRuleOn : ruleOn)(rules, id);
-  bindFlagsToSwitch(flags, rules, table);
+  bindFlagsToMidRunSwitch(flags, rules, table);
   return flags as RuleFlags<Table>;
 }
 
@@ -24,7 +24,7 @@ export function ruleFlags<Table extends RuleTable>(
  * If the run switches one of the protocol rules in `table` on in mid-run, turns that rule's flag into a getter that asks the switch at
  * every read.
  */
-export function bindFlagsToSwitch(flags: object, { switch: live }: RunRules, table: RuleTable): void {
+export function bindFlagsToMidRunSwitch(flags: object, { switch: live }: RunRules, table: RuleTable): void {
   if (live === undefined) return;
   for (const [name, id] of Object.entries(table))
     if (id === live.rule) Object.defineProperty(flags, name, { get: () => live.consult() });

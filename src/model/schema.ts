@@ -1,7 +1,7 @@
 import { must } from '../base/assert.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { lastSchemaVersionOf, qualifiedTableName, tablesAfter } from './catalogue.ts';
+import { lastSchemaVersionOf, qualifiedTableName, tablesAfterDdlJob } from './catalogue.ts';
 import type { DdlJob, DdlOp } from './catalogue.ts';
 import { DDL_JOB_TABLE_ID, APPEND_LIST_TABLE_ID } from './record-key.ts';
 import { ACCOUNTS_TABLE, INITIAL_COLUMNS } from './table-row.ts';
@@ -38,14 +38,14 @@ const PARAMETERS: Readonly<Record<DdlOp, readonly ('column' | 'default' | 'to')[
   dropTable: [],
 };
 
-export function firstSchema(tables: readonly Table[]): Schema {
+export function initialSchema(tables: readonly Table[]): Schema {
   return { version: 0, tables, tableIdMax: Math.max(APPEND_LIST_TABLE_ID, ...tables.map(({ id }) => id)) };
 }
 
-export function schemaAfter({ tables, tableIdMax }: Schema, job: DdlJob): Schema {
+export function schemaAfterDdlJob({ tables, tableIdMax }: Schema, job: DdlJob): Schema {
   return {
     version: lastSchemaVersionOf(job),
-    tables: tablesAfter(tables, job),
+    tables: tablesAfterDdlJob(tables, job),
     tableIdMax: Math.max(tableIdMax, job.after?.id ?? 0),
   };
 }
@@ -63,7 +63,11 @@ export function planDdlJob(schema: Schema, request: DdlRequest): Result<DdlJob, 
   if (tables.length !== names.length) return fail(['no.ddl-tables', op]);
   const steps: DdlJob[] = [];
   for (const [i, each] of tables.entries()) {
-    const step = planStep(steps.reduce(schemaAfter, schema), { ...request, table: each, to: names[i] ?? '' });
+    const step = planStep(steps.reduce(schemaAfterDdlJob, schema), {
+      ...request,
+      table: each,
+      to: names[i] ?? '',
+    });
     if (!step.ok) return step;
     steps.push(step.value);
   }

@@ -30,7 +30,7 @@ export function withoutSecretsInText(text: string): string {
 }
 
 /** The error for a URI with a secret. It says what to do, and never repeats the secret. */
-export const SECRET_REFUSED =
+export const SECRET_IN_URI_ERROR =
   'a URI with a secret is refused, since links are shared; leave out the password, key or token';
 
 /** Removes the password from a URI without its scheme. People paste passwords unescaped, so one may contain `/`, `?`, `#` and `@`. */

@@ -1,6 +1,6 @@
 import type { OutageProgressPoint } from './imported-counts.ts';
 import type { SimTime } from './time.ts';
-import type { MarkStatement } from './words/marks.ts';
+import type { TimeAxisMarkStatement } from './words/marks.ts';
 
 export type SeriesId =
   | 'write-p50'
@@ -42,7 +42,7 @@ export interface TimeAxisMark {
   readonly at: SimTime;
   readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
   /** The text of a mark on the chart's time axis: plain text for a caption, otherwise a translatable message. */
-  readonly says: string | MarkStatement;
+  readonly says: string | TimeAxisMarkStatement;
   /** The index of the scenario's command that caused this mark on the time axis; null if no command did. */
   readonly command: number | null;
   /** The id of the caption, if this mark on the time axis is one. */

@@ -1,24 +1,24 @@
-import { ACCOUNTS_ONLY_HISTORY, tableAt, type Catalogue } from './catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE, tableAt, type Catalogue } from './catalogue.ts';
 import { parseRecordKey, tableOfKey } from './record-key.ts';
 import { TS_MAX } from './ts.ts';
 
 /** A changed row, with its values as `readableValue` formats them. A null value means no row; `oldValue` is absent if unknown. */
-export interface ReadableChange {
+export interface FormattedRowChange {
   readonly key: string;
   readonly value: string | null;
   readonly oldValue?: string | null | undefined;
 }
 
 /** Returns the balance in a formatted row, such as 103 for `balance=103 note=…`; null for any other row. */
-export function balanceOf(value: string | null): number | null {
+export function parseAccountBalance(value: string | null): number | null {
   const found = /^balance=(-?\d+)/.exec(value ?? '');
   return found === null ? null : Number(found[1]);
 }
 
 /** Formats a row change as SQL short enough for a diagram, showing only the first column. Null for a raw key. */
 export function shortSql(
-  { key, value, oldValue }: ReadableChange,
-  catalogue: Catalogue = ACCOUNTS_ONLY_HISTORY,
+  { key, value, oldValue }: FormattedRowChange,
+  catalogue: Catalogue = ACCOUNTS_ONLY_CATALOGUE,
 ): string | null {
   const id = parseRecordKey(key)?.handle;
   if (id === undefined) return null;

@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
-import { SECRET_REFUSED, withoutSecrets } from './secrets.ts';
+import { SECRET_IN_URI_ERROR, withoutSecrets } from './secrets.ts';
 import {
   parseGoBool,
   parseGoDurationUs,
@@ -132,7 +132,7 @@ const TAKEN = /^(?:r-)?(?:store|pd|etcd|capture|client|consumer)-|^s3$/;
 
 /** Parses a sink URI. An error begins with the real product's error code, if it has one. */
 export function parseSinkUri(uri: string): Result<SinkSpec> {
-  if (withoutSecrets(uri) !== uri) return fail(SECRET_REFUSED);
+  if (withoutSecrets(uri) !== uri) return fail(SECRET_IN_URI_ERROR);
   const parts = URI.exec(uri);
   if (parts === null) return fail('CDC:ErrSinkURIInvalid: expected scheme://host/path?parameters');
   const [, given = '', authority = '', path = '', query = ''] = parts;
@@ -269,6 +269,6 @@ export function takesRawKeys(target: SinkSpec): boolean {
 }
 
 /** True if a streaming cluster can read this sink's topic, which takes Canal-JSON with the watermarks of TiDB's extension. */
-export function canFeedViews(target: SinkSpec): target is QueueTarget {
+export function canFeedMaterializedViews(target: SinkSpec): target is QueueTarget {
   return target.kind === 'kafka' && target.protocol === 'canal-json' && target.extension;
 }

@@ -2,7 +2,7 @@ import type { ProcessId } from './ids.ts';
 import type { KeyRange } from './region.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
-import type { HoldReason } from './words/held.ts';
+import type { ResolvedTsHoldReason } from './words/held.ts';
 
 /** The state of one span's sorter inside its capture. The page requests it only while it is shown, so it is not part of a frame. */
 export interface SorterView {
@@ -20,7 +20,7 @@ export interface SorterView {
   readonly lines: readonly SorterCommit[];
   readonly linesTotal: number;
   /** The number of rows below the watermark that the sorter cannot release, and why. */
-  readonly held: { readonly rows: number; readonly by: HoldReason } | null;
+  readonly held: { readonly rows: number; readonly by: ResolvedTsHoldReason } | null;
   /** The latest commits that the sorter has released, newest first. */
   readonly sent: readonly SentCommit[];
   readonly isSql: boolean;

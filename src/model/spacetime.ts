@@ -1,5 +1,5 @@
 import type { MessageContent } from './flow.ts';
-import type { MessageFamily, MessageShape } from './frame.ts';
+import type { MessageFamily, MessageIconShape } from './frame.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { TraceEvent } from './trace.ts';
@@ -9,7 +9,7 @@ import type { TraceEvent } from './trace.ts';
  * handled in `[from, to]`, the item that caused each, and what was observed meanwhile. Beyond the computed part of the run, only messages
  * in flight are known.
  */
-export interface SpaceTime {
+export interface SpaceTimeDiagramData {
   readonly from: SimTime;
   readonly to: SimTime;
   /** The queue items, in the order in which they were handled. */
@@ -45,7 +45,7 @@ export interface SpaceTimeMessage {
   readonly dueAt: SimTime;
   readonly label: string;
   readonly family: MessageFamily;
-  readonly shape: MessageShape;
+  readonly shape: MessageIconShape;
   /** The Region that the message concerns; 0 for none or several. */
   readonly region: number;
   readonly bytes: number;

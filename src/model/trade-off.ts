@@ -32,21 +32,21 @@ export type PlottedFigureId = keyof typeof PLOTTED_FIGURES;
 export const PLOTTED_FIGURE_IDS = Object.keys(PLOTTED_FIGURES) as readonly PlottedFigureId[];
 
 /** The two metrics that a trade-off chart plots, above and below its slider. */
-export type FigurePair = readonly [PlottedFigureId, PlottedFigureId];
+export type PlottedFigurePair = readonly [PlottedFigureId, PlottedFigureId];
 
-export type PointFigures = Readonly<Record<PlottedFigureId, number | null>>;
+export type TradeOffPointFigures = Readonly<Record<PlottedFigureId, number | null>>;
 
 export type CurveKind = 'own' | 'baseline' | 'hlc';
 
 /** The status of a point of a trade-off chart: the first of these that applies (docs/guides/trade-offs.md#bad-points). */
-export type PointStatus = 'broken' | 'unjudged' | 'unfinished' | 'degraded' | 'ok';
+export type TradeOffPointStatus = 'broken' | 'unjudged' | 'unfinished' | 'degraded' | 'ok';
 
-export type PointReason = OutcomeStatement | WaitStatement | TradeOffRemark;
+export type TradeOffStatusReason = OutcomeStatement | WaitStatement | TradeOffRemark;
 
 export interface PointResult {
-  readonly status: PointStatus;
-  readonly why: readonly PointReason[];
-  readonly figures: PointFigures;
+  readonly status: TradeOffPointStatus;
+  readonly why: readonly TradeOffStatusReason[];
+  readonly figures: TradeOffPointFigures;
   /** The run's fingerprint; null if the run did not reach its end. */
   readonly fingerprint: string | null;
 }
@@ -54,8 +54,8 @@ export interface PointResult {
 /** The result of one run of a trade-off chart, or one result for each of the run's streaming clusters. */
 export type PointResults = readonly PointResult[];
 
-export function buildPointFigures(valueOf: (id: PlottedFigureId) => number | null): PointFigures {
-  return Object.fromEntries(PLOTTED_FIGURE_IDS.map((id) => [id, valueOf(id)])) as PointFigures;
+export function buildPointFigures(valueOf: (id: PlottedFigureId) => number | null): TradeOffPointFigures {
+  return Object.fromEntries(PLOTTED_FIGURE_IDS.map((id) => [id, valueOf(id)])) as TradeOffPointFigures;
 }
 
 export function crashedRunResults(error: unknown): PointResults {
@@ -70,12 +70,12 @@ export function crashedRunResults(error: unknown): PointResults {
   ];
 }
 
-export function isBeyondChance(id: PlottedFigureId, a: number, b: number): boolean {
+export function isSignificantDifference(id: PlottedFigureId, a: number, b: number): boolean {
   const { share, least } = PLOTTED_FIGURES[id];
   return Math.abs(a - b) > Math.max(least, share * Math.max(a, b));
 }
 
-export function isFigureLowerBound(id: PlottedFigureId, status: PointStatus): boolean {
+export function isFigureLowerBound(id: PlottedFigureId, status: TradeOffPointStatus): boolean {
   return status === 'unfinished' && PLOTTED_FIGURES[id].grows;
 }
 
@@ -83,9 +83,9 @@ export function isFigureLowerBound(id: PlottedFigureId, status: PointStatus): bo
  * Returns the metrics of a trade-off chart's point that are only lower bounds because its run did not finish. Considers the worst lag, the
  * time without service and the other views' age, except those that are zero or plotted anyway (`shown`).
  */
-export function hiddenLowerBounds(
+export function unplottedLowerBoundFigures(
   { status, figures }: Omit<PointResult, 'why'>,
-  shown: FigurePair,
+  shown: PlottedFigurePair,
 ): PlottedFigureId[] {
   return (['worstLagMs', 'withoutServiceMs', 'othersAgeMs'] as const).filter(
     (id) => isFigureLowerBound(id, status) && (figures[id] ?? 0) > 0 && !shown.includes(id),
@@ -112,13 +112,13 @@ export type FlatCurveReason =
  */
 export function flatCurveReasonOf(
   line: readonly Omit<PointResult, 'why'>[],
-  shown: FigurePair,
+  shown: PlottedFigurePair,
 ): FlatCurveReason | null {
   const ranges = PLOTTED_FIGURE_IDS.flatMap((id) => {
     const values = line.flatMap(({ figures }) => figures[id] ?? []);
     return values.length === 0 ? [] : { id, least: Math.min(...values), most: Math.max(...values) };
   });
-  const moves = ({ id, least, most }: FigureRange) => isBeyondChance(id, least, most);
+  const moves = ({ id, least, most }: FigureRange) => isSignificantDifference(id, least, most);
   const hasGap = ({ id }: FigureRange) => line.some(({ figures }) => figures[id] === null);
   const changeOf = ({ least, most }: FigureRange) => (most === least ? 0 : (most - least) / most);
   ranges.sort((a, b) => changeOf(b) - changeOf(a));

@@ -51,7 +51,7 @@ export function formatTs(ts: Ts): string {
 }
 
 /** Shortens the timestamps in a text to the page's form, `12 480 · 7`, because the cluster drawing has no room for the unit. */
-export function withShortTs(text: string): string {
+export function shortenTimestampsInText(text: string): string {
   return text.replaceAll(/\b(\d{1,3}(?: \d{3})*) ms(?= · \d)/g, (_, ms: string) =>
     ms.replaceAll(' ', '\u2009'),
   );

@@ -27,7 +27,7 @@ export interface Caveat {
     | 'findings'
     | 'commands'
     | 'runs';
-  /** The first {@link KEYS_NAMED_MAX} affected keys, in key order. */
+  /** The first {@link REPORTED_KEYS_MAX} affected keys, in key order. */
   readonly keys: readonly string[];
   readonly says: CaveatStatement;
   /** Why the checks could not judge part of the run; absent means `check`. */
@@ -62,11 +62,11 @@ export interface CausingCommand {
   readonly says: ActionStatement;
 }
 
-export const KEYS_NAMED_MAX = 100;
+export const REPORTED_KEYS_MAX = 100;
 
-/** Returns the first {@link KEYS_NAMED_MAX} of the given keys in sorted order. */
+/** Returns the first {@link REPORTED_KEYS_MAX} of the given keys in sorted order. */
 export function firstKeysSorted(keys: Iterable<string>): readonly string[] {
-  return [...keys].sort().slice(0, KEYS_NAMED_MAX);
+  return [...keys].sort().slice(0, REPORTED_KEYS_MAX);
 }
 
 /** Formats the first few of `count` keys for a sentence. */
@@ -76,6 +76,6 @@ export function formatFirstKeys(named: readonly string[], count: number): string
 }
 
 /** True if this damage is the data loss of a disaster. */
-export function isDisasterDamage([id]: CaveatStatement): boolean {
+export function isDisasterDataLoss([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered';
 }

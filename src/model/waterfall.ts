@@ -1,7 +1,7 @@
 import type { Cause } from './cause.ts';
 import type { ProcessId } from './ids.ts';
 import type { WriteRow } from './journal.ts';
-import type { WriteEnding } from './request.ts';
+import type { WriteResultKind } from './request.ts';
 import type { SimTime } from './time.ts';
 import type { TxnPhase } from './txn.ts';
 import type { ClientFailure } from './words/clients.ts';
@@ -43,10 +43,10 @@ export interface WaterfallRow {
 }
 
 /** A breakdown of one write's latency. The bars of all rows cover `at` to `to`, without a gap or an overlap. */
-export interface Waterfall extends Pick<WriteRow, 'request' | 'at' | 'op' | 'key' | 'retries'> {
+export interface WriteLatencyWaterfall extends Pick<WriteRow, 'request' | 'at' | 'op' | 'key' | 'retries'> {
   readonly to: SimTime;
   /** How the write ended; null if it is still pending at `to`. */
-  readonly ending: WriteEnding | null;
+  readonly ending: WriteResultKind | null;
   /** The error that the application received, if any. */
   readonly error: ClientFailure | null;
   readonly rows: readonly WaterfallRow[];

@@ -2,8 +2,8 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { parsePastedText } from '../dump/read/text.ts';
 import { createEngine } from '../engine/engine.ts';
-import { playTradeOffPoint } from '../engine/figures/play-point.ts';
-import { differencesBetweenRuns, playLayoutJob } from '../engine/index.ts';
+import { simulateTradeOffPoint } from '../engine/figures/play-point.ts';
+import { differencesBetweenRuns, simulateLayoutJob } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/index.ts';
 import { userCommandTexts, invalidFaultError, refusedCommandText } from '../headless/commands.ts';
 import type { InspectReport } from '../headless/inspect.ts';
@@ -27,7 +27,7 @@ import { parseScenario } from '../scenario/document/parse.ts';
 import type { VariantChanges } from '../scenario/document/variant.ts';
 import { formatChanges, parseChanges, applyVariantChanges } from '../scenario/document/variant.ts';
 import { withTimers as onTimers } from '../scenario/document/with-timers.ts';
-import { droppedSettings } from '../scenario/layouts/dropped.ts';
+import { settingsIgnoredByLayout } from '../scenario/layouts/dropped.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { originalScenarioOf } from '../scenario/library/original.ts';
 import { didYouMean } from '../scenario/nearest.ts';
@@ -143,7 +143,7 @@ export async function vary(scenario: Scenario, options: VaryOptions = {}): Promi
     against: typeof against === 'object' ? formatChanges(against) : against,
   });
   return plan.ok
-    ? ok(await varyReportInEnglish(plan.value, plan.value.runs.map(playTradeOffPoint), base))
+    ? ok(await varyReportInEnglish(plan.value, plan.value.runs.map(simulateTradeOffPoint), base))
     : plan;
 }
 
@@ -195,7 +195,7 @@ export async function layouts(
     const layout = reduceToLayout(scenario.value);
     if (!layout.ok) return fail(`layouts[${i}]: ${layout.error}`);
     found.push(layout.value);
-    dropped.push(droppedSettings(scenario.value, layout.value));
+    dropped.push(settingsIgnoredByLayout(scenario.value, layout.value));
   }
   const plan = {
     layouts: found,
@@ -208,7 +208,7 @@ export async function layouts(
   if (problem !== null) return fail(`options.only: ${problem}`);
   const results = new LayoutResults(plan);
   for (const job of layoutJobsOfPlan(plan)) {
-    const added = results.add(job, playLayoutJob(job));
+    const added = results.add(job, simulateLayoutJob(job));
     if (!added.ok) return added;
   }
   return ok(await results.report(linkBaseUrl(base)));

@@ -12,7 +12,7 @@ import { parseAction, parseActionObject } from '../scenario/actions/parse-action
 import { libraryList } from '../scenario/library/index.ts';
 import { paramOf, routeOf } from '../scenario/link/route.ts';
 import { didYouMean } from '../scenario/nearest.ts';
-import { nameOfPoint } from '../scenario/trade-off/plan.ts';
+import { linkNameOfChartPoint } from '../scenario/trade-off/plan.ts';
 import type { Controls } from './controls.ts';
 import { DemoError, parseMicroseconds, requirePositive, unwrapOrThrow } from './errors.ts';
 import type { LaunchedPage } from './launch.ts';
@@ -325,7 +325,7 @@ export class Demo {
   /** Clicks a point of the trade-off chart, such as `'5ms'`, which opens that point's run. */
   async point(value: string | number, line: CurveKind = 'own'): Promise<string> {
     await this.caption(null);
-    await this.controls.clickPoint(nameOfPoint({ line, value: String(value) }));
+    await this.controls.clickPoint(linkNameOfChartPoint({ line, value: String(value) }));
     return this.presenter.readSentence();
   }
 

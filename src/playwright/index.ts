@@ -1,6 +1,6 @@
 import process from 'node:process';
 import { paramOf, routeOf } from '../scenario/link/route.ts';
-import { TOOLS } from '../scenario/link/viewpoint.ts';
+import { TOOL_PANEL_IDS } from '../scenario/link/viewpoint.ts';
 import { Demo } from './demo.ts';
 import type { Appearance } from './demo.ts';
 import { DemoError, parseMicroseconds } from './errors.ts';
@@ -42,7 +42,7 @@ export async function openDemo(run: string | object, options: DemoOptions = {}):
     await demo.open(run);
     if (at !== undefined) await demo.seek(at);
     const params = routeOf(typeof run === 'string' ? run : '')?.params ?? [];
-    const view = TOOLS.find((tool) => tool === paramOf(params, 'tool'));
+    const view = TOOL_PANEL_IDS.find((tool) => tool === paramOf(params, 'tool'));
     const look = paramOf(params, 'look') === 'instruments' ? 'instruments' : 'story';
     await demo.show({
       ...((look !== 'story' || (await demo.page.locator('[data-lesson]').count()) === 0) && { look }),

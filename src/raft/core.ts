@@ -1,5 +1,5 @@
 import { assert, AssertionError } from '../base/assert.ts';
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { Settings } from './config.ts';
 import { RaftLog } from './log.ts';
@@ -89,11 +89,11 @@ export class Raft {
   /** Reads that wait for their confirmation; null until the first of the term. */
   readOnly: ReadOnly | null = null;
   /** Reads that wait for the first commit of the term. */
-  pendingReads: readonly Message[] = EMPTY;
+  pendingReads: readonly Message[] = SHARED_EMPTY_LIST;
   /** Fetches of cold entries to be done. */
-  fetches: readonly LogFetch[] = EMPTY;
+  fetches: readonly LogFetch[] = SHARED_EMPTY_LIST;
   /** Requests of the leader for snapshots to others, which wait until there is one (`relay-snapshots.ts`). */
-  snapshotsOwed: readonly Message[] = EMPTY;
+  snapshotsOwed: readonly Message[] = SHARED_EMPTY_LIST;
   rng: Rng;
 
   constructor(id: PeerId, settings: Settings, rng: Rng, storage: MemoryStorage, sink: LogSink | null) {
@@ -134,17 +134,17 @@ export class Raft {
 
   /** Sends a message as it is, at once. */
   leave(m: Message): void {
-    this.msgs = appendedTo(this.msgs ?? EMPTY, m);
+    this.msgs = appendedTo(this.msgs ?? SHARED_EMPTY_LIST, m);
   }
 
   /** Sends a message as it is, once everything before it is durable. */
   promise(m: Message): void {
-    this.msgsAfterAppend = appendedTo(this.msgsAfterAppend ?? EMPTY, m);
+    this.msgsAfterAppend = appendedTo(this.msgsAfterAppend ?? SHARED_EMPTY_LIST, m);
   }
 
   /** The owner may serve the read `context` once it has applied `index`. */
   confirmRead(index: number, context: string): void {
-    this.readStates = appendedTo(this.readStates ?? EMPTY, { index, context });
+    this.readStates = appendedTo(this.readStates ?? SHARED_EMPTY_LIST, { index, context });
   }
 
   /** An empty message to `to`. */
@@ -176,7 +176,7 @@ export class Raft {
     this.uncommittedSize = 0;
     this.requestedSnapshot = 0;
     this.readOnly = null;
-    this.fetches = EMPTY;
+    this.fetches = SHARED_EMPTY_LIST;
   }
 
   /** Uniform in `[minElectionTick, maxElectionTick)`. */

@@ -1,4 +1,4 @@
-import { EMPTY, sliceOrSharedEmpty } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, sliceOrSharedEmpty } from '../base/lists.ts';
 import { entriesSize } from './entry.ts';
 import { broken } from './invariant.ts';
 import { COMPACTED, limitSize, UNAVAILABLE, type MemoryStorage } from './storage.ts';
@@ -160,14 +160,14 @@ export class RaftLog {
   /** Entries from `low` on, at most `maxSize` encoded bytes (at least one); null where `low` is compacted. */
   entriesFrom(low: number, maxSize: number): readonly Entry[] | null {
     const last = this.lastIndex;
-    if (low > last) return EMPTY;
+    if (low > last) return SHARED_EMPTY_LIST;
     if (low < this.firstIndex) return null;
     return this.slice(low, last + 1, maxSize);
   }
 
   /** Entries `[low, high)`, which must be inside the log, at most `maxSize` encoded bytes (at least one). */
   slice(low: number, high: number, maxSize: number): readonly Entry[] {
-    if (low >= high) return EMPTY;
+    if (low >= high) return SHARED_EMPTY_LIST;
     if (low < this.firstIndex) broken(`entries from ${low} are compacted`);
     if (high > this.lastIndex + 1) broken(`entries before ${high} do not exist`);
     const { offset, entries } = this.unstable;
@@ -201,7 +201,7 @@ export class RaftLog {
    * many more as `maxApplyUnpersisted` allows.
    */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
-    if (!this.hasNextCommitted(allowUnstable)) return EMPTY;
+    if (!this.hasNextCommitted(allowUnstable)) return SHARED_EMPTY_LIST;
     const budget = this.maxApplyingSize - this.applyingSize;
     if (budget <= 0) broken('applying is not paused although the budget is used up');
     return this.slice(this.applying + 1, this.maxAppliable(allowUnstable) + 1, budget);

@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { EMPTY } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import { changeConfig, confChangeV2, restoreConfig, type ChangedConfig } from './confchange.ts';
 import { hex, type Raft } from './core.ts';
 import { describeConfig, isVoter, toConfState } from './membership-config.ts';
@@ -22,7 +22,7 @@ export function applyConfChange(r: Raft, change: AnyConfChange): ConfState {
 /** Membership from a snapshot or at start: nothing is known of anybody. */
 export function installConfState(r: Raft, state: ConfState): ConfState {
   const config = restoreConfig(state);
-  r.trk.progress = EMPTY;
+  r.trk.progress = SHARED_EMPTY_LIST;
   return switchTo(r, { config, fresh: new Set() });
 }
 

@@ -1,4 +1,4 @@
-import { EMPTY } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import {
   APPEND_THREAD,
   APPLY_THREAD,
@@ -25,14 +25,14 @@ export function draft(type: MessageType, from: PeerId, to: PeerId): Draft {
     term: 0,
     logTerm: 0,
     index: 0,
-    entries: EMPTY,
+    entries: SHARED_EMPTY_LIST,
     commit: 0,
     vote: NONE,
     snapshot: null,
     reject: false,
     rejectHint: 0,
     context: '',
-    responses: EMPTY,
+    responses: SHARED_EMPTY_LIST,
     commitTerm: 0,
     priority: 0,
     requestSnapshot: 0,

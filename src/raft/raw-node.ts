@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { EMPTY } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import { resolveConfig, type Config, type SettledConfig } from './config.ts';
 import { Raft, type LogFetch } from './core.ts';
 import { whyNoVote, type VoteRefusal } from './election.ts';
@@ -206,10 +206,10 @@ class Node extends Raft {
     const { owed } = this;
     this.owes = false;
     const { promises, index, snapshot, applied } = owed;
-    owed.promises = EMPTY;
+    owed.promises = SHARED_EMPTY_LIST;
     owed.index = 0;
     owed.snapshot = null;
-    owed.applied = EMPTY;
+    owed.applied = SHARED_EMPTY_LIST;
     for (let i = 0; i < promises.length; i++) step(this, promises[i] as Message);
     if (index !== 0 || snapshot !== null) confirmAppend(this, owed.term, index, owed.logTerm, snapshot);
     if (applied.length > 0) confirmApplied(this, applied);
@@ -305,7 +305,7 @@ class Node extends Raft {
   /** Fetches of cold entries that the owner is to start; taken out (raft-rs async log fetch). */
   takeLogFetches(): readonly LogFetch[] {
     const { fetches } = this;
-    this.fetches = EMPTY;
+    this.fetches = SHARED_EMPTY_LIST;
     return fetches;
   }
 

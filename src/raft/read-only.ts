@@ -1,4 +1,4 @@
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { MemberConfig } from './membership-config.ts';
 import { jointCommitted, majorityCommitted, type Acked } from './quorum.ts';
 import type { Message, PeerId } from './types.ts';
@@ -19,7 +19,7 @@ export class ReadOnly {
   /** Number of the newest read. */
   private newest = 0;
   /** Reads `newest - pending.length + 1 … newest`. */
-  private pending: readonly PendingRead[] = EMPTY;
+  private pending: readonly PendingRead[] = SHARED_EMPTY_LIST;
   /** Newest number confirmed by each peer. */
   private readonly acks = new Map<PeerId, Acked>();
 
@@ -66,7 +66,7 @@ export class ReadOnly {
         : jointCommitted(config.incoming, config.outgoing, this.acks);
     const oldest = this.newest - this.pending.length + 1;
     const count = Math.min(this.pending.length, confirmed - oldest + 1);
-    if (count <= 0) return EMPTY;
+    if (count <= 0) return SHARED_EMPTY_LIST;
     const { pending } = this;
     this.pending = sliceOrSharedEmpty(pending, count);
     return pending.slice(0, count);

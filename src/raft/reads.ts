@@ -1,4 +1,4 @@
-import { EMPTY, appendedTo } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo } from '../base/lists.ts';
 import { hex, type Raft } from './core.ts';
 import { makeMessage } from './message.ts';
 import { ReadOnly } from './read-only.ts';
@@ -39,7 +39,7 @@ function confirm(r: Raft, m: Message): void {
 export function releasePendingReads(r: Raft): void {
   if (r.pendingReads.length === 0 || !r.committedInTerm()) return;
   const waiting = r.pendingReads;
-  r.pendingReads = EMPTY;
+  r.pendingReads = SHARED_EMPTY_LIST;
   for (const m of waiting) leaderReadIndex(r, m);
 }
 

@@ -1,4 +1,4 @@
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import { draft, type Draft } from './message.ts';
 import { appliedSize } from './replication.ts';
@@ -43,13 +43,13 @@ export interface Ready {
  */
 export class Owed {
   /** Own promises: the vote for oneself, a leader's acknowledgement of its own entries. */
-  promises: readonly Message[] = EMPTY;
+  promises: readonly Message[] = SHARED_EMPTY_LIST;
   /** Term, last index and its term of a write; index 0 for no entries. */
   term = 0;
   index = 0;
   logTerm = 0;
   snapshot: Snapshot | null = null;
-  applied: readonly Entry[] = EMPTY;
+  applied: readonly Entry[] = SHARED_EMPTY_LIST;
 
   /** Whether nothing is owed: no Ready waits for `advance()`. */
   isEmpty(): boolean {
@@ -117,15 +117,15 @@ export function hasWork(r: Raft): boolean {
 
 /** Heartbeats and their answers: all that an idle group has to say. */
 export function takeMessages(r: Raft): Ready {
-  const messages = r.msgs ?? EMPTY;
+  const messages = r.msgs ?? SHARED_EMPTY_LIST;
   r.msgs = null;
   return {
     softState: null,
     hardState: null,
-    readStates: EMPTY,
-    entries: EMPTY,
+    readStates: SHARED_EMPTY_LIST,
+    entries: SHARED_EMPTY_LIST,
     snapshot: null,
-    committedEntries: EMPTY,
+    committedEntries: SHARED_EMPTY_LIST,
     messages,
     mustSync: false,
   };
@@ -145,14 +145,14 @@ export function takeReady(r: Raft, owed: Owed): Ready {
   const softState = softStateChanged(r) ? acceptSoftState(r) : null;
   const hardState = hardStateChanged(r) ? acceptHardState(r) : null;
   const { readStates, msgs } = r;
-  const promises = r.msgsAfterAppend ?? EMPTY;
+  const promises = r.msgsAfterAppend ?? SHARED_EMPTY_LIST;
   if (readStates !== null) r.readStates = null;
   if (msgs !== null) r.msgs = null;
-  if (promises !== EMPTY) r.msgsAfterAppend = null;
+  if (promises !== SHARED_EMPTY_LIST) r.msgsAfterAppend = null;
   const out: Ready = {
     softState,
     hardState,
-    readStates: readStates ?? EMPTY,
+    readStates: readStates ?? SHARED_EMPTY_LIST,
     entries,
     snapshot,
     committedEntries,
@@ -182,7 +182,7 @@ function withPromises(
   for (let i = 0; i < promises.length; i++) {
     const m = promises[i] as Message;
     if (m.to === r.id) owed.promises = appendedTo(owed.promises, m);
-    else out = appendedTo(out ?? EMPTY, m);
+    else out = appendedTo(out ?? SHARED_EMPTY_LIST, m);
   }
   if (r.log.unstable.entries.length > 0) {
     owed.index = r.log.lastIndex;
@@ -191,7 +191,7 @@ function withPromises(
   owed.term = r.term;
   owed.snapshot = snapshot;
   owed.applied = committed;
-  return out ?? EMPTY;
+  return out ?? SHARED_EMPTY_LIST;
 }
 
 /** Asynchronous: what is to be written becomes a message that carries the promises. */
@@ -204,7 +204,7 @@ function withAppendWork(
   snapshot: Snapshot | null,
 ): readonly Message[] {
   const write = entries.length > 0 || hardState !== null || snapshot !== null || promises.length > 0;
-  if (!write) return msgs ?? EMPTY;
+  if (!write) return msgs ?? SHARED_EMPTY_LIST;
   const m: Draft = draft('MsgStorageAppend', r.id, APPEND_THREAD);
   m.entries = entries;
   if (hardState !== null) {
@@ -220,7 +220,7 @@ function withAppendWork(
   } else {
     m.responses = promises;
   }
-  return appendedTo(msgs ?? EMPTY, m);
+  return appendedTo(msgs ?? SHARED_EMPTY_LIST, m);
 }
 
 /** Asynchronous: committed entries become a message to the apply thread. */

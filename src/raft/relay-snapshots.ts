@@ -1,4 +1,4 @@
-import { EMPTY } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import type { Progress } from './progress.ts';
 import { chooseAgent, isHeard, note, type SnapshotSource } from './relay.ts';
@@ -56,7 +56,7 @@ export function owesSnapshot(r: Raft, request: Message): void {
 export function sendOwedSnapshots(r: Raft): void {
   const { snapshotsOwed } = r;
   if (snapshotsOwed.length === 0) return;
-  r.snapshotsOwed = EMPTY;
+  r.snapshotsOwed = SHARED_EMPTY_LIST;
   for (const request of snapshotsOwed) {
     const [head] = request.responses;
     if (head === undefined || request.term !== r.term) continue;

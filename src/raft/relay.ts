@@ -1,4 +1,4 @@
-import { EMPTY } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import { endOf } from './message.ts';
 import type { Progress, RelayProgress } from './progress.ts';
@@ -237,7 +237,7 @@ function requestOf(r: Raft, append: Message, to: PeerId, holder: PeerId): Messag
   m.logTerm = r.log.termOrZero(m.index);
   m.commit = append.commit;
   m.vote = holder;
-  m.responses = [{ ...append, entries: EMPTY }];
+  m.responses = [{ ...append, entries: SHARED_EMPTY_LIST }];
   return m;
 }
 
@@ -279,7 +279,7 @@ function broadcastOf(r: Raft, carrier: Message, targets: readonly Message[], mod
   const ranges = mode === 'ranges';
   m.responses = targets.map((target) => ({
     ...target,
-    entries: EMPTY,
+    entries: SHARED_EMPTY_LIST,
     logTerm: ranges ? 0 : target.logTerm,
   }));
   return m;

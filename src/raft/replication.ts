@@ -1,4 +1,4 @@
-import { EMPTY, appendedTo } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo } from '../base/lists.ts';
 import { entriesSize, makeEntry, payloadsSize } from './entry.ts';
 import { hex, type Raft } from './core.ts';
 import { describeProgress, type Progress } from './progress.ts';
@@ -28,7 +28,7 @@ export function maybeSendAppend(r: Raft, to: PeerId, sendIfEmpty: boolean): bool
   const prevIndex = pr.next - 1;
   const prevTerm = log.termAt(prevIndex);
   if (prevTerm < 0) return maybeSendSnapshot(r, to, pr);
-  let entries: readonly Entry[] = EMPTY;
+  let entries: readonly Entry[] = SHARED_EMPTY_LIST;
   if (pr.state !== 'replicate' || !pr.inflights.full()) {
     if (r.settings.asyncLogFetch && wantsFetch(r, to, pr)) return false;
     const found = log.entriesFrom(pr.next, r.settings.maxSizePerMsg);

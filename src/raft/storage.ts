@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { EMPTY } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import { RecordList } from '../base/record-list.ts';
 import { entrySize } from './entry.ts';
 import { broken } from './invariant.ts';
@@ -254,7 +254,7 @@ function sizeLimitedEnd(
 
 /** {@link sizeLimitedEnd} as a list; the list itself where everything fits. */
 export function limitSize(entries: readonly Entry[], maxSize: number): readonly Entry[] {
-  if (maxSize === Infinity || entries.length <= 1) return entries.length === 0 ? EMPTY : entries;
+  if (maxSize === Infinity || entries.length <= 1) return entries.length === 0 ? SHARED_EMPTY_LIST : entries;
   const end = sizeLimitedEnd(entries, 0, entries.length, maxSize);
   return end === entries.length ? entries : entries.slice(0, end);
 }

@@ -1,4 +1,4 @@
-import { EMPTY } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import type { InflightLimits } from './inflights.ts';
 import { EMPTY_CONFIG, isJoint, sortedIds, votersOf, type MemberConfig } from './membership-config.ts';
 import { Progress } from './progress.ts';
@@ -26,7 +26,7 @@ export interface Tally {
 export class Tracker {
   config: MemberConfig = EMPTY_CONFIG;
   /** Members ascending: the order of every broadcast. */
-  progress: readonly Progress[] = EMPTY;
+  progress: readonly Progress[] = SHARED_EMPTY_LIST;
   /** Null outside of an election. */
   votes: Map<PeerId, boolean> | null = null;
 

@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Entry, LogSink, Snapshot } from './types.ts';
 
 /**
@@ -13,7 +13,7 @@ import type { Entry, LogSink, Snapshot } from './types.ts';
  */
 export class Unstable {
   snapshot: Snapshot | null = null;
-  entries: readonly Entry[] = EMPTY;
+  entries: readonly Entry[] = SHARED_EMPTY_LIST;
   offset: number;
   snapshotInProgress = false;
   offsetInProgress: number;
@@ -99,7 +99,7 @@ export class Unstable {
   restore(snapshot: Snapshot): void {
     this.offset = snapshot.index + 1;
     this.offsetInProgress = this.offset;
-    this.entries = EMPTY;
+    this.entries = SHARED_EMPTY_LIST;
     this.snapshot = snapshot;
     this.snapshotInProgress = false;
   }

@@ -33,37 +33,37 @@ export interface QueuedWork {
 }
 
 /**
- * A simulated server. It handles one event at a time and affects the world only through the {@link Context} it is handed. Its state is
+ * A simulated server. It handles one event at a time and affects the world only through the {@link ActorContext} it is handed. Its state is
  * plain data: `clone()` copies containers and shares frozen records. Its durable state is whatever `afterCrash()` keeps.
  */
 export interface Actor {
   /** If true, writes that arrive during an fsync share the next fsync. Otherwise each `ctx.write` has its own. */
   readonly groupCommit?: true;
   /** Called when the process starts: for the first time, or after a crash. */
-  start(ctx: Context): void;
-  receive(from: ProcessId, message: Message, ctx: Context): void;
-  timer(timer: Timer, ctx: Context): void;
+  start(ctx: ActorContext): void;
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void;
+  timer(timer: Timer, ctx: ActorContext): void;
   /** Called when a `ctx.write` has reached the disk and would survive a crash. */
-  written(work: QueuedWork, ctx: Context): void;
+  written(work: QueuedWork, ctx: ActorContext): void;
   /** Called when a lane, a serial work queue of this process, has finished the work of a `ctx.enqueue`. */
-  worked(lane: string, work: QueuedWork, ctx: Context): void;
+  worked(lane: string, work: QueuedWork, ctx: ActorContext): void;
   /**
    * Called when the connection to `peer` broke or did not open: the peer crashed, refused or was silent too long, or a packet was lost for
    * good. All messages that wait or are in flight on the connection are lost. The next send opens a new one.
    */
-  disconnected(peer: ProcessId, ctx: Context): void;
+  disconnected(peer: ProcessId, ctx: ActorContext): void;
   /** Returns a cheap copy of the actor for a keyframe. Mutating one must not affect the other. */
   clone(): Actor;
   /** Returns the actor that a restart begins with, which has only what was on disk. */
   afterCrash(): Actor;
   /** Returns trace events for what a crash would lose now. The kernel traces them, since a dying process cannot. */
   lostInCrash?(): readonly TraceEvent[];
-  /** The random streams that the actor holds itself, besides those of {@link Context.rng}. `World.reroll` changes them too. */
+  /** The random streams that the actor holds itself, besides those of {@link ActorContext.rng}. `World.reroll` changes them too. */
   streams?(): Iterable<Rng>;
 }
 
 /** An actor's only interface to the world. Valid only during the call it was passed to. */
-export interface Context {
+export interface ActorContext {
   readonly self: ProcessId;
   /** This process's monotonic clock, in µs since the run began. Clock faults do not affect it. */
   monotonicUs(): number;

@@ -1,4 +1,4 @@
-import type { Effect, LinkEndpoint } from '../model/effect.ts';
+import type { FaultEffect, LinkEndpoint } from '../model/effect.ts';
 import type { ZoneId, ProcessId } from '../model/ids.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { SimTime } from '../model/time.ts';
@@ -6,7 +6,7 @@ import type { SimTime } from '../model/time.ts';
 interface ActiveFault {
   readonly id: string;
   readonly since: SimTime;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly FaultEffect[];
 }
 
 /** Condition of one direction of a link. */
@@ -29,7 +29,7 @@ export class FaultConditions {
     return this.faults;
   }
 
-  begin(id: string, effects: readonly Effect[], now: SimTime): void {
+  begin(id: string, effects: readonly FaultEffect[], now: SimTime): void {
     this.faults = [...this.faults.filter((fault) => fault.id !== id), { id, since: now, effects }];
   }
 

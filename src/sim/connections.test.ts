@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NORMALISE } from '../base/normalise.ts';
+import { NORMALISE_LAYOUT_METHOD } from '../base/normalise.ts';
 import type { NetConfig } from '../model/config.ts';
 import type { DeliveryForecast } from './delivery-forecast.ts';
 import { runWorldUntil, sendNumbers, toyActorOf, toyWorld, type ToyMessage } from './toy-actor.ts';
@@ -336,13 +336,13 @@ test('times of a connection that have passed say nothing: a world that forgets t
       sendNumbers(world, 'a', 'b', round, round);
       sendNumbers(world, 'b', 'a', round);
     }
-    settled[NORMALISE]();
+    settled[NORMALISE_LAYOUT_METHOD]();
   }
   for (const world of worlds) runWorldUntil(world, 100 * MS);
   expect(settled.fingerprint.hex()).toBe(other.fingerprint.hex());
   expect(toyActorOf(settled, 'b').happened).toEqual(toyActorOf(other, 'b').happened);
   expect(toyActorOf(other, 'b').happened.length).toBeGreaterThan(80);
-  settled[NORMALISE]();
+  settled[NORMALISE_LAYOUT_METHOD]();
   const timesOf = ({
     lastDueAt,
     freeAt,

@@ -5,13 +5,13 @@ import type { LimitId } from '../model/server-limits.ts';
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
-import type { Context, Message, Timer, QueuedWork } from './actor.ts';
+import type { ActorContext, Message, Timer, QueuedWork } from './actor.ts';
 
-/** A `Context` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
-export class ForwardingContext implements Context {
-  protected readonly ctx: Context;
+/** A `ActorContext` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
+export class ForwardingContext implements ActorContext {
+  protected readonly ctx: ActorContext;
 
-  constructor(ctx: Context) {
+  constructor(ctx: ActorContext) {
     this.ctx = ctx;
   }
 

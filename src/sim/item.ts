@@ -3,7 +3,7 @@ import type { SimTime } from '../model/time.ts';
 import type { Message, Timer } from './actor.ts';
 
 /** An event in the simulation's queue. It is frozen, because keyframes share it. `seq` orders events with the same time. */
-export type QueueItem = Delivery | LocalQueueItem;
+export type EventQueueItem = Delivery | LocalEventQueueItem;
 
 /**
  * The fate of a message, unless something else stops it. `lost`: it breaks its connection, like a packet that is never resent, and later
@@ -33,7 +33,7 @@ export interface Delivery {
   readonly isCounted: boolean;
 }
 
-export interface LocalQueueItem {
+export interface LocalEventQueueItem {
   readonly type:
     | 'start'
     | 'timer'

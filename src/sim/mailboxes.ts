@@ -1,7 +1,7 @@
 import { must } from '../base/assert.ts';
-import type { Context } from './actor.ts';
+import type { ActorContext } from './actor.ts';
 import { exponential } from './draw.ts';
-import type { LocalQueueItem } from './item.ts';
+import type { LocalEventQueueItem } from './item.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
@@ -38,7 +38,12 @@ export function serveNextMailboxEntry(world: World, process: Process, lane: stri
 }
 
 /** Completes the disk write in service and calls `written`. While the disk is stalled, the completion is held instead. */
-export function onDiskDone(world: World, process: Process, item: LocalQueueItem, ctx: Context): void {
+export function onDiskDone(
+  world: World,
+  process: Process,
+  item: LocalEventQueueItem,
+  ctx: ActorContext,
+): void {
   if (world.conditions.disk(process.id) === null) {
     process.held.push(item);
     return;
@@ -55,7 +60,12 @@ export function onDiskDone(world: World, process: Process, item: LocalQueueItem,
  * Completes a lane's work in service and calls `worked`. If the lane is stalled, the completion is held; if only its tag is, the work is
  * set aside.
  */
-export function onLaneDone(world: World, process: Process, item: LocalQueueItem, ctx: Context): void {
+export function onLaneDone(
+  world: World,
+  process: Process,
+  item: LocalEventQueueItem,
+  ctx: ActorContext,
+): void {
   const { name } = item;
   const lane = process.lane(name);
   const stall = world.conditions.laneStall(process.id, name, must(lane.first(), 'work in service').tag);

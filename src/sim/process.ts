@@ -1,4 +1,4 @@
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../base/lists.ts';
 import type { Rng } from '../base/rng.ts';
 import type { ZoneId, ClusterName, ProcessId } from '../model/ids.ts';
 import type { ProcessHealth } from '../model/frame.ts';
@@ -6,7 +6,7 @@ import type { ProcessKind } from '../model/servers.ts';
 import type { SimTime } from '../model/time.ts';
 import type { Actor, QueuedWork } from './actor.ts';
 import type { ConnectionDirection } from './network.ts';
-import type { QueueItem } from './item.ts';
+import type { EventQueueItem } from './item.ts';
 
 /** One piece of work in a disk's or lane's queue. `tag` names its owner, such as `region:3`, or is ''. */
 export interface MailboxEntry {
@@ -25,7 +25,7 @@ export interface MailboxEntry {
  *                 └─ stall ends ─┘
  */
 export class Mailbox {
-  private queue: readonly MailboxEntry[] = EMPTY;
+  private queue: readonly MailboxEntry[] = SHARED_EMPTY_LIST;
   private head = 0;
   private aside: MailboxEntry[] = [];
   /** True while the first entry is in service. Its completion is in the world's queue, or held by a pause or a stall. */
@@ -83,7 +83,7 @@ export class Mailbox {
   private take(): MailboxEntry {
     const entry = this.queue[this.head++] as MailboxEntry;
     if (this.head === this.queue.length) {
-      this.queue = EMPTY;
+      this.queue = SHARED_EMPTY_LIST;
       this.head = 0;
     } else if (this.head > 64) {
       this.queue = this.queue.slice(this.head);
@@ -93,7 +93,7 @@ export class Mailbox {
   }
 
   clear(): void {
-    this.queue = EMPTY;
+    this.queue = SHARED_EMPTY_LIST;
     this.head = 0;
     this.aside = [];
     this.busy = false;
@@ -150,7 +150,7 @@ export class Process {
    * The items that arrived while the process was paused, or finished while its disk or lane was stalled. They are handled in order on
    * release.
    */
-  held: QueueItem[] = [];
+  held: EventQueueItem[] = [];
   /** Duration of the newest fsync, µs; null before the first. */
   fsyncUs: number | null = null;
   /** The bytes that the process has sent to or received from other zones, across all restarts. */

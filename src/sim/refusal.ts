@@ -2,7 +2,7 @@ import type { ChangefeedId } from '../model/ids.ts';
 import type { ProcessKind } from '../model/servers.ts';
 import { nameOfError } from '../model/target-errors.ts';
 import type { TargetError, WriteKind } from '../model/target-errors.ts';
-import type { Context } from './actor.ts';
+import type { ActorContext } from './actor.ts';
 
 interface Write {
   readonly changefeed: ChangefeedId;
@@ -14,7 +14,7 @@ interface Write {
 export function injectedWriteError<K extends ProcessKind>(
   kind: K,
   { changefeed, is, bytes }: Write,
-  ctx: Context,
+  ctx: ActorContext,
 ): TargetError<K> | null {
   for (const { error: id, on, percent, aboveBytes } of ctx.refusals()) {
     const error = nameOfError(id, kind);

@@ -1,7 +1,7 @@
 import type { NetConfig } from '../model/config.ts';
 import type { ProcessId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from './actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from './actor.ts';
 import type { ProcessSpec } from './process.ts';
 import { World } from './world.ts';
 import type { WorldConfig } from './world.ts';
@@ -30,18 +30,18 @@ export class ToyActor implements Actor {
   chatter: readonly ProcessId[] = [];
   sent = 0;
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.note(ctx, `start with ${this.durable.join(' ') || 'nothing'}`);
     if (this.chatter.length > 0) ctx.setTimer(1, toyMessage(-1));
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const { n } = message as ToyMessage;
     this.note(ctx, `${n} from ${from}`);
     if (n < this.echoBelow) ctx.send(from, toyMessage(n + 1000));
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     const { n } = timer as ToyMessage;
     if (n !== -1) {
       this.note(ctx, `timer ${n}`);
@@ -57,17 +57,17 @@ export class ToyActor implements Actor {
     ctx.setTimer(rng.between(50, 2_000), toyMessage(-1));
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     const { n } = work as ToyMessage;
     this.durable = [...this.durable, n];
     this.note(ctx, `written ${n}`);
   }
 
-  worked(lane: string, work: QueuedWork, ctx: Context): void {
+  worked(lane: string, work: QueuedWork, ctx: ActorContext): void {
     this.note(ctx, `${lane} ${(work as ToyMessage).n}`);
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.note(ctx, `lost ${peer}`);
   }
 
@@ -91,7 +91,7 @@ export class ToyActor implements Actor {
     return this.log.map((line) => line.slice(line.indexOf(' ') + 1));
   }
 
-  private note(ctx: Context, what: string): void {
+  private note(ctx: ActorContext, what: string): void {
     this.log = [...this.log, `${ctx.monotonicUs()} ${what}`];
     ctx.trace({ kind: 'net.dropped', from: ctx.self, to: '', message: what, reason: ['loss.discarded'] });
   }

@@ -6,12 +6,12 @@ import { type LimitId, serverLimitValue } from '../model/server-limits.ts';
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
-import type { Context, Message, Timer, QueuedWork } from './actor.ts';
+import type { ActorContext, Message, Timer, QueuedWork } from './actor.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
-/** The `Context` that actors get. There is one per world, pointed at the process that is currently running. */
-export class WorldContext implements Context {
+/** The `ActorContext` that actors get. There is one per world, pointed at the process that is currently running. */
+export class WorldContext implements ActorContext {
   private readonly world: World;
   private process: Process | null = null;
 

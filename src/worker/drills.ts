@@ -1,6 +1,6 @@
 import { DisasterDrill } from '../engine/drill/drill.ts';
 import type { YieldingWork } from '../engine/drill/drill.ts';
-import type { DrillMethod, DisasterForecast, DrillResult } from '../model/drill.ts';
+import type { DrillRecoveryMethod, DisasterForecast, DrillResult } from '../model/drill.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
@@ -23,7 +23,7 @@ export class DisasterDrillRunner {
     return this.inSlices(this.drill?.survey());
   }
 
-  rehearse(at: SimTime, way: DrillMethod): Promise<DrillResult | null> {
+  rehearse(at: SimTime, way: DrillRecoveryMethod): Promise<DrillResult | null> {
     return this.inSlices(this.drill?.rehearse(at, way));
   }
 

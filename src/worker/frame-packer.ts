@@ -2,7 +2,7 @@ import { isDeepEqual } from '../base/same.ts';
 import type { Frame, PeerRow } from '../model/frame.ts';
 import type { TimeAxisMark } from '../model/series.ts';
 import { FIELDS_SENT_WHOLE, TABLE_NAMES, TABLE_ROW_KEYS } from './frame-packet.ts';
-import type { FrameHead, FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
+import type { FrameHeader, FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, samePeer, writePeer } from './peer-columns.ts';
 
 /**
@@ -44,7 +44,7 @@ export class FramePacker {
 
 type Key = string | number;
 
-function headOf({ at, validUntil, traceLength, fingerprint, run, flightsTotal }: Frame): FrameHead {
+function headOf({ at, validUntil, traceLength, fingerprint, run, flightsTotal }: Frame): FrameHeader {
   return { at, validUntil, traceLength, fingerprint, run, flightsTotal };
 }
 

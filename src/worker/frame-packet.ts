@@ -13,7 +13,7 @@ export interface FramePacket {
   /** The frame's number, counted from 1. `base` is the number of the frame that it is a delta against, or 0 for none. */
   readonly id: number;
   readonly base: number;
-  readonly head: FrameHead;
+  readonly head: FrameHeader;
   /** The changes of each table, in the order of {@link TABLE_NAMES}; null for an unchanged table. */
   readonly tables: readonly (RowsPacket<unknown> | null)[];
   readonly peers: PeersPacket | null;
@@ -22,7 +22,7 @@ export interface FramePacket {
 }
 
 /** The fields of a frame that are sent in every packet. */
-export type FrameHead = Pick<
+export type FrameHeader = Pick<
   Frame,
   'at' | 'validUntil' | 'traceLength' | 'fingerprint' | 'run' | 'flightsTotal'
 >;
@@ -35,7 +35,7 @@ const byProcess = ({ process }: { readonly process: Key }): Key => process;
 type RowsOf<N extends keyof Frame> = Frame[N] extends readonly (infer R)[] ? R : never;
 
 /** The fields of a frame that are not encoded as ordinary tables. */
-type Special = keyof FrameHead | 'peers' | FieldSentWhole;
+type Special = keyof FrameHeader | 'peers' | FieldSentWhole;
 export type TableName = Exclude<keyof Frame, Special>;
 
 /** Each table of a frame, with the function that gives a row's key. Leaving out a table is a type error. */

@@ -19,19 +19,19 @@ import type {
   CaptionTimes,
   ExperimentSpec,
   ExperimentState,
-  FollowedWrite,
-  CommandWriteProgress,
+  WriteReplicationProgress,
+  UserWriteProgress,
 } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
-import { withShortTs } from '../model/ts.ts';
+import { shortenTimestampsInText } from '../model/ts.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
 import { headlessEndTime } from '../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { DisasterDrillRunner } from './drills.ts';
 import { PreviousRunCache } from './previous-run.ts';
-import { LatestWorkCache } from './latest-work.ts';
+import { LastComputationCache } from './latest-work.ts';
 import type {
   EditReply,
   EngineCalls,
@@ -42,12 +42,12 @@ import type {
   TraceFormat,
 } from './protocol.ts';
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
-import type { ViolationToExplain, SlicedWork } from '../engine/fork/index.ts';
+import type { ViolationToExplain, TimeSlicedTask } from '../engine/fork/index.ts';
 import type { MessageFlowRecorder } from '../engine/flow/index.ts';
-import type { Flow, FlowSpec } from '../model/flow.ts';
-import type { Fork, PreventingRuleResult } from '../model/fork.ts';
+import type { MessageFlow, MessageFlowSpec } from '../model/flow.ts';
+import type { ForkExplanation, PreventingRuleResult } from '../model/fork.ts';
 import type { WriteReplay } from '../engine/waterfall/replay.ts';
-import type { Waterfall, WriteId } from '../model/waterfall.ts';
+import type { WriteLatencyWaterfall, WriteId } from '../model/waterfall.ts';
 
 /** The number of simulation events handled between two checks of the time budget: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
@@ -69,23 +69,23 @@ export interface FrameEncoder<F, M> {
 
 /** An incremental search. `state` is the fraction done while it runs, and then its result. */
 interface Search<T> {
-  readonly work: SlicedWork<T>;
+  readonly work: TimeSlicedTask<T>;
   state: T | number;
 }
 
 /** Creates the empty caches for computations that continue from call to call. Each computation holds copies of a run. */
 function noWork() {
   return {
-    drills: new LatestWorkCache<DisasterDrillRunner>(),
-    experiments: new LatestWorkCache<ReturnType<EngineCore['experiment']>>(),
-    ownWrites: new LatestWorkCache<ReturnType<EngineCore['followCommand']>>(),
-    captionFinders: new LatestWorkCache<ReturnType<EngineCore['findCaptions']>>(),
-    followers: new LatestWorkCache<ReturnType<EngineCore['followWrite']>>(),
-    writeReplays: new LatestWorkCache<WriteReplay>(),
-    recorders: new LatestWorkCache<MessageFlowRecorder>(),
-    forks: new LatestWorkCache<Search<Fork>>(),
-    ruleSearches: new LatestWorkCache<Search<PreventingRuleResult>>(),
-    comparisons: new LatestWorkCache<Result<PairedRunComparison>>(),
+    drills: new LastComputationCache<DisasterDrillRunner>(),
+    experiments: new LastComputationCache<ReturnType<EngineCore['experiment']>>(),
+    ownWrites: new LastComputationCache<ReturnType<EngineCore['followCommand']>>(),
+    captionFinders: new LastComputationCache<ReturnType<EngineCore['findCaptions']>>(),
+    followers: new LastComputationCache<ReturnType<EngineCore['followWrite']>>(),
+    writeReplays: new LastComputationCache<WriteReplay>(),
+    recorders: new LastComputationCache<MessageFlowRecorder>(),
+    forks: new LastComputationCache<Search<ForkExplanation>>(),
+    ruleSearches: new LastComputationCache<Search<PreventingRuleResult>>(),
+    comparisons: new LastComputationCache<Result<PairedRunComparison>>(),
   };
 }
 
@@ -219,10 +219,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return made.value.effects === null ? 'pending' : ok(made.value.effects);
   }
 
-  async findFork(failure: ViolationToExplain, budgetMs: number): Promise<Fork | number> {
-    const { findFork } = await import('../engine/fork/index.ts');
+  async findFork(failure: ViolationToExplain, budgetMs: number): Promise<ForkExplanation | number> {
+    const { buildForkExplanation } = await import('../engine/fork/index.ts');
     return goOn(
-      this.work.forks.get(null, failure, () => ({ work: findFork(failure), state: 0 })),
+      this.work.forks.get(null, failure, () => ({ work: buildForkExplanation(failure), state: 0 })),
       budgetMs,
     );
   }
@@ -244,7 +244,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     from: SimTime,
     region: RegionId,
     budgetMs: number,
-  ): Promise<FollowedWrite | null | 'pending'> {
+  ): Promise<WriteReplicationProgress | null | 'pending'> {
     const { engine } = this;
     const follower = this.work.followers.get(engine.doc.commands, [from, region], () =>
       engine.followWrite(from, region),
@@ -253,17 +253,17 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 
   async followCommand(
-    write: CommandWriteProgress['write'],
+    write: UserWriteProgress['write'],
     until: SimTime,
     budgetMs: number,
-  ): Promise<CommandWriteProgress> {
+  ): Promise<UserWriteProgress> {
     const { engine } = this;
     const follower = this.work.ownWrites.get(engine.doc.commands, write, () => engine.followCommand(write));
     within(budgetMs, () => follower.advance(until, SLICE_ITEMS));
     return follower.followed;
   }
 
-  async waterfall(id: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'> {
+  async waterfall(id: WriteId, budgetMs: number): Promise<WriteLatencyWaterfall | null | 'pending'> {
     const { WriteReplay } = await import('../engine/waterfall/replay.ts');
     const { engine } = this;
     if (id.at > engine.newest) return null;
@@ -271,12 +271,13 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return within(budgetMs, () => replay.advance(engine.newest, SLICE_ITEMS)) ? replay.waterfall : 'pending';
   }
 
-  async flow(spec: FlowSpec, budgetMs: number): Promise<Flow | null | 'pending'> {
-    const { buildMessageFlow, flowRecordingEnd, MessageFlowRecorder } = await flows();
+  async flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'> {
+    const { buildMessageFlow, messageRecordingEndTime, MessageFlowRecorder } = await flows();
     const { engine } = this;
     const begin = () => new MessageFlowRecorder(engine.copyAt(spec.from - 1));
     const recorder = this.work.recorders.get(engine.doc.commands, [spec.from], begin);
-    if (!within(budgetMs, () => recorder.advance(flowRecordingEnd(spec), SLICE_ITEMS))) return 'pending';
+    if (!within(budgetMs, () => recorder.advance(messageRecordingEndTime(spec), SLICE_ITEMS)))
+      return 'pending';
     return recorder.isFull ? null : buildMessageFlow(spec, recorder.recording);
   }
 
@@ -317,7 +318,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     ]);
     // A search of the log matches both a line's raw text and its text with the page's display names and short timestamps.
     const inBothNames = (event: TraceEvent) =>
-      `${describe(event)}\n${withShortTs(withDisplayNames(describe(event)))}`;
+      `${describe(event)}\n${shortenTimestampsInText(withDisplayNames(describe(event)))}`;
     const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);
     const log = (isFolded ? notableLines : allLogLines)(search, filter);
     return {
@@ -348,11 +349,12 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   prospects: EngineCalls['prospects'] = async () => (await this.drilling()).prospects();
   rehearse: EngineCalls['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
   report: EngineCalls['report'] = async () => (await readings()).reportAtCursor(this.engine);
-  huntJob: EngineCalls['huntJob'] = async (job) => (await import('../engine/hunt/job.ts')).doHuntJob(job);
+  huntJob: EngineCalls['huntJob'] = async (job) =>
+    (await import('../engine/hunt/job.ts')).runFailureSearchJob(job);
   layoutJob: EngineCalls['layoutJob'] = async (job) =>
-    (await import('../engine/layouts/play.ts')).playLayoutJob(job);
+    (await import('../engine/layouts/play.ts')).simulateLayoutJob(job);
   pointJob: EngineCalls['pointJob'] = async (scenario) =>
-    (await import('../engine/figures/play-point.ts')).playTradeOffPoint(scenario);
+    (await import('../engine/figures/play-point.ts')).simulateTradeOffPoint(scenario);
   document: EngineCalls['document'] = async () => this.engine.savedDoc;
   print: EngineCalls['print'] = async (until) => this.engine.print(until);
 

@@ -2,7 +2,7 @@
  * Caches one computation between calls, for as long as its arguments are equal and its subject (a scenario, or its commands) is the same
  * object.
  */
-export class LatestWorkCache<T> {
+export class LastComputationCache<T> {
   private kept: {
     readonly subject: object | null;
     readonly question: string;

@@ -6,27 +6,32 @@ import type { UserActionOptions } from '../model/click.ts';
 import type { Action } from '../model/command.ts';
 import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { DrillMethod, DisasterForecast, DrillResult } from '../model/drill.ts';
+import type { DrillRecoveryMethod, DisasterForecast, DrillResult } from '../model/drill.ts';
 import type { Frame } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { LogWindow } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
-import type { HeatWindow } from '../model/heat.ts';
+import type { HeatMapWindow } from '../model/heat.ts';
 import type {
   CaptionTimes,
   ExperimentSpec,
   ExperimentState,
-  FollowedWrite,
-  CommandWriteProgress,
+  WriteReplicationProgress,
+  UserWriteProgress,
 } from '../model/experiment.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
-import type { JournalWindow, RaftMessageRef, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
+import type {
+  WriteAndLagWindow,
+  RaftMessageRef,
+  RaftMessageContent,
+  RaftMessageRow,
+} from '../model/journal.ts';
 import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { Report } from '../model/report.ts';
-import type { Flow, FlowSpec } from '../model/flow.ts';
+import type { MessageFlow, MessageFlowSpec } from '../model/flow.ts';
 import type { SorterView } from '../model/sorter-view.ts';
-import type { SpaceTime } from '../model/spacetime.ts';
+import type { SpaceTimeDiagramData } from '../model/spacetime.ts';
 import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
@@ -37,8 +42,8 @@ import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 import type { TxnTimeline } from '../model/txn-timeline.ts';
 import type { ViolationToExplain } from '../engine/fork/index.ts';
-import type { Fork, PreventingRuleResult } from '../model/fork.ts';
-import type { LagSampleRef, LagWaterfall, Waterfall, WriteId } from '../model/waterfall.ts';
+import type { ForkExplanation, PreventingRuleResult } from '../model/fork.ts';
+import type { LagSampleRef, LagWaterfall, WriteLatencyWaterfall, WriteId } from '../model/waterfall.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
 
@@ -121,7 +126,7 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /** Returns the metrics of a time range, up to the current simulated time (the cursor). */
   measureRange(range: TimeRange): Promise<RangeFigures>;
   /** Returns the writes and checkpoints between the times `from` and `to`. Their summary metrics count only from `shownFrom`. */
-  journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<JournalWindow>;
+  journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<WriteAndLagWindow>;
   /**
    * Returns the recent Raft messages whose flight ended after `after`. A large run gives a sample: each Region's share is limited, and the
    * total is too, except for the Region `favourite`.
@@ -140,18 +145,22 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     followsUs?: number,
   ): Promise<ExperimentState | null>;
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
-  followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
+  followWrite(
+    from: SimTime,
+    region: RegionId,
+    budgetMs: number,
+  ): Promise<WriteReplicationProgress | null | 'pending'>;
   /**
    * Tracks the progress of the write that a command made, up to the simulated time `until`. Computes for about `budgetMs`; calling again
    * continues from there.
    */
   followCommand(
-    write: CommandWriteProgress['write'],
+    write: UserWriteProgress['write'],
     until: SimTime,
     budgetMs: number,
-  ): Promise<CommandWriteProgress>;
+  ): Promise<UserWriteProgress>;
   /** Replays a write to compute its latency waterfall, for about `budgetMs`. Null if the run has had no such write. */
-  waterfall(write: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'>;
+  waterfall(write: WriteId, budgetMs: number): Promise<WriteLatencyWaterfall | null | 'pending'>;
   slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
   /** Finds the sample with the worst lag between two times, of the changefeed or view named `only`, or of any if that is null. */
   worstLag(from: SimTime, to: SimTime, only: string | null): Promise<LagSampleRef | null>;
@@ -172,7 +181,7 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    * Finds why a run fails when a protocol rule is switched off, independently of the loaded run. Works for about `budgetMs`; call again
    * while it returns a number, the fraction done.
    */
-  findFork(failure: ViolationToExplain, budgetMs: number): Promise<Fork | number>;
+  findFork(failure: ViolationToExplain, budgetMs: number): Promise<ForkExplanation | number>;
   /**
    * Finds the protocol rule whose absence makes a run fail or, if a rule is `given`, what fails even with that rule. While it returns a
    * number (the fraction done), call it again.
@@ -183,14 +192,14 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     budgetMs: number,
   ): Promise<PreventingRuleResult | number>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
-  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
+  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatMapWindow>;
   /**
    * Returns a time range of the run as a space-time diagram, up to what has been computed. A batch of Raft messages that contains one for
    * `region` is shown as that message.
    */
-  spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTime>;
+  spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTimeDiagramData>;
   /** Returns the messages that one command caused. Call again while it returns `pending`. Null if there were too many events to record. */
-  flow(spec: FlowSpec, budgetMs: number): Promise<Flow | null | 'pending'>;
+  flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'>;
   /** Exports the run's trace up to its newest moment, as the text of a file for another tool. */
   exportTrace(format: TraceFormat): Promise<Result<string>>;
   /** Plays one run of a hunt from start to end, without touching the loaded run. */
@@ -212,7 +221,7 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    */
   prospects(): Promise<readonly DisasterForecast[] | null>;
   /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
-  rehearse(at: SimTime, way: DrillMethod): Promise<DrillResult | null>;
+  rehearse(at: SimTime, way: DrillRecoveryMethod): Promise<DrillResult | null>;
   report(): Promise<Report>;
   /** Returns the current scenario document, with every command that was carried out. This is what a link must carry. */
   document(): Promise<ScenarioDoc>;

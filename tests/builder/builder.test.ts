@@ -8,8 +8,8 @@ import { REPLICA_READS } from '../../src/model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { upstreamCities } from '../../src/scenario/builder/cities.ts';
 import { upstreamZones } from '../../src/scenario/builder/distances.ts';
-import { applyEdit, type Edit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
-import { TARGETS } from '../../src/scenario/builder/changefeeds.ts';
+import { applyEdit, type ScenarioEdit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
+import { CHANGEFEED_TARGETS } from '../../src/scenario/builder/changefeeds.ts';
 import { WORKLOAD_PRESETS } from '../../src/scenario/builder/load.ts';
 import { newScenario, editableCopy, presetScenario, PRESETS } from '../../src/scenario/builder/presets.ts';
 import { SERVER_KINDS } from '../../src/scenario/builder/servers.ts';
@@ -25,7 +25,7 @@ import { drawsOf } from '../matrix.ts';
 
 const MS = US_PER_MS;
 
-function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
+function edited(start: ScenarioDoc, ...edits: readonly ScenarioEdit[]): ScenarioDoc {
   return edits.reduce((scenario, edit) => {
     const next = applyEdit(scenario, edit);
     if (!next.ok) throw new Error(`${JSON.stringify(edit)}: ${JSON.stringify(next.error)}`);
@@ -34,7 +34,7 @@ function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
 }
 
 /** Every edit that a control of the page could make to this document, in groups so that each kind is drawn equally often. */
-function editsOf(scenario: ScenarioDoc): readonly (readonly Edit[])[] {
+function editsOf(scenario: ScenarioDoc): readonly (readonly ScenarioEdit[])[] {
   const { cluster, commands, workload } = scenario;
   const cities = upstreamCities(scenario).map(({ id }) => id);
   const readers = readWorkloadsOf({ workload }).map(({ id }) => id);
@@ -51,50 +51,52 @@ function editsOf(scenario: ScenarioDoc): readonly (readonly Edit[])[] {
     capture: cluster.captures.length,
     pd: 1 + cluster.pd.otherAzs.length,
   };
-  const groups: readonly (readonly Edit[])[] = [
+  const groups: readonly (readonly ScenarioEdit[])[] = [
     [{ do: 'addZone' }],
     [{ do: 'addChangefeed' }],
     zones.map((zone) => ({ do: 'removeZone', zone })),
     zones.map((zone) => ({ do: 'clients', zone })),
     [...zones, null].map((zone) => ({ do: 'leaders', zone })),
-    zones.flatMap((zone) => SERVER_KINDS.map((kind): Edit => ({ do: 'addServer', kind, zone }))),
+    zones.flatMap((zone) => SERVER_KINDS.map((kind): ScenarioEdit => ({ do: 'addServer', kind, zone }))),
     (['store', 'capture', 'pd'] as const).flatMap((kind) =>
-      Array.from({ length: counts[kind] }, (_, index): Edit => ({ do: 'removeServer', kind, index })),
+      Array.from({ length: counts[kind] }, (_, index): ScenarioEdit => ({ do: 'removeServer', kind, index })),
     ),
     [1, 2, 7, 24].map((value) => ({ do: 'regions', value })),
     [-1, 1].map((by) => ({ do: 'replicas', value: cluster.replicas + by })),
     [1, 4, 32].map((value) => ({ do: 'threads', value })),
     [0, 50, 100].map((value) => ({ do: 'reads', value })),
-    [{ do: 'addCity' }, ...cities.map((city): Edit => ({ do: 'addZone', city }))],
-    zones.flatMap((zone) => [...cities, null].map((city): Edit => ({ do: 'toCity', zone, city }))),
-    cities.flatMap((city): Edit[] => [
+    [{ do: 'addCity' }, ...cities.map((city): ScenarioEdit => ({ do: 'addZone', city }))],
+    zones.flatMap((zone) => [...cities, null].map((city): ScenarioEdit => ({ do: 'toCity', zone, city }))),
+    cities.flatMap((city): ScenarioEdit[] => [
       { do: 'leaderCity', city },
       { do: 'loseCity', city, at: 900 * MS },
-      ...distances.map((us): Edit => ({ do: 'moveCity', city, us })),
-      ...[0, 1, 2].map((value): Edit => ({ do: 'cityReplicas', city, value })),
+      ...distances.map((us): ScenarioEdit => ({ do: 'moveCity', city, us })),
+      ...[0, 1, 2].map((value): ScenarioEdit => ({ do: 'cityReplicas', city, value })),
     ]),
-    zones.flatMap((zone) => distances.map((us): Edit => ({ do: 'moveZone', zone, us }))),
+    zones.flatMap((zone) => distances.map((us): ScenarioEdit => ({ do: 'moveZone', zone, us }))),
     zones.slice(1).map((zone) => ({ do: 'distance', between: [zones[0] ?? '', zone], us: 12_345 })),
     distances.map((us) => ({ do: 'targetDistance', us })),
     WORKLOAD_PRESETS.map((load) => ({ do: 'load', load })),
     zones.map((zone) => ({ do: 'addReader', zone })),
     readers.map((reader) => ({ do: 'removeReader', reader })),
-    readers.flatMap((reader) => zones.map((zone): Edit => ({ do: 'moveReader', reader, zone }))),
-    readers.flatMap((reader) => policies.map((change): Edit => ({ do: 'readPolicy', reader, change }))),
+    readers.flatMap((reader) => zones.map((zone): ScenarioEdit => ({ do: 'moveReader', reader, zone }))),
+    readers.flatMap((reader) =>
+      policies.map((change): ScenarioEdit => ({ do: 'readPolicy', reader, change })),
+    ),
     changefeeds.map((changefeed) => ({ do: 'removeChangefeed', changefeed })),
     changefeeds.flatMap((changefeed) =>
-      TARGETS.map((target): Edit => ({ do: 'target', changefeed, target })),
+      CHANGEFEED_TARGETS.map((target): ScenarioEdit => ({ do: 'target', changefeed, target })),
     ),
     changefeeds.map((changefeed) => ({ do: 'spans', changefeed, value: 3 })),
     changefeeds.flatMap((changefeed) =>
-      [true, false].flatMap((isOn): Edit[] => [
+      [true, false].flatMap((isOn): ScenarioEdit[] => [
         { do: 'redo', changefeed, isOn },
         { do: 'syncpoints', changefeed, isOn },
       ]),
     ),
     changefeeds.flatMap((changefeed) =>
       (cluster.tables === undefined ? [] : initialTables(cluster.tables)).flatMap(({ name: table }) =>
-        [true, false].map((isOn): Edit => ({ do: 'table', changefeed, table, isOn })),
+        [true, false].map((isOn): ScenarioEdit => ({ do: 'table', changefeed, table, isOn })),
       ),
     ),
     cluster.stores.map((_, i) => ({

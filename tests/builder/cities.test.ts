@@ -6,9 +6,9 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { upstreamCities } from '../../src/scenario/builder/cities.ts';
 import { cityPlacementOf } from '../../src/scenario/builder/city-rules.ts';
 import { upstreamZones } from '../../src/scenario/builder/distances.ts';
-import { applyEdit, type Edit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
+import { applyEdit, type ScenarioEdit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
 import { newScenario, presetScenario } from '../../src/scenario/builder/presets.ts';
-import { sideEffectOf } from '../../src/scenario/builder/side-effects.ts';
+import { sideEffectOfEdit } from '../../src/scenario/builder/side-effects.ts';
 import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { timersInUseOf } from '../../src/scenario/document/timers.ts';
@@ -16,7 +16,7 @@ import { PRESET_IDS, presetLayout } from '../../src/scenario/layouts/presets.ts'
 
 const three = presetScenario('three-cities', '');
 
-function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
+function edited(start: ScenarioDoc, ...edits: readonly ScenarioEdit[]): ScenarioDoc {
   return edits.reduce((scenario, edit) => {
     const next = applyEdit(scenario, edit);
     if (!next.ok) throw new Error(`${JSON.stringify(edit)}: ${JSON.stringify(next.error)}`);
@@ -53,7 +53,7 @@ test('the preset of three cities can be built from the empty cluster', () => {
     { do: 'cityReplicas', city: 'b', value: 2 },
     { do: 'cityReplicas', city: 'c', value: 1 },
     { do: 'leaderCity', city: 'a' },
-    ...[2, 3, 4, 5].map((number): Edit => ({ do: 'addServer', kind: 'pd', zone: `az-${number}` })),
+    ...[2, 3, 4, 5].map((number): ScenarioEdit => ({ do: 'addServer', kind: 'pd', zone: `az-${number}` })),
   );
   expect(placesOf(built)).toEqual(placesOf(presetLayout('three-cities')));
 });
@@ -72,7 +72,7 @@ test('PD’s priorities follow the leaders and the members', () => {
   const moved = edited(three, { do: 'leaderCity', city: 'b' });
   expect(rulesOf(moved)).toEqual(['a-voter 2', 'b-leader 1', 'b-voter 1', 'c-follower 1']);
   expect(moved.cluster.pd.priorities).toEqual([2, 2, 3, 3, 1]);
-  const members: readonly Edit[] = [
+  const members: readonly ScenarioEdit[] = [
     { do: 'removeServer', kind: 'pd', index: 0 },
     { do: 'addServer', kind: 'pd', zone: 'b1' },
   ];
@@ -87,7 +87,10 @@ test('a zone takes its replica to another city, and the rules go with the last b
   const two = edited(three, { do: 'toCity', zone: 'c1', city: 'a' });
   expect(rulesOf(two)).toEqual(['a-voter 3', 'b-follower 2']);
   expect(['a2', 'b2'].map((zone) => roundTripUs(two, 'c1', zone) / US_PER_MS)).toEqual([1, 30]);
-  const { cluster } = edited(two, ...['b1', 'b2'].map((zone): Edit => ({ do: 'toCity', zone, city: 'a' })));
+  const { cluster } = edited(
+    two,
+    ...['b1', 'b2'].map((zone): ScenarioEdit => ({ do: 'toCity', zone, city: 'a' })),
+  );
   expect([cluster.placement, cluster.distances, cluster.pd.priorities]).toEqual([
     undefined,
     undefined,
@@ -108,24 +111,24 @@ test('a city is removed once the others can hold all replicas', () => {
 });
 
 test('after any edits of the places, the steppers still count all replicas @full', () => {
-  const editsOf = (scenario: ScenarioDoc): readonly Edit[] => {
+  const editsOf = (scenario: ScenarioDoc): readonly ScenarioEdit[] => {
     const cities = upstreamCities(scenario).map(({ id }) => id);
     return [
       { do: 'addCity' },
       { do: 'addChangefeed' },
       { do: 'removeServer', kind: 'pd', index: 0 },
       { do: 'removeServer', kind: 'store', index: 0 },
-      ...upstreamZones(scenario.cluster).flatMap(({ id: zone }): Edit[] => [
+      ...upstreamZones(scenario.cluster).flatMap(({ id: zone }): ScenarioEdit[] => [
         { do: 'removeZone', zone },
         { do: 'clients', zone },
         { do: 'addServer', kind: 'pd', zone },
-        ...[...cities, null].map((city): Edit => ({ do: 'toCity', zone, city })),
+        ...[...cities, null].map((city): ScenarioEdit => ({ do: 'toCity', zone, city })),
       ]),
-      ...cities.flatMap((city): Edit[] => [
+      ...cities.flatMap((city): ScenarioEdit[] => [
         { do: 'addZone', city },
         { do: 'leaderCity', city },
         { do: 'moveCity', city, us: 100 * US_PER_MS },
-        ...[0, 1].map((value): Edit => ({ do: 'cityReplicas', city, value })),
+        ...[0, 1].map((value): ScenarioEdit => ({ do: 'cityReplicas', city, value })),
       ]),
     ];
   };
@@ -175,7 +178,7 @@ test('new zones are named after their city, and a second cluster gets a city of 
 test('the clients leave a city that is lost, and a standby’s first city is lost by a disaster', () => {
   const lose = { do: 'loseCity', city: 'a', at: 2 * US_PER_S } as const;
   const lost = edited(three, lose);
-  expect([lost.cluster.clientAz, sideEffectOf(lose, three, lost)]).toEqual(['b1', 'clients-moved']);
+  expect([lost.cluster.clientAz, sideEffectOfEdit(lose, three, lost)]).toEqual(['b1', 'clients-moved']);
   const { stores } = engineAt(lost, 3 * US_PER_S).frame();
   expect(stores.map(({ health }) => health)).toEqual(['down', 'down', 'up', 'up', 'up']);
   expect(edited(presetScenario('standby', ''), lose).commands).toEqual([{ at: lose.at, do: 'disaster' }]);

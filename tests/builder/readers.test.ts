@@ -3,27 +3,31 @@ import { must } from '../../src/base/assert.ts';
 import { engineAt } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { shownZones } from '../../src/scenario/builder/distances.ts';
-import { applyEdit, type Edit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
+import { applyEdit, type ScenarioEdit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
 import { workloadPresetOf } from '../../src/scenario/builder/load.ts';
 import { newScenario, editableCopy } from '../../src/scenario/builder/presets.ts';
-import { sideEffectOf } from '../../src/scenario/builder/side-effects.ts';
+import { sideEffectOfEdit } from '../../src/scenario/builder/side-effects.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { timersInUseOf } from '../../src/scenario/document/timers.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
-import { firstBank, readWorkloadsOf, nonReadWorkloadsOf } from '../../src/scenario/workloads/traits.ts';
+import {
+  firstBankWorkload,
+  readWorkloadsOf,
+  nonReadWorkloadsOf,
+} from '../../src/scenario/workloads/traits.ts';
 
 const ADD = { do: 'addReader', zone: 'az-3' } as const;
 const cities = edited(newScenario(''), { do: 'moveZone', zone: 'az-3', us: 30_000 });
 const story = (id: string) => editableCopy(must(libraryDoc(id), id), 'Mine');
 
-function made(before: ScenarioDoc, edit: Edit) {
+function made(before: ScenarioDoc, edit: ScenarioEdit) {
   const next = applyEdit(before, edit);
   if (!next.ok) throw new Error(`${JSON.stringify(edit)}: ${JSON.stringify(next.error)}`);
-  return { after: next.value, also: sideEffectOf(edit, before, next.value) };
+  return { after: next.value, also: sideEffectOfEdit(edit, before, next.value) };
 }
 
-function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
+function edited(start: ScenarioDoc, ...edits: readonly ScenarioEdit[]): ScenarioDoc {
   return edits.reduce((scenario, edit) => made(scenario, edit).after, start);
 }
 
@@ -65,7 +69,7 @@ test('a saved document on fast timers gets fast ones for its first reader', () =
 });
 
 test('a bound needs a staleness, and goes with it', () => {
-  const policy = (change: object): Edit => ({ do: 'readPolicy', reader: 'a', change });
+  const policy = (change: object): ScenarioEdit => ({ do: 'readPolicy', reader: 'a', change });
   const present = edited(cities, ADD);
   expect(editRefusalOf(present, policy({ bounded: true }))).toBe('needs-staleness');
   const bounded = edited(present, policy({ stalenessUs: 500 * US_PER_MS }), policy({ bounded: true }));
@@ -84,7 +88,7 @@ test('readers stay through a load with a bank, and refuse one without', () => {
 test('a reader of accounts that the new bank lacks reads those that it has', () => {
   const start = edited(cities, ADD);
   const reader = must(readWorkloadsOf(start)[0], 'a reader');
-  const bank = { ...must(firstBank(start), 'a bank'), accounts: 500 };
+  const bank = { ...must(firstBankWorkload(start), 'a bank'), accounts: 500 };
   const large = { ...start, workload: [bank, { ...reader, firstAccount: 400, accounts: 100, keys: 80 }] };
   const { after, also } = made(large, { do: 'load', load: 'tables' });
   expect([readWorkloadsOf(after), also]).toEqual([[{ ...reader, keys: 60 }], 'readers-widened']);

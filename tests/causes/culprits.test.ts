@@ -13,7 +13,7 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../../src/scenario/library/designs.ts';
 import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { say } from '../../src/ui/strings/index.ts';
@@ -22,7 +22,7 @@ import { drawsOf, TEST_ALL } from '../matrix.ts';
 
 /** The culprit is found by leaving each command out, so nothing here trusts `engine/causes`. */
 
-const STORIES = ['a-store-dies', ...DESIGN_IDS.map((id) => DESIGNS[id].stories[0])];
+const STORIES = ['a-store-dies', ...PUBLISHED_DESIGN_IDS.map((id) => PUBLISHED_DESIGNS[id].stories[0])];
 /** In seconds: when the first command comes, and how long the run goes on from then. `perS` requests of each workload are enough to meet an outage. */
 const TIMES = { watchable: { from: 2, lasts: 8, perS: 15 }, real: { from: 6, lasts: 22, perS: 5 } } as const;
 /** Leaving the culprit out saves at least this much, and this many times what any other command saves. */

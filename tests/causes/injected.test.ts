@@ -4,7 +4,7 @@ import { partOf } from '../matrix.ts';
 import { fault, harmsOf, SETUP_IDS, stop } from './cases.ts';
 import { wrongIn } from './judge.ts';
 import { framesOf } from './play.ts';
-import type { Wait } from '../../src/model/cause.ts';
+import type { WaiterWithCause } from '../../src/model/cause.ts';
 import type { Injection, SetupId } from './cases.ts';
 
 const CASES = SETUP_IDS.flatMap((setup) => harmsOf(setup).map((harm) => ({ setup, harm })));
@@ -83,7 +83,7 @@ describe('with a request during the harm', () => {
       .filter(({ outcome: { atMs } }) => atMs > 8_000)
       .flatMap(({ outcome }) => currentWaitsOf(outcome));
   }
-  const rootsOf = (waits: readonly Wait[], waiter: string) => [
+  const rootsOf = (waits: readonly WaiterWithCause[], waiter: string) => [
     ...new Set(waits.filter(({ what }) => what.join().includes(waiter)).map(({ cause }) => cause.who.join())),
   ];
   const SLOW = {

@@ -1,5 +1,5 @@
-import { blocksUntilAction, rootCausesOf, currentWaitsOf } from '../../src/model/cause.ts';
-import type { Cause, Wait } from '../../src/model/cause.ts';
+import { blocksUntilUserActs, rootCausesOf, currentWaitsOf } from '../../src/model/cause.ts';
+import type { Cause, WaiterWithCause } from '../../src/model/cause.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import type { TimerPreset } from '../../src/model/timers.ts';
 import { describeCause } from '../../src/ui/base/cause-text.ts';
@@ -103,9 +103,9 @@ function misnamed(
 }
 
 /** While the harm lasts, a step or a timer must end the wait, or give way to the harm itself. */
-function claimOf({ what, cause }: Wait, timers: TimerPreset): { text: string; ms: number }[] {
+function claimOf({ what, cause }: WaiterWithCause, timers: TimerPreset): { text: string; ms: number }[] {
   if (!isBlame(cause)) return [{ text: `${what[0]} names only steps`, ms: LONGEST[timers].step }];
-  if (blocksUntilAction(cause) || cause.end === 'heal-delay') return [];
+  if (blocksUntilUserActs(cause) || cause.end === 'heal-delay') return [];
   return [{ text: `${what.join()} is not ended by “${cause.end}”`, ms: LONGEST[timers].timer }];
 }
 
@@ -152,7 +152,7 @@ function wrongOverall(frames: readonly Frame[], repairAt: number): string[] {
   );
   const givenUp = all.filter(
     ({ what, cause }) =>
-      /changefeed|view/.test(what[0]) && blocksUntilAction(cause) && !stillWaiting.includes(what.join()),
+      /changefeed|view/.test(what[0]) && blocksUntilUserActs(cause) && !stillWaiting.includes(what.join()),
   );
   return [
     ...givenUp

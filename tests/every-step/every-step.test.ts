@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 import { cellsOf, type Fault } from './cells.ts';
 import { OPERATIONS } from './operations.ts';
@@ -62,5 +62,5 @@ test.each(CONTROLS)('without %s, a cell of %s fails', async (rule, name, fault, 
 });
 
 test('every design has a control', () => {
-  expect(new Set(CONTROLS.map(([, name]) => OPERATIONS[name].design))).toEqual(new Set(DESIGN_IDS));
+  expect(new Set(CONTROLS.map(([, name]) => OPERATIONS[name].design))).toEqual(new Set(PUBLISHED_DESIGN_IDS));
 });

@@ -1,12 +1,12 @@
 import { US_PER_MS as MS, US_PER_S as SEC, type SimTime } from '../../src/model/time.ts';
-import type { DesignId } from '../../src/scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../src/scenario/library/designs.ts';
 import type { TraceKind } from '../../src/model/trace.ts';
 
 export type Script = readonly (readonly [at: SimTime, action: string])[];
 
 /** One thing that a tiny cluster does. Its parts are those of a document, as in a file. */
 export interface Operation {
-  readonly design: DesignId;
+  readonly design: PublishedDesignId;
   readonly cluster: object;
   readonly config?: Readonly<Record<string, object>>;
   /** If it is empty, raw keys are written and read from the fault on. */

@@ -1,4 +1,4 @@
-import { playTradeOffPoint } from '../../src/engine/figures/play-point.ts';
+import { simulateTradeOffPoint } from '../../src/engine/figures/play-point.ts';
 import type { RecordedResults } from '../../src/ui/subjects/recorded.ts';
 import { expectRecorded, readRecording } from './recording.ts';
 import { expect, test } from 'vitest';
@@ -8,27 +8,27 @@ import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { withOtherRecoveryMethod, withoutCdc } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
-import type { DesignId } from '../../src/scenario/library/designs.ts';
-import { cardBaselineOf, HEADLINE_FIGURES } from '../../src/scenario/library/design-of.ts';
+import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../../src/scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../src/scenario/library/designs.ts';
+import { headlineMetricBaselineOf, HEADLINE_METRIC_BY_DESIGN } from '../../src/scenario/library/design-of.ts';
 import { measured } from '../measured.ts';
 
-type Headline = RecordedResults['cards'][DesignId];
+type Headline = RecordedResults['cards'][PublishedDesignId];
 const recorded = () => readRecording().cards;
-const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
+const openerOf = (design: PublishedDesignId) => storyOf(PUBLISHED_DESIGNS[design].stories[0]);
 
-function headlineOf(design: DesignId, story = openerOf(design)): Headline {
-  const other = cardBaselineOf(design, story);
+function headlineOf(design: PublishedDesignId, story = openerOf(design)): Headline {
+  const other = headlineMetricBaselineOf(design, story);
   // Without another run, the story has both clusters, the global one first.
   const sides =
     other === null
-      ? playTradeOffPoint(story).toReversed()
-      : [story, { ...other, stopWhenDrained: story.stopWhenDrained }].flatMap(playTradeOffPoint);
-  const figure = (side: number) => must(sides[side]?.figures[HEADLINE_FIGURES[design]], 'a figure');
+      ? simulateTradeOffPoint(story).toReversed()
+      : [story, { ...other, stopWhenDrained: story.stopWhenDrained }].flatMap(simulateTradeOffPoint);
+  const figure = (side: number) => must(sides[side]?.figures[HEADLINE_METRIC_BY_DESIGN[design]], 'a figure');
   return { own: figure(0), baseline: figure(1) };
 }
 
-test.each(DESIGN_IDS)('the card of %s in the gallery shows what its runs measure', (design) => {
+test.each(PUBLISHED_DESIGN_IDS)('the card of %s in the gallery shows what its runs measure', (design) => {
   expectRecorded('cards', design, headlineOf(design));
 });
 
@@ -36,7 +36,7 @@ type Range = readonly [least: number, most: number];
 type Change = (story: ScenarioDoc) => ScenarioDoc;
 
 /** What each design depends on, and by how much that must move the figure of each side. */
-test.each<[DesignId, string, Change, Range, Range]>([
+test.each<[PublishedDesignId, string, Change, Range, Range]>([
   [
     'rawkv-cdc',
     'PD answers 5 ms later, which only a write that asks it waits for',
@@ -108,7 +108,7 @@ test.each<[DesignId, string, Change, Range, Range]>([
   }
 });
 
-test.each(DESIGN_IDS)(
+test.each(PUBLISHED_DESIGN_IDS)(
   'on five seeds, the two sides of %s differ by more than either scatters @full',
   { timeout: 240_000 },
   (design) => {

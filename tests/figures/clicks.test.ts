@@ -7,10 +7,14 @@ import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { withOtherRecoveryMethod } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { baselineOf } from '../../src/scenario/library/design-of.ts';
+import { baselineScenarioOf } from '../../src/scenario/library/design-of.ts';
 import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
-import { clickComparisonRows } from '../../src/ui/narration/click-table.ts';
-import { designColumns, comparisonSideName, designTableRows } from '../../src/ui/narration/design-table.ts';
+import { withAndWithoutActionRows } from '../../src/ui/narration/click-table.ts';
+import {
+  designComparisonColumns,
+  comparisonSideName,
+  designComparisonRows,
+} from '../../src/ui/narration/design-table.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
@@ -93,7 +97,7 @@ test('a shift is told as all pairs measured it', () => {
 test('the mean is of all writes up to the playhead', () => {
   const engine = runOf(FIRST, 5, '2s transferLeader region=4 store=3');
   const { experiment, stepsFrom: from } = narrateRun(engine, FIRST, 0, Infinity);
-  const { name, cells } = must(clickComparisonRows(must(experiment, 'an experiment'), null)[0], 'a row');
+  const { name, cells } = must(withAndWithoutActionRows(must(experiment, 'an experiment'), null)[0], 'a row');
   expect(name).toBe('Mean write');
   const { doc, at: to } = engine;
   expect(
@@ -103,7 +107,7 @@ test('the mean is of all writes up to the playhead', () => {
 
 function litRows(story: ScenarioDoc, seconds: number, ...clicks: string[]): string[] {
   const { experiment } = narrateRun(runOf(story, seconds, ...clicks), story, 0, Infinity);
-  return clickComparisonRows(must(experiment, 'an experiment'), null).flatMap(({ name, isLit }) =>
+  return withAndWithoutActionRows(must(experiment, 'an experiment'), null).flatMap(({ name, isLit }) =>
     isLit ? name : [],
   );
 }
@@ -165,11 +169,11 @@ test('views that were already down count as restarted', () => {
     'Kill node',
   ))
     performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
-  const other = baselineOf(design, engine.doc);
+  const other = baselineScenarioOf(design, engine.doc);
   const measure = (doc: ScenarioDoc) => measured(doc, engine.at, 7_570_000);
-  const [row] = designTableRows(
+  const [row] = designComparisonRows(
     design,
-    designColumns({ design, own: measure(engine.doc), baseline: other && measure(other) }),
+    designComparisonColumns({ design, own: measure(engine.doc), baseline: other && measure(other) }),
   );
   expect(row).toEqual({ name: 'Views restarted', cells: ['3 of 3', '3 of 3'] });
 });
@@ -181,7 +185,9 @@ test('a disaster’s moment does not read as its loss, and a baseline says that 
     measured(must(withOtherRecoveryMethod(doc), 'a baseline'), 0, at),
   ];
   expect(
-    designColumns({ design: 'undo', own, baseline }).map((side) => comparisonSideName(side, 'short')),
+    designComparisonColumns({ design: 'undo', own, baseline }).map((side) =>
+      comparisonSideName(side, 'short'),
+    ),
   ).toEqual(['flashback', 'undo, no log']);
   expect(own.frame.caveats.map(caveatTitle).join()).toMatch(/· at 5\.780\ss/);
 });
@@ -242,9 +248,9 @@ test('views that commit together with a slow one are not said to go on', () => {
 test('the worst age names the view that it leaves out', () => {
   const design = 'partial-checkpoints';
   const own = measured(must(scenarioOfLesson({ design, step: 5 }), 'a step'), 0, 4 * US_PER_S);
-  expect(designTableRows(design, designColumns({ design, own, baseline: null }))[1]?.name).toBe(
-    'Worst age except alike',
-  );
+  expect(
+    designComparisonRows(design, designComparisonColumns({ design, own, baseline: null }))[1]?.name,
+  ).toBe('Worst age except alike');
 });
 
 test('a former leader’s copies are not counted beside the new one’s', () => {
@@ -270,7 +276,7 @@ test('a paused PD leader blocks no verb once another member leads', () => {
 });
 
 test('without agents, every follower has one ribbon after the leader has moved', () => {
-  const story = must(baselineOf('follower-replication', storyOf('fr-vs-leader')), 'a baseline');
+  const story = must(baselineScenarioOf('follower-replication', storyOf('fr-vs-leader')), 'a baseline');
   const engine = runOf(story, 1.9, '1.5s transferLeader region=1 store=3');
   expect(
     replicationRoutePictureAt(engine.frame())

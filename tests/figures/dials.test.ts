@@ -2,24 +2,24 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { hash32 } from '../../src/base/hash.ts';
-import { playTradeOffPoint } from '../../src/engine/figures/play-point.ts';
+import { simulateTradeOffPoint } from '../../src/engine/figures/play-point.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { parseDuration } from '../../src/model/time.ts';
 import { buildPointFigures, type PlottedFigureId, type CurveKind } from '../../src/model/trade-off.ts';
-import { DIAL_IDS, type DialId } from '../../src/scenario/trade-off/dials.ts';
-import { nameOfPoint, planVary, type VaryPlan } from '../../src/scenario/trade-off/plan.ts';
-import { resultOfPoint, type PlanResults } from '../../src/scenario/trade-off/report.ts';
+import { TRADE_OFF_DIAL_IDS, type TradeOffDialId } from '../../src/scenario/trade-off/dials.ts';
+import { linkNameOfChartPoint, planVary, type VaryPlan } from '../../src/scenario/trade-off/plan.ts';
+import { resultOfPoint, type TradeOffRunResults } from '../../src/scenario/trade-off/report.ts';
 import { measured } from '../measured.ts';
 import { expectRecorded, readRecording, RECORD_AGAIN } from './recording.ts';
 
-function planOf(id: DialId, seed = storyOf(id).seed): VaryPlan {
+function planOf(id: TradeOffDialId, seed = storyOf(id).seed): VaryPlan {
   const plan = planVary({ ...storyOf(id), seed }, [], { over: [] });
   if (!plan.ok) throw new Error(plan.error);
   return plan.value;
 }
 
 /** A recording is outdated when its documents change, or the golden run of its own story. */
-function hashOf(id: DialId): number {
+function hashOf(id: TradeOffDialId): number {
   const file = new URL(`../../src/engine/golden/${id}.json`, import.meta.url);
   const golden: unknown = JSON.parse(readFileSync(file, 'utf8'));
   const documents = planOf(id).runs.map((run) => ({ ...run, title: '', shows: '', beats: [] }));
@@ -29,7 +29,7 @@ function hashOf(id: DialId): number {
 type Bounds = readonly (readonly [CurveKind, PlottedFigureId, least: number, most: number])[];
 
 /** What follows from each protocol, for a value in ms. The protocol pages give the reasons. */
-const ARITHMETIC: Readonly<Record<DialId, (value: number) => Bounds>> = {
+const ARITHMETIC: Readonly<Record<TradeOffDialId, (value: number) => Bounds>> = {
   'ycsb-a': (roundTrip) => [
     ['own', 'writeP50Ms', 3, 3.5],
     ['hlc', 'writeP50Ms', 3, 3.5],
@@ -61,7 +61,7 @@ const ARITHMETIC: Readonly<Record<DialId, (value: number) => Bounds>> = {
   'a-store-dies': (tick) => [['own', 'withoutServiceMs', 8 * tick, 20 * tick + 300]],
 };
 
-function missesOf(id: DialId, plan: VaryPlan, answers: PlanResults): string[] {
+function missesOf(id: TradeOffDialId, plan: VaryPlan, answers: TradeOffRunResults): string[] {
   return plan.points.flatMap((point) => {
     const { status, figures } = must(resultOfPoint(plan, answers, point), 'a result');
     const value = Number(point.value) || (parseDuration(point.value) ?? 0) / 1_000;
@@ -69,16 +69,20 @@ function missesOf(id: DialId, plan: VaryPlan, answers: PlanResults): string[] {
       const figure = figures[name] ?? Number.NaN;
       return line !== point.line || (status === 'ok' && figure >= least && figure <= most)
         ? []
-        : `${nameOfPoint(point)} is ${status}, ${name} ${figure}, not ${least} to ${most}`;
+        : `${linkNameOfChartPoint(point)} is ${status}, ${name} ${figure}, not ${least} to ${most}`;
     });
   });
 }
 
-test.each(DIAL_IDS)('the dial of %s shows what its runs measure @full', { timeout: 240_000 }, (id) => {
-  expectRecorded('dials', id, { of: hashOf(id), answers: planOf(id).runs.map(playTradeOffPoint) });
-});
+test.each(TRADE_OFF_DIAL_IDS)(
+  'the dial of %s shows what its runs measure @full',
+  { timeout: 240_000 },
+  (id) => {
+    expectRecorded('dials', id, { of: hashOf(id), answers: planOf(id).runs.map(simulateTradeOffPoint) });
+  },
+);
 
-test.each(DIAL_IDS)(
+test.each(TRADE_OFF_DIAL_IDS)(
   'the recording of %s is of today’s model and documents, and agrees with arithmetic',
   (id) => {
     const { of, answers } = readRecording().dials[id];
@@ -87,20 +91,23 @@ test.each(DIAL_IDS)(
   },
 );
 
-test.each(DIAL_IDS)('a recorded point of %s has the figures that the page measures in its run', (id) => {
-  const { summary, frame } = measured(must(planOf(id).runs[0], 'a run'));
-  const figures = buildPointFigures((name) => {
-    const value = summary.figures[name];
-    return value === null ? null : (expect.closeTo(value, 2) as number);
-  });
-  expect(readRecording().dials[id].answers[0]?.[0], RECORD_AGAIN).toMatchObject({
-    figures,
-    fingerprint: frame.fingerprint,
-  });
-});
+test.each(TRADE_OFF_DIAL_IDS)(
+  'a recorded point of %s has the figures that the page measures in its run',
+  (id) => {
+    const { summary, frame } = measured(must(planOf(id).runs[0], 'a run'));
+    const figures = buildPointFigures((name) => {
+      const value = summary.figures[name];
+      return value === null ? null : (expect.closeTo(value, 2) as number);
+    });
+    expect(readRecording().dials[id].answers[0]?.[0], RECORD_AGAIN).toMatchObject({
+      figures,
+      fingerprint: frame.fingerprint,
+    });
+  },
+);
 
 test.each(
-  DIAL_IDS.flatMap(
+  TRADE_OFF_DIAL_IDS.flatMap(
     (id) =>
       [
         [id, 2],
@@ -109,5 +116,5 @@ test.each(
   ),
 )('the dial of %s agrees with arithmetic on seed %i too @full', { timeout: 240_000 }, (id, seed) => {
   const plan = planOf(id, seed);
-  expect(missesOf(id, plan, plan.runs.map(playTradeOffPoint))).toEqual([]);
+  expect(missesOf(id, plan, plan.runs.map(simulateTradeOffPoint))).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../../src/scenario/library/designs.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { wrongLabels } from './labels.ts';
 import { drawMoment, engineOf } from './moment.ts';
@@ -16,7 +16,7 @@ const DRAWN = Array.from({ length: Number(env['LABELS'] ?? 2) }, (_, i) => FIRST
  */
 const ONCE_FAILED = [1012, 1013, 1015, 1144, 1154, 1158, 2002, 2060, 2195];
 const STORIES = TEST_ALL
-  ? DESIGN_IDS.flatMap((id) => DESIGNS[id].stories)
+  ? PUBLISHED_DESIGN_IDS.flatMap((id) => PUBLISHED_DESIGNS[id].stories)
   : ['dr-undo', 'ckpt-global-vs-partial'];
 const SHOWN_US = 10 * US_PER_S;
 

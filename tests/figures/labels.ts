@@ -7,10 +7,10 @@ import type { SimTime } from '../../src/model/time.ts';
 import type { RootCauseStatement } from '../../src/model/words/causes.ts';
 import type { ScenarioCommand } from '../../src/scenario/document/document.ts';
 import { isTestWrite } from '../../src/scenario/document/test-write.ts';
-import { designOf } from '../../src/scenario/library/design-of.ts';
+import { publishedDesignOf } from '../../src/scenario/library/design-of.ts';
 import { disruptionsOnPlot, disruptionCauseLabels } from '../../src/ui/story/cost-labels.ts';
 import type { DisruptionCauseLabel, PlotMetric } from '../../src/ui/story/cost-labels.ts';
-import { CHART_OF_DESIGN } from '../../src/ui/story/parts.ts';
+import { CHART_METRIC_BY_DESIGN } from '../../src/ui/story/parts.ts';
 import { engineOf } from './moment.ts';
 
 /** Judges the chart's labels by runs that lack commands, and by the quantity that is plotted under each label. */
@@ -81,8 +81,8 @@ function trialOf(engine: EngineCore, others: Others): Trial {
 }
 
 function plotsOf({ engine, frame }: Trial): (readonly [PlotMetric, place: number])[] {
-  const design = designOf(engine.doc);
-  const chart = design === null ? 'latency' : CHART_OF_DESIGN[design];
+  const design = publishedDesignOf(engine.doc);
+  const chart = design === null ? 'latency' : CHART_METRIC_BY_DESIGN[design];
   if (chart === 'view-age') return frame.streams.map((_, place) => [chart, place]);
   return [
     [chart === 'latency' ? 'lag' : chart, 0],

@@ -8,7 +8,11 @@ import type { SorterView } from '../../src/model/sorter-view.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { DESIGN_IDS, designOfStory, type DesignId } from '../../src/scenario/library/designs.ts';
+import {
+  PUBLISHED_DESIGN_IDS,
+  publishedDesignOfStory,
+  type PublishedDesignId,
+} from '../../src/scenario/library/designs.ts';
 import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 import { stepHref, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
 import { readAddress, runAddress, writeAddress } from '../../src/scenario/link/address.ts';
@@ -17,7 +21,7 @@ import { partOf } from '../matrix.ts';
 import { engineOf, verbClicks } from './moment.ts';
 import { pictureAt, wrongPictures } from './pictures.ts';
 
-const runOf = (design: DesignId, step: number) => must(scenarioOfLesson({ design, step }), 'a step');
+const runOf = (design: PublishedDesignId, step: number) => must(scenarioOfLesson({ design, step }), 'a step');
 
 function engineAt(scenario: ScenarioDoc, seconds: number): EngineCore {
   const engine = engineOf(scenario);
@@ -30,7 +34,7 @@ async function historiesAt(engine: EngineCore): Promise<CommitHistoriesPicture> 
   return must(picture.is === 'histories' ? picture : null, 'two histories');
 }
 
-test.each(DESIGN_IDS)(
+test.each(PUBLISHED_DESIGN_IDS)(
   'each step of %s has an address, a run that fits a link, and a story on its card',
   async (design) => {
     for (const { step } of stepsOfLearningPath(design)) {
@@ -39,7 +43,7 @@ test.each(DESIGN_IDS)(
         value: { address: { kind: 'path', design, step } },
       });
       expect((await writeAddress(runAddress(run))).ok).toBe(true);
-      expect(designOfStory(run.id), run.id).toBe(design);
+      expect(publishedDesignOfStory(run.id), run.id).toBe(design);
     }
   },
 );

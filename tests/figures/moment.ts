@@ -11,14 +11,14 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { rewindTargetOf } from '../../src/ui/base/playable.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
-import { clientVerb } from '../../src/ui/narration/client-verb.ts';
-import { verbButtonsForDesign } from '../../src/ui/narration/design-verbs/table.ts';
-import { actionTargetRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
-import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
-import { designOf } from '../../src/scenario/library/design-of.ts';
+import { clientActionButtonVerb } from '../../src/ui/narration/client-verb.ts';
+import { actionButtonVerbsForDesign } from '../../src/ui/narration/design-verbs/table.ts';
+import { actionTargetRegion, defaultActionButtonVerbs } from '../../src/ui/narration/verbs.ts';
+import { offeredPdBalancingActions } from '../../src/ui/offers/store-offers.ts';
+import { publishedDesignOf } from '../../src/scenario/library/design-of.ts';
 import { traceKindsToKeep } from '../../src/ui/subjects/for-story.ts';
 import { isImportedScenario } from '../../src/scenario/document/imported.ts';
-import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
 import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 import { stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
@@ -38,7 +38,7 @@ const CHEAP = libraryList()
   .map(({ id }) => storyOf(id))
   .filter((story) => !isImportedScenario(story) && readGolden(story.id).events <= EVENTS_MAX)
   .filter(({ cluster }) => cluster.splitKeys.length < REGIONS_MAX);
-const PATHS = DESIGN_IDS.flatMap((design) =>
+const PATHS = PUBLISHED_DESIGN_IDS.flatMap((design) =>
   stepsOfLearningPath(design).map((place) => must(scenarioOfLesson(place), 'a step')),
 );
 /** The first screen is drawn as often as all the paths. */
@@ -119,9 +119,15 @@ export function drawMoment(seed: number, mayTouch = true, id?: string) {
 function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   if (touch === null || rewindTargetOf(frame) !== null) return [];
-  if (touch === 'balance') return balanceOffers(frame).flatMap(({ action, also = [] }) => [action, ...also]);
+  if (touch === 'balance')
+    return offeredPdBalancingActions(frame).flatMap(({ action, also = [] }) => [action, ...also]);
   if (touch === 'write') {
-    const verb = clientVerb(scenario, scenario.commands, frame, actionTargetRegion(frame, null, null));
+    const verb = clientActionButtonVerb(
+      scenario,
+      scenario.commands,
+      frame,
+      actionTargetRegion(frame, null, null),
+    );
     return verb.action === null ? [] : [verb.action, ...(verb.also ?? [])];
   }
   const since = scenario.commands.findLast(({ at }) => at <= frame.at)?.at ?? 0;
@@ -138,8 +144,8 @@ function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
 export function verbClicks(engine: EngineCore): Action[][] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = actionTargetRegion(frame, null, null);
-  const usual = defaultVerbs(frame, region, null, undefined);
-  return verbButtonsForDesign(designOf(scenario), {
+  const usual = defaultActionButtonVerbs(frame, region, null, undefined);
+  return actionButtonVerbsForDesign(publishedDesignOf(scenario), {
     scenario,
     frame,
     selection: null,

@@ -6,11 +6,11 @@ import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { writesRows } from '../../src/scenario/workloads/traits.ts';
-import { clickComparisonRows } from '../../src/ui/narration/click-table.ts';
-import { designColumns, designTableRows } from '../../src/ui/narration/design-table.ts';
-import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
+import { withAndWithoutActionRows } from '../../src/ui/narration/click-table.ts';
+import { designComparisonColumns, designComparisonRows } from '../../src/ui/narration/design-table.ts';
+import { commandEpisodeAt, groupCommandsIntoEpisodes } from '../../src/ui/narration/episode.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
+import { baselineScenarioOf, publishedDesignOf } from '../../src/scenario/library/design-of.ts';
 import { drawMoment, engineOf, measured } from './moment.ts';
 import { wrongPictures } from './pictures.ts';
 import { recordsOf, recountWrites } from './recount.ts';
@@ -38,12 +38,12 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
   const { engine, story } = moment;
   const { doc, at } = engine;
   const wrong: string[] = [];
-  const episode = episodeAt(episodesOf(story, doc, doc.commands), at);
+  const episode = commandEpisodeAt(groupCommandsIntoEpisodes(story, doc, doc.commands), at);
   const from = episode?.from ?? 0;
   const summary = engine.summary(from, at);
   const own = { doc, records, from, to: at, waitsUs: engine.journal(at, at).waitsUs };
   if (episode !== null && told.experiment !== null && told.compares) {
-    const rows = clickComparisonRows(told.experiment, doc.cluster.changefeeds[0]?.id ?? null);
+    const rows = withAndWithoutActionRows(told.experiment, doc.cluster.changefeeds[0]?.id ?? null);
     const column = (i: number) => rows.map(({ name, cells }): Cell => [name, cells[i]]);
     const commands = doc.commands.filter((_, i) => !episode.spec.commands.includes(i));
     wrong.push(
@@ -63,12 +63,12 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
         wrong.push(`${id} is ${latest.with[id]} and ${summary.figures[id]}`);
     }
   }
-  const design = designOf(doc);
+  const design = publishedDesignOf(doc);
   if (design !== null) {
-    const other = baselineOf(design, doc);
+    const other = baselineScenarioOf(design, doc);
     const baseline = other && measured(other, from, at);
-    const sides = designColumns({ design, own: { scenario: doc, frame, summary }, baseline });
-    const rows = designTableRows(design, sides);
+    const sides = designComparisonColumns({ design, own: { scenario: doc, frame, summary }, baseline });
+    const rows = designComparisonRows(design, sides);
     for (const [i, side] of sides.entries()) {
       const run =
         side.isBaseline && baseline

@@ -7,10 +7,10 @@ import type { SorterView } from '../../src/model/sorter-view.ts';
 import type { StreamRow } from '../../src/model/streaming/rows.ts';
 import type { TraceEvent, TraceKind } from '../../src/model/trace.ts';
 import { TS_ZERO, type Ts } from '../../src/model/ts.ts';
-import { subjectFor } from '../../src/ui/subjects/for-story.ts';
+import { diagramSubjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureDataAt, type PictureData } from '../../src/ui/subjects/picture.ts';
 import { keyOfSorterToShow } from '../../src/ui/subjects/sorter-key.ts';
-import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
+import { fetchRecordsForDiagram } from '../../src/ui/subjects/subject.ts';
 import { wrongLanes, wrongStripes } from './lanes-and-logs.ts';
 import { recordsOf } from './recount.ts';
 
@@ -37,11 +37,11 @@ export async function wrongPictures(
 }
 
 export async function pictureAt(engine: EngineCore): Promise<PictureData> {
-  const subject = subjectFor(engine.doc);
+  const subject = diagramSubjectFor(engine.doc);
   return pictureDataAt(
     subject,
     engine.frame(),
-    await fetchSubjectRecords(subject, engine.at, async (filter) => engine.search(filter, undefined)),
+    await fetchRecordsForDiagram(subject, engine.at, async (filter) => engine.search(filter, undefined)),
   );
 }
 

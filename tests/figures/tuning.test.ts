@@ -3,7 +3,7 @@ import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
-import { NO_CHANGES, applyVariantChanges } from '../../src/scenario/document/variant.ts';
+import { NO_VARIANT_CHANGES, applyVariantChanges } from '../../src/scenario/document/variant.ts';
 
 /** Settings that the manual tells operators to tune, and which way each should move a figure. */
 
@@ -154,7 +154,7 @@ const TUNINGS: readonly Tuning[] = [
 
 function measured({ story, seconds, set = [], script, setting, measure }: Tuning, value: string): number {
   const start = storyOf(story, script === undefined ? {} : { commands: [] });
-  const changes = { ...NO_CHANGES, set: [...set, `${setting}=${value}`], do: script ?? [] };
+  const changes = { ...NO_VARIANT_CHANGES, set: [...set, `${setting}=${value}`], do: script ?? [] };
   const engine = engineOf(orThrow(applyVariantChanges(start, changes)), false);
   const records: TraceRecord[] = [];
   engine.onRecord = (record) => records.push(record);

@@ -6,12 +6,12 @@ import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { drawingAreaOf } from '../../src/ui/base/drawing-area.ts';
 import { statusNotesInFrame } from '../../src/ui/causes/notes.ts';
-import { orderOrProgressReceipt } from '../../src/ui/causes/receipt-promises.ts';
+import { orderOrProgressEvidence } from '../../src/ui/causes/receipt-promises.ts';
 import { effectText } from '../../src/ui/narration/effect.ts';
 import { storyResultText } from '../../src/ui/narration/result.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { ReplicatedKeysPicture } from '../../src/ui/pictures/copies-picture.tsx';
-import { RelayPicture } from '../../src/ui/pictures/relay-picture.tsx';
+import { ReplicationRouteDiagram } from '../../src/ui/pictures/relay-picture.tsx';
 import { replicationRoutePictureAt } from '../../src/ui/subjects/relay.ts';
 import { cellsOf } from '../stories/cells.ts';
 import { measured } from './moment.ts';
@@ -39,7 +39,9 @@ test('keys that were not compared are not counted', async () => {
 test('traffic that was not measured has no bill', () => {
   const { frame } = measured(storyOf('fr-vs-leader'), 0, 1e6);
   const [known, unknown] = [frame, { ...frame, replication: null }].map((each) =>
-    renderToStaticMarkup(createElement(RelayPicture, { picture: replicationRoutePictureAt(each), sheet })),
+    renderToStaticMarkup(
+      createElement(ReplicationRouteDiagram, { picture: replicationRoutePictureAt(each), sheet }),
+    ),
   );
   expect(known).toMatch(/paid copies, \$\d/);
   expect(unknown).not.toMatch(/\$|paid cop/);
@@ -68,7 +70,7 @@ test('a changefeed that was removed has not caught up', () => {
   const effects = [{ figure: 'lag', subject: 'cf-1', a: 7_000, b: 3_000 }] as const;
   const circumstances = { tookUs: null, clientZone: null, isMine: true, design: null };
   expect(effectText({ ...experiment, effects }, engine.frame(), circumstances)).toBe('');
-  const receipt = orderOrProgressReceipt(
+  const receipt = orderOrProgressEvidence(
     ['resolved-ts-progress.stands-still', 1, 1, 0],
     4e6,
     engine.frame(),

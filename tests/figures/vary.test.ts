@@ -3,8 +3,8 @@ import { orThrow } from '../../src/model/arguments.ts';
 import { buildPointFigures } from '../../src/model/trade-off.ts';
 import { vary } from '../../src/package/commands.ts';
 import { splitWords } from '../../src/scenario/document/variant.ts';
-import { DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
-import { nameOfPoint } from '../../src/scenario/trade-off/plan.ts';
+import { TRADE_OFF_DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
+import { linkNameOfChartPoint } from '../../src/scenario/trade-off/plan.ts';
 import type { VaryReport } from '../../src/scenario/trade-off/report.ts';
 import { cli } from '../../src/cli/testing.ts';
 
@@ -15,7 +15,7 @@ const SMALL = 'fr-vs-leader --until 0.7s --over workload.valueBytes=100,1000';
 
 test('the command and the package give the same points, by value and then by line', async () => {
   const points = await pointsOf(SMALL);
-  expect(points.map(nameOfPoint)).toEqual(['own:100', 'baseline:100', 'own:1000', 'baseline:1000']);
+  expect(points.map(linkNameOfChartPoint)).toEqual(['own:100', 'baseline:100', 'own:1000', 'baseline:1000']);
   expect(
     orThrow(await vary('fr-vs-leader', { until: '0.7s', over: ['workload.valueBytes=100,1000'] })).points,
   ).toEqual(points);
@@ -27,7 +27,7 @@ test('the command and the package give the same points, by value and then by lin
 test.each([
   SMALL,
   "one-write --do 'at=1s continueRun' --until 20s --over config.raft.electionTicks=10,30",
-  ...DIAL_IDS.map((id) => `${id} @full`),
+  ...TRADE_OFF_DIAL_IDS.map((id) => `${id} @full`),
 ])('each link replays to its fingerprint: %s', { timeout: 240_000 }, async (line) => {
   for (const { link, fingerprint } of await pointsOf(line.replace(' @full', '')))
     expect(JSON.parse((await run(`run ${link} --json`)).out)).toMatchObject({ fingerprint });

@@ -1,14 +1,18 @@
 import { must } from '../../src/base/assert.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { buildMessageFlow, flowRecordingEnd, MessageFlowRecorder } from '../../src/engine/flow/index.ts';
+import {
+  buildMessageFlow,
+  messageRecordingEndTime,
+  MessageFlowRecorder,
+} from '../../src/engine/flow/index.ts';
 import { performClickedAction } from '../../src/engine/free-play.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { designOf } from '../../src/scenario/library/design-of.ts';
+import { publishedDesignOf } from '../../src/scenario/library/design-of.ts';
 import { describeLastAction } from '../../src/ui/messages/flow/action.ts';
 import { buildFlowDiagram } from '../../src/ui/messages/flow/columns.ts';
-import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
+import { commandEpisodeAt, groupCommandsIntoEpisodes } from '../../src/ui/narration/episode.ts';
 import { latestUserWriteAt } from '../../src/ui/narration/write-steps.ts';
 import { engineOf } from '../figures/moment.ts';
 
@@ -30,15 +34,15 @@ export function acted(
 /** What Messages has of the last action before the playhead, without a page or a worker. Null if its sentence has no steps. */
 export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   const { doc: scenario, at: now } = engine;
-  const episodes = episodesOf(story, scenario, scenario.commands, 0);
-  const episode = must(episodeAt(episodes, now), 'an episode');
+  const episodes = groupCommandsIntoEpisodes(story, scenario, scenario.commands, 0);
+  const episode = must(commandEpisodeAt(episodes, now), 'an episode');
   const write = latestUserWriteAt(episodes, now);
   const follower = write && engine.followCommand(write);
   while (follower?.advance(now, 10_000) === false);
   const experiment = engine.experiment(episode.spec);
   // Past its close it would only run further pairs, on which no step depends.
   while (!experiment.advance(now, 1_000) && experiment.view(now).closedAt === null);
-  const moment = { frame: engine.frame(), now, marks: engine.marks(), design: designOf(scenario) };
+  const moment = { frame: engine.frame(), now, marks: engine.marks(), design: publishedDesignOf(scenario) };
   const action = describeLastAction(episode, experiment.view(now), {
     isDurable: true,
     ...moment,
@@ -46,7 +50,7 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   });
   if (action === null) return null;
   const recorder = new MessageFlowRecorder(engine.copyAt(action.spec.from - 1));
-  while (!recorder.advance(flowRecordingEnd(action.spec), 10_000));
+  while (!recorder.advance(messageRecordingEndTime(action.spec), 10_000));
   const flow = buildMessageFlow(action.spec, recorder.recording);
   return { action, flow, told: buildFlowDiagram(action, flow) };
 }

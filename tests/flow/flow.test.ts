@@ -6,7 +6,7 @@ import type { EngineCore } from '../../src/engine/core.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
-import type { Flow } from '../../src/model/flow.ts';
+import type { MessageFlow } from '../../src/model/flow.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { overlaps } from '../../src/ui/base/geometry.ts';
@@ -15,7 +15,7 @@ import { isFlowWorthDrawing } from '../../src/ui/messages/flow/action.ts';
 import type { FlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { layoutFlow } from '../../src/ui/messages/flow/layout.ts';
 import { flowToMermaid } from '../../src/ui/messages/flow/mermaid.ts';
-import { defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import { defaultActionButtonVerbs } from '../../src/ui/narration/verbs.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { acted, flowAt } from './acted.ts';
 
@@ -33,7 +33,8 @@ const verb =
   (id: string): Choose =>
   (frame, rng) =>
     must(
-      defaultVerbs(frame, regionOf(frame, rng), null, undefined).find((each) => each.id === id)?.action,
+      defaultActionButtonVerbs(frame, regionOf(frame, rng), null, undefined).find((each) => each.id === id)
+        ?.action,
       id,
     );
 const capture =
@@ -126,7 +127,7 @@ function storyFor(seed: number, id = 'a-store-dies') {
 }
 
 /** The space-time diagram lists what a replay delivers, and knows nothing of the rule. */
-function expectInTrace(engine: EngineCore, { arrows }: Flow): void {
+function expectInTrace(engine: EngineCore, { arrows }: MessageFlow): void {
   const sent = arrows.map(({ seq, dueAt, fate }) => {
     const { items, pending } = engine.spaceTime(dueAt, dueAt);
     const found = [...items.flatMap(({ message }) => message ?? []), ...pending].find(
@@ -152,7 +153,7 @@ function expectOrdered({ columns }: FlowDiagram): void {
 }
 
 /** Each election that was won has the vote that made its majority of three. */
-function expectVotes({ arrows }: Flow): void {
+function expectVotes({ arrows }: MessageFlow): void {
   for (const won of arrows.filter(({ content }) => content.of.includes('new-term'))) {
     const [region] = won.content.facts;
     const grants = arrows.filter(

@@ -5,12 +5,12 @@ import type { HuntReport } from '../../src/cli/hunt/report.ts';
 import { runTrial, shrinkFailingScenario } from '../../src/engine/index.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, engineOf, storyOf } from '../../src/engine/testing.ts';
-import { rerolledScenarioFrom } from '../../src/hunt/index.ts';
+import { scenarioReseededAt } from '../../src/hunt/index.ts';
 import type { Report } from '../../src/model/report.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../src/scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { scenarioFromParts } from '../../src/scenario/library/story.ts';
+import { scenarioFromDefinition } from '../../src/scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../src/scenario/workloads/mixed.ts';
 import { storyVariantOf } from '../../src/engine/recovery/testing.ts';
 
@@ -28,7 +28,7 @@ function small(commands: readonly ScenarioCommand[], changes: Partial<ScenarioDo
     endAtUs: 2 * S,
   } as const;
   return {
-    ...scenarioFromParts({
+    ...scenarioFromDefinition({
       ...{ id: 'small', title: '', shows: '', config: FAST_TIMERS_CONFIG, untilUs: 4 * S },
       cluster: { splitKeys: ['m'], captures: [], recovery: null, changefeeds: [] },
     }),
@@ -211,7 +211,7 @@ describe('the futures of a hang', () => {
     { at: 0.4, later: ['expectRecovery'], fails: false },
     { at: 0.5, later: ['expectRecovery'], fails: true },
   ])('from $at s keep $later, and are judged', ({ at, later, fails }) => {
-    const future = rerolledScenarioFrom(scenario, at * S, 'dropped', 0);
+    const future = scenarioReseededAt(scenario, at * S, 'dropped', 0);
     expect(future.commands.filter((each) => each.at > at * S).map((each) => each.do)).toEqual(later);
     const { violations, owesRecovery, refusals } = engineAt(future, future.untilUs);
     expect([violations.length > 0, owesRecovery, refusals]).toEqual([fails, false, []]);
@@ -227,7 +227,7 @@ describe('the futures of a hang', () => {
       { at: 2 * S, do: 'evictLeader', store: 2, state: 'off' },
     ] as const;
     const from = (at: number) =>
-      rerolledScenarioFrom(small([...trouble, ...repairs, DEMAND]), at, 'dropped', 0).commands.filter(
+      scenarioReseededAt(small([...trouble, ...repairs, DEMAND]), at, 'dropped', 0).commands.filter(
         (each) => each.at > at,
       );
     expect(from(S)).toEqual([...repairs, DEMAND]);

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { ok } from '../../src/base/result.ts';
 import { Rng } from '../../src/base/rng.ts';
-import { doHuntJob } from '../../src/engine/index.ts';
+import { runFailureSearchJob } from '../../src/engine/index.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { trialSourcesFor } from '../../src/hunt/sources.ts';
 import { drawRegionRaceScenario } from '../../src/hunt/draw/race.ts';
-import type { HuntJobResult, HuntJob, HuntPlan, HuntState, RunJobs } from '../../src/hunt/index.ts';
-import { DEFAULT_HUNT_PLAN, rerolledScenarioFrom, hunt } from '../../src/hunt/index.ts';
+import type { HuntJobResult, HuntJob, HuntPlan, HuntState, HuntJobExecutor } from '../../src/hunt/index.ts';
+import { DEFAULT_HUNT_PLAN, scenarioReseededAt, hunt } from '../../src/hunt/index.ts';
 import type { PlannedTrial } from '../../src/hunt/trials.ts';
 import { TrialPlanner } from '../../src/hunt/trials.ts';
 import { US_PER_S } from '../../src/model/time.ts';
@@ -24,13 +24,13 @@ const answers = new Map<string, HuntJobResult>();
 
 function answerOf(job: HuntJob): HuntJobResult {
   const key = JSON.stringify(job);
-  const answer = answers.get(key) ?? structuredClone(doHuntJob(structuredClone(job)));
+  const answer = answers.get(key) ?? structuredClone(runFailureSearchJob(structuredClone(job)));
   answers.set(key, answer);
   return answer;
 }
 
 /** Of the jobs that are under way together, the last is answered first. */
-function workers(count: number, answer = answerOf): RunJobs {
+function workers(count: number, answer = answerOf): HuntJobExecutor {
   return (jobs, onAnswer) => {
     for (let from = 0; from < jobs.length; from += count)
       for (const [i, job] of [...jobs.slice(from, from + count).entries()].reverse())
@@ -84,7 +84,7 @@ describe('a hunt for a rule', () => {
     expect(kept.map(({ at }) => at)).toEqual(dropped.map(({ at }) => at));
     expect(kept[0]?.fails).toContain(true);
     expect(
-      engineAt(rerolledScenarioFrom(scenario, command.at - 1, 'dropped', 3), scenario.untilUs).violations,
+      engineAt(scenarioReseededAt(scenario, command.at - 1, 'dropped', 3), scenario.untilUs).violations,
     ).toEqual([]);
     expect([...new Set(states.map(({ phase }) => phase))]).toEqual([
       'hunting',
@@ -205,7 +205,12 @@ describe('a hunt that finds nothing', () => {
 test('races recover, and reach states of a replica that take several events in one place @full', () => {
   const played = Array.from({ length: 200 }, (_, seed) => {
     const scenario = { ...drawRegionRaceScenario(Rng.fromSeed(seed)), seed };
-    const answer = doHuntJob({ scenario, goal: { on: 'violation' }, nemesis: false, control: null });
+    const answer = runFailureSearchJob({
+      scenario,
+      goal: { on: 'violation' },
+      nemesis: false,
+      control: null,
+    });
     if (!answer.ok) throw new Error(answer.error);
     return answer.value;
   });

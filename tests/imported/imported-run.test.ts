@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
-import type { ClusterSketch } from '../../src/dump/compose.ts';
+import { randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
+import type { SyntheticCluster } from '../../src/dump/compose.ts';
 import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { planClusterChange } from '../../src/dump/plan/index.ts';
 import { clusterFromTexts } from '../../src/dump/testing.ts';
@@ -21,15 +21,15 @@ import { withRealIds } from '../../src/ui/subjects/imported.ts';
 const S = 1_000_000;
 /** Each Region of the run stands for so many, as in a dump that was reduced. */
 const JOINED = 7;
-const SKETCH: ClusterSketch = {
-  stores: randomClusterSketch(1, 1).stores,
-  regions: randomClusterSketch(12, 1).regions.map((region, i) =>
+const SKETCH: SyntheticCluster = {
+  stores: randomSyntheticCluster(1, 1).stores,
+  regions: randomSyntheticCluster(12, 1).regions.map((region, i) =>
     i === 4 ? { ...region, voters: [14, 15, 17], leader: 14 } : region,
   ),
 };
 const heldBy = (store: number) => SKETCH.regions.filter(({ voters }) => voters.includes(store)).length;
 
-function documentOf(sketch: ClusterSketch, change?: string): ScenarioDoc {
+function documentOf(sketch: SyntheticCluster, change?: string): ScenarioDoc {
   const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
   const plan = change === undefined ? null : planClusterChange(imported, change);
   if (plan?.ok === false) throw new Error(plan.error.join());

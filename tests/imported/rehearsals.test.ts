@@ -6,7 +6,7 @@ import {
   encodedTidbRowKey,
   pdCtlStoreOutput,
 } from '../../src/dump/compose.ts';
-import type { ClusterSketch, StoreSketch } from '../../src/dump/compose.ts';
+import type { SyntheticCluster, SyntheticStore } from '../../src/dump/compose.ts';
 import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { sum } from '../../src/dump/lists.ts';
 import { planClusterChange } from '../../src/dump/plan/index.ts';
@@ -21,7 +21,11 @@ import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 const GIB = 1_024;
 
 /** Three zones of three stores. Each Region is on stores 1, 4 and 7, which lead in turn. */
-function sketchOf(count: number, mib: number, own: Record<number, Partial<StoreSketch>> = {}): ClusterSketch {
+function sketchOf(
+  count: number,
+  mib: number,
+  own: Record<number, Partial<SyntheticStore>> = {},
+): SyntheticCluster {
   const voters = [1, 4, 7];
   return {
     stores: Array.from({ length: 9 }, (_, i) => {
@@ -45,7 +49,7 @@ const limitsText = (limits: Record<number, readonly [add: number, remove: number
     ),
   );
 
-function simulated(sketch: ClusterSketch, change: string | null, ...texts: string[]) {
+function simulated(sketch: SyntheticCluster, change: string | null, ...texts: string[]) {
   const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch), ...texts);
   const plan = change === null ? null : planClusterChange(imported, change);
   if (plan?.ok === false) throw new Error(plan.error.join());
@@ -54,7 +58,7 @@ function simulated(sketch: ClusterSketch, change: string | null, ...texts: strin
   return made;
 }
 
-function rehearsed(sketch: ClusterSketch, change: string, ...texts: string[]) {
+function rehearsed(sketch: SyntheticCluster, change: string, ...texts: string[]) {
   const engine = engineOf(simulated(sketch, change, ...texts).scenario, false);
   for (let s = 1; !engine.ended && engine.frame().rehearsal?.state !== 'stalled'; s++)
     engine.advance(s * US_PER_S);

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
+import { randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
 import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { clusterFromTexts } from '../../src/dump/testing.ts';
-import { playLayoutJob } from '../../src/engine/index.ts';
-import type { FailureRun, HealthyRun } from '../../src/model/layouts.ts';
+import { simulateLayoutJob } from '../../src/engine/index.ts';
+import type { FailureRunResult, HealthyRunResult } from '../../src/model/layouts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { validate } from '../../src/scenario/document/validate.ts';
 import { reduceToLayout } from '../../src/scenario/layouts/layout.ts';
 import { cityPairKey, withCityMap } from '../../src/scenario/layouts/city-map.ts';
 import { DEFAULT_CONFIG } from '../../src/scenario/document/defaults.ts';
 
-const { stores, regions } = randomClusterSketch(40, 1);
+const { stores, regions } = randomSyntheticCluster(40, 1);
 
 /** Forty Regions over three zones. The last has two of its three voters in the first zone. */
 function pasted(): ScenarioDoc {
@@ -36,7 +36,7 @@ function pasted(): ScenarioDoc {
 }
 
 function played(layout: ScenarioDoc, run: string) {
-  const answer = playLayoutJob({ layout, load: 'raw', seed: 1, run });
+  const answer = simulateLayoutJob({ layout, load: 'raw', seed: 1, run });
   return must(answer.ok ? answer.value.run : null, run);
 }
 
@@ -57,8 +57,13 @@ test('it is run against its failures, with the distances that are given', () => 
   const zones = near.cluster.azs.map(({ id }) => id);
   const cityOf = new Map(zones.map((zone, i) => [zone, i === 2 ? 'b' : 'a']));
   const far = withCityMap(near, { cityOf, roundTripsUs: new Map([[cityPairKey('a', 'b'), 40_000]]) });
-  const writeMs = (layout: ScenarioDoc) => (played(layout, `rest:${zones[2]}`) as HealthyRun).writeMs ?? NaN;
+  const writeMs = (layout: ScenarioDoc) =>
+    (played(layout, `rest:${zones[2]}`) as HealthyRunResult).writeMs ?? NaN;
   expect(writeMs(far)).toBeGreaterThan(writeMs(near) + 35);
-  expect(played(far, 'city:b') as FailureRun).toMatchObject({ violated: [], remedy: null, lostWrites: 0 });
-  expect((played(far, `zone:${zones[0]}`) as FailureRun).remedy).not.toBeNull();
+  expect(played(far, 'city:b') as FailureRunResult).toMatchObject({
+    violated: [],
+    remedy: null,
+    lostWrites: 0,
+  });
+  expect((played(far, `zone:${zones[0]}`) as FailureRunResult).remedy).not.toBeNull();
 });

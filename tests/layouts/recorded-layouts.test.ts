@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { playLayoutJob } from '../../src/engine/index.ts';
+import { simulateLayoutJob } from '../../src/engine/index.ts';
 import { LAYOUT_WORKLOADS } from '../../src/model/layouts.ts';
 import type { LayoutWorkload } from '../../src/model/layouts.ts';
 import type { FinishedLayoutRuns } from '../../src/scenario/layouts/cells.ts';
@@ -43,7 +43,7 @@ describe.each(PRESET_IDS)('the recorded runs of %s; `npm run layouts:record` wri
     for (const [i, run] of runs.entries()) {
       if ((i + turn) % EVERY !== 0) continue;
       const nth = i % LAYOUT_SEEDS.length;
-      const answer = playLayoutJob({ layout, load, seed: LAYOUT_SEEDS[nth] ?? 0, run });
+      const answer = simulateLayoutJob({ layout, load, seed: LAYOUT_SEEDS[nth] ?? 0, run });
       expect(answer.ok && answer.value.run, run).toEqual(known[run]?.[nth]);
     }
   });

@@ -11,7 +11,11 @@ import { physicalMs } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { actionTargetRegion, VERBS, defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import {
+  actionTargetRegion,
+  DEFAULT_ACTION_VERB_IDS,
+  defaultActionButtonVerbs,
+} from '../../src/ui/narration/verbs.ts';
 import { partOf } from '../matrix.ts';
 
 /**
@@ -199,7 +203,7 @@ function recount(
   }, sentence);
 }
 
-describe.each(VERBS)('the closing sentence of %s', (id) => {
+describe.each(DEFAULT_ACTION_VERB_IDS)('the closing sentence of %s', (id) => {
   it('has the figures of the two traces, whenever it is clicked @full', () => {
     const built = createEngine(STORY, { history: true });
     if (!built.ok) throw new Error(built.error);
@@ -213,7 +217,9 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
         engine.seek(at);
         const frame = engine.frame();
         const region = actionTargetRegion(frame, null, null);
-        action = defaultVerbs(frame, region, null, undefined).find((verb) => verb.id === id)?.action ?? null;
+        action =
+          defaultActionButtonVerbs(frame, region, null, undefined).find((verb) => verb.id === id)?.action ??
+          null;
         const named = [region?.id, action?.do === 'mergeRegion' ? action.target : null];
         ranges = frame.regions.filter((each) => named.includes(each.id));
       }

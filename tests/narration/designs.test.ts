@@ -8,35 +8,39 @@ import type { Action } from '../../src/model/command.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { withOtherReplicationMode } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
-import type { DesignId } from '../../src/scenario/library/designs.ts';
-import { describeDesignResult } from '../../src/ui/narration/design-result.ts';
-import { designColumns, designTableRows } from '../../src/ui/narration/design-table.ts';
-import { verbButtonsForDesign } from '../../src/ui/narration/design-verbs/table.ts';
+import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../../src/scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../src/scenario/library/designs.ts';
+import { describeDesignVsBaseline } from '../../src/ui/narration/design-result.ts';
+import { designComparisonColumns, designComparisonRows } from '../../src/ui/narration/design-table.ts';
+import { actionButtonVerbsForDesign } from '../../src/ui/narration/design-verbs/table.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { actionTargetRegion, nameOfVerb, defaultVerbs } from '../../src/ui/narration/verbs.ts';
-import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
-import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
+import {
+  actionTargetRegion,
+  actionButtonLabel,
+  defaultActionButtonVerbs,
+} from '../../src/ui/narration/verbs.ts';
+import type { ActionButtonVerb, ActionButtonVerbId } from '../../src/ui/narration/verbs.ts';
+import { baselineScenarioOf, publishedDesignOf } from '../../src/scenario/library/design-of.ts';
 import type { DesignComparison } from '../../src/ui/subjects/sides.ts';
 import { withLightLoad } from '../light.ts';
 import { measured } from '../measured.ts';
 
-const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
+const openerOf = (design: PublishedDesignId) => storyOf(PUBLISHED_DESIGNS[design].stories[0]);
 
-const ends = new Map<DesignId, DesignComparison>();
+const ends = new Map<PublishedDesignId, DesignComparison>();
 
-function atEnd(design: DesignId): DesignComparison {
+function atEnd(design: PublishedDesignId): DesignComparison {
   const known = ends.get(design);
   if (known !== undefined) return known;
   const story = openerOf(design);
   const own = measured(story);
-  const other = baselineOf(design, story);
+  const other = baselineScenarioOf(design, story);
   const compared = { design, own, baseline: other && measured(other, own.frame.at) };
   ends.set(design, compared);
   return compared;
 }
 
-const RESULTS: readonly [DesignId, RegExp][] = [
+const RESULTS: readonly [PublishedDesignId, RegExp][] = [
   [
     'rawkv-cdc',
     /^With CDC, .* without, .* meets the goal of under 10\s%\. .*CPU costs are assumed.* 16\.5\s%/,
@@ -56,8 +60,8 @@ const RESULTS: readonly [DesignId, RegExp][] = [
 // Without `TEST_ALL=1`, only the design whose runs other tests of this file need anyway.
 for (const [design, words] of RESULTS)
   test(`${design} ends with its result beside the baseline${design === 'partial-checkpoints' ? '' : ' @full'}`, () => {
-    expect(designOf(openerOf(design))).toBe(design);
-    expect(describeDesignResult(atEnd(design))).toMatch(words);
+    expect(publishedDesignOf(openerOf(design))).toBe(design);
+    expect(describeDesignVsBaseline(atEnd(design))).toMatch(words);
   });
 
 test('TiCDC’s baseline has no stopped process and no fault, but the added capture', () => {
@@ -74,7 +78,7 @@ test('TiCDC’s baseline has no stopped process and no fault, but the added capt
     storyOf('capture-joins', { commands: [] }),
     actions.map((each) => `0.5s ${each}`),
   );
-  const frame = engineAt(must(baselineOf('ticdc', story), 'a baseline'), US_PER_S).frame();
+  const frame = engineAt(must(baselineScenarioOf('ticdc', story), 'a baseline'), US_PER_S).frame();
   expect([frame.faults, frame.processes.filter(({ health }) => health !== 'up')]).toEqual([[], []]);
   expect(frame.changefeeds).toMatchObject([{ state: 'normal' }]);
   expect(frame.captures).toHaveLength(story.cluster.captures.length + 1);
@@ -82,16 +86,16 @@ test('TiCDC’s baseline has no stopped process and no fault, but the added capt
 
 test('the ending of two databases counts the first failure, when they were still isolated', () => {
   const own = measured(storyOf('ckpt-two-databases'));
-  const other = must(baselineOf('partial-checkpoints', own.scenario) ?? undefined, 'a baseline');
-  expect(describeDesignResult({ design: 'partial-checkpoints', own, baseline: measured(other) })).toBe(
+  const other = must(baselineScenarioOf('partial-checkpoints', own.scenario) ?? undefined, 'a baseline');
+  expect(describeDesignVsBaseline({ design: 'partial-checkpoints', own, baseline: measured(other) })).toBe(
     'At the first failure, checkpoints by database restarted two views; a global checkpoint restarted four.',
   );
 });
 
 test('a script that tries undo and then the redo log is compared with no second undo', () => {
   const own = measured(storyOf('ddl-no-way-back'));
-  expect(baselineOf('undo', own.scenario)).toBeNull();
-  expect(describeDesignResult({ design: 'undo', own, baseline: null })).toMatch(
+  expect(baselineScenarioOf('undo', own.scenario)).toBeNull();
+  expect(describeDesignVsBaseline({ design: 'undo', own, baseline: null })).toMatch(
     /^A redo log lost .*\(RTO\)\. Of the RTO, [^;]*$/,
   );
 });
@@ -99,7 +103,7 @@ test('a script that tries undo and then the redo log is compared with no second 
 test('the table calls data lost only once undo has begun', () => {
   const lostAt = (seconds: number) => {
     const own = measured(openerOf('undo'), seconds * US_PER_S);
-    return designTableRows('undo', designColumns({ design: 'undo', own, baseline: null }))[0];
+    return designComparisonRows('undo', designComparisonColumns({ design: 'undo', own, baseline: null }))[0];
   };
   expect([lostAt(7), lostAt(9)]).toEqual([
     { id: 'atRiskMs', name: 'Would lose (RPO)', cells: ['1.9 s'] },
@@ -108,7 +112,10 @@ test('the table calls data lost only once undo has begun', () => {
 });
 
 test('the table of views leads with partial checkpoints', () => {
-  expect(designColumns(atEnd('partial-checkpoints')).map(({ id }) => id)).toEqual(['view', 'global']);
+  expect(designComparisonColumns(atEnd('partial-checkpoints')).map(({ id }) => id)).toEqual([
+    'view',
+    'global',
+  ]);
 });
 
 test('the ending of follower replication agrees with the bytes that the network counted @full', () => {
@@ -120,15 +127,21 @@ test('the ending of follower replication agrees with the bytes that the network 
   ).toBeCloseTo(share, 1);
 });
 
-function verbsAt(engine: Engine): readonly Verb[] {
+function verbsAt(engine: Engine): readonly ActionButtonVerb[] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = actionTargetRegion(frame, null, null);
-  const usual = defaultVerbs(frame, region, null, undefined);
-  return verbButtonsForDesign(designOf(scenario), { scenario, frame, selection: null, region, usual });
+  const usual = defaultActionButtonVerbs(frame, region, null, undefined);
+  return actionButtonVerbsForDesign(publishedDesignOf(scenario), {
+    scenario,
+    frame,
+    selection: null,
+    region,
+    usual,
+  });
 }
 
 /** False if the verb is not possible now. */
-function press(engine: Engine, id: VerbId): boolean {
+function press(engine: Engine, id: ActionButtonVerbId): boolean {
   const verb = must(
     verbsAt(engine).find((each) => each.id === id),
     `the verb ${id}`,
@@ -142,7 +155,7 @@ function press(engine: Engine, id: VerbId): boolean {
   return true;
 }
 
-const VERBS: Readonly<Record<DesignId, readonly VerbId[]>> = {
+const VERBS: Readonly<Record<PublishedDesignId, readonly ActionButtonVerbId[]>> = {
   'rawkv-cdc': ['split', 'merge', 'move', 'kill'],
   ticdc: ['add-capture', 'move-span', 'kill', 'kill-owner'],
   undo: ['disaster', 'roll-back', 'roll-forward', 'flashback'],
@@ -150,7 +163,7 @@ const VERBS: Readonly<Record<DesignId, readonly VerbId[]>> = {
   'follower-replication': ['move', 'kill-agent', 'cut-agent', 'split'],
 };
 
-describe.each(DESIGN_IDS)('%s', (design) => {
+describe.each(PUBLISHED_DESIGN_IDS)('%s', (design) => {
   test('has its verbs in a scenario of that kind, too', () => {
     const mine = { ...openerOf(design), id: 'mine', beats: [] };
     expect(verbsAt(engineAt(mine, US_PER_S)).map(({ id }) => id)).toEqual(VERBS[design]);
@@ -168,7 +181,7 @@ describe.each(DESIGN_IDS)('%s', (design) => {
   });
 });
 
-test.each<[DesignId, VerbId, RegExp]>([
+test.each<[PublishedDesignId, ActionButtonVerbId, RegExp]>([
   [
     'partial-checkpoints',
     'fail-view',
@@ -252,14 +265,14 @@ test('steps and sentences name a compute node as its button does', () => {
 });
 
 /** What a button says a while after some actions. */
-function buttonAfter(story: ScenarioDoc, id: VerbId, ...actions: Action[]): string {
+function buttonAfter(story: ScenarioDoc, id: ActionButtonVerbId, ...actions: Action[]): string {
   const commands = actions.map((action) => ({ ...action, at: 2 * US_PER_S }));
   const engine = engineAt({ ...story, commands }, 6 * US_PER_S);
   const verb = must(
     verbsAt(engine).find((each) => each.id === id),
     `the verb ${id}`,
   );
-  return `${nameOfVerb(verb)}: ${verb.action === null ? verb.why : verb.target}`;
+  return `${actionButtonLabel(verb)}: ${verb.action === null ? verb.why : verb.target}`;
 }
 
 test('a verb calls no store an agent that is none', () => {
@@ -290,8 +303,8 @@ test('with the only capture dead, no step waits for captures to follow a split',
 test('the goal for overhead is not called met while writes hang', () => {
   const commands = ['store-1', 'store-2'].map((process) => ({ at: US_PER_S, do: 'kill', process }) as const);
   const story = { ...openerOf('rawkv-cdc'), commands };
-  const other = must(baselineOf('rawkv-cdc', story), 'a baseline');
+  const other = must(baselineScenarioOf('rawkv-cdc', story), 'a baseline');
   const [own, baseline] = [measured(story, 2 * US_PER_S), measured(other, 2 * US_PER_S)];
   expect(own.summary.figures.waitingWrites).toBeGreaterThan(0);
-  expect(describeDesignResult({ design: 'rawkv-cdc', own, baseline })).toBeNull();
+  expect(describeDesignVsBaseline({ design: 'rawkv-cdc', own, baseline })).toBeNull();
 });

@@ -7,11 +7,11 @@ import type { Action } from '../../src/model/command.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { aStoreDies } from '../../src/scenario/library/a-store-dies.ts';
+import { aStoreDiesStory } from '../../src/scenario/library/a-store-dies.ts';
 import { SCREEN_TOUR_LESSON } from '../../src/scenario/library/lessons/this-screen.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 
-const STORY: ScenarioDoc = { ...aStoreDies, commands: [] };
+const STORY: ScenarioDoc = { ...aStoreDiesStory, commands: [] };
 const { config } = STORY;
 const HLC: ScenarioDoc = {
   ...STORY,

@@ -7,16 +7,16 @@ import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { actionTargetRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
-import type { VerbId } from '../../src/ui/narration/verbs.ts';
-import { remainingRepairButtons, repairsForCommand } from '../../src/ui/narration/repairs.ts';
+import { actionTargetRegion, defaultActionButtonVerbs } from '../../src/ui/narration/verbs.ts';
+import type { ActionButtonVerbId } from '../../src/ui/narration/verbs.ts';
+import { remainingRepairButtons, repairButtonsForCommand } from '../../src/ui/narration/repairs.ts';
 import { withLightLoad } from '../light.ts';
 import { quickButtons } from '../offers.ts';
 
 const FIRST = storyOf('a-store-dies', { commands: [] });
 
-function actionOf(frame: Frame, verb: VerbId) {
-  return defaultVerbs(frame, actionTargetRegion(frame, null, null), null, undefined).find(
+function actionOf(frame: Frame, verb: ActionButtonVerbId) {
+  return defaultActionButtonVerbs(frame, actionTargetRegion(frame, null, null), null, undefined).find(
     ({ id }) => id === verb,
   )?.action;
 }
@@ -114,7 +114,11 @@ test.each(['Restart store 3', 'Cancel the operator'])('“%s” ends the wait of
     7 * US_PER_S,
   );
   const waiting = () => engine.frame().outcome.notCarriedOut.find(({ state }) => state === 'waiting');
-  const ways = repairsForCommand(must(waiting(), 'a merge that waits'), engine.doc.commands, engine.frame());
+  const ways = repairButtonsForCommand(
+    must(waiting(), 'a merge that waits'),
+    engine.doc.commands,
+    engine.frame(),
+  );
   expect(
     engine.act(
       must(

@@ -6,7 +6,7 @@ import { topicOfStory, STORY_TOPICS } from '../../src/scenario/library/catalogue
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { isOneClickAction } from '../../src/ui/offers/offer.ts';
-import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
+import { allOfferedActions, offeredActionsFor } from '../../src/ui/offers/offers.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { withLightLoad } from '../light.ts';
 import { judgedBy } from '../offers.ts';
@@ -76,8 +76,8 @@ test.each(partOf(STORIES, 5))(
     const script = story.commands.filter((command) => command.at <= at);
     const frame = engine.frame();
     const before = narrateRun(engine, story, 0).plain;
-    const message = offersFor(frame, refTo.message(frame.flights[0]?.id ?? 0));
-    const offers = judgedBy(engine, [...allOffers(frame), ...message])
+    const message = offeredActionsFor(frame, refTo.message(frame.flights[0]?.id ?? 0));
+    const offers = judgedBy(engine, [...allOfferedActions(frame), ...message])
       .filter(isOneClickAction)
       .filter(({ impossible }) => impossible === '');
     expect(offers.length).toBeGreaterThan(10);

@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { groupOffersByTarget } from '../../src/ui/actions/group-offers.ts';
+import { groupMenuActionsByTarget } from '../../src/ui/actions/group-offers.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
-import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
+import { allOfferedActions, offeredActionsFor } from '../../src/ui/offers/offers.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { valueOf } from '../page/tab.ts';
 import { startEngine } from '../stories/broken.ts';
@@ -26,9 +26,9 @@ test.each(STORIES)('%s: a grouped menu has each offer once, and no two look alik
   const peers = frame.regions.map((region) => refTo.peer(region.id, region.leader));
   for (const language of ['en', 'zh'] as const) {
     await loadLanguage(language);
-    for (const ref of new Set([...peers, ...allOffers(frame).flatMap(({ about }) => about)])) {
-      const offers = offersFor(frame, ref);
-      const seen = groupOffersByTarget(
+    for (const ref of new Set([...peers, ...allOfferedActions(frame).flatMap(({ about }) => about)])) {
+      const offers = offeredActionsFor(frame, ref);
+      const seen = groupMenuActionsByTarget(
         offers.map((offer) => ({ offer })),
         frame,
       ).flatMap(({ title, lines }) =>

@@ -3,11 +3,11 @@ import { must } from '../../src/base/assert.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { dropTargetsFor } from '../../src/ui/offers/drops.ts';
 import { isOneClickAction } from '../../src/ui/offers/offer.ts';
-import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
+import { allOfferedActions, offeredActionsFor } from '../../src/ui/offers/offers.ts';
 import { judgedBy, quickButtons } from '../offers.ts';
 
 const engine = engineAt(storyOf('first-light', { commands: [] }), 1_500_000);
-const offersAbout = (ref: string) => judgedBy(engine, offersFor(engine.frame(), ref));
+const offersAbout = (ref: string) => judgedBy(engine, offeredActionsFor(engine.frame(), ref));
 
 test('the inspector offers every action that a script is told of, once', () => {
   const processes = engine.frame().processes.map(({ id }) => `process:${id}`);
@@ -39,7 +39,7 @@ test('a dead store takes no leader, and its quick button restarts it', () => {
   run.act({ do: 'kill', process: 'store-3' });
   const frame = run.frame();
   expect(
-    dropTargetsFor(frame, 'peer:1@1', judgedBy(run, allOffers(frame).filter(isOneClickAction))),
+    dropTargetsFor(frame, 'peer:1@1', judgedBy(run, allOfferedActions(frame).filter(isOneClickAction))),
   ).toMatchObject([
     { store: 2, impossible: '' },
     { store: 3, impossible: 'store 3 is down', offers: [] },
@@ -53,7 +53,7 @@ test.each(['first-light', 'fr-vs-leader', 'ddl-by-name'])(
     const run = engineAt(storyOf(id, { commands: [] }), 500_000);
     // A fault can also begin while its process is down.
     const reasons = () =>
-      judgedBy(run, allOffers(run.frame())).flatMap((each) =>
+      judgedBy(run, allOfferedActions(run.frame())).flatMap((each) =>
         isOneClickAction(each) || each.group === 'faults' ? [] : each.impossible,
       );
     expect([...new Set(reasons())]).toEqual(['']);
@@ -64,6 +64,6 @@ test.each(['first-light', 'fr-vs-leader', 'ddl-by-name'])(
 
 test('a run that has ended for good refuses everything', () => {
   const frame = { ...engine.frame(), run: 'violated' } as const;
-  for (const { impossible } of judgedBy(engine, allOffers(frame), frame))
+  for (const { impossible } of judgedBy(engine, allOfferedActions(frame), frame))
     expect(impossible).toMatch(/^the run has ended/);
 });

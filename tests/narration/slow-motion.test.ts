@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { runVerbButtonAction } from '../../src/ui/actions/take-verb.ts';
+import { runActionButtonVerb } from '../../src/ui/actions/take-verb.ts';
 import { playbackSpeedRangesOf } from '../../src/ui/state/story-pace.ts';
 import type { UiState } from '../../src/ui/state/store.ts';
 import { openTab } from '../page/tab.ts';
 
 test('a click’s steps play in slow motion, unless the visitor wants more speed or less motion', async () => {
   const { store, controller } = await openTab('#/a-store-dies?t=1s');
-  await runVerbButtonAction(controller, 'split');
+  await runActionButtonVerb(controller, 'split');
   await controller.idle();
   const state = store.getState();
   const isSlowed = (changed: Partial<UiState>) =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runVerbButtonAction, buttonAndMenuVerbs } from '../../src/ui/actions/take-verb.ts';
+import { runActionButtonVerb, actionButtonVerbsByPlace } from '../../src/ui/actions/take-verb.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { narrate } from '../../src/ui/narration/narrate.ts';
 import { FRAME_MS, openTab } from '../page/tab.ts';
@@ -15,8 +15,8 @@ const withoutFigures = (words: string) => words.replaceAll(NUMBER, '#');
 /** The sentences after a verb, until its result has stood. One whose figures change still stands. */
 async function sentencesAfter(story: string, seconds: number, place: number) {
   const { store, controller, frame } = await openTab(`#/${story}?t=${seconds}s`);
-  const verb = must(buttonAndMenuVerbs(store.getState(), undefined).shown[place], 'a verb');
-  await runVerbButtonAction(controller, verb.id);
+  const verb = must(actionButtonVerbsByPlace(store.getState(), undefined).shown[place], 'a verb');
+  await runActionButtonVerb(controller, verb.id);
   await controller.idle();
   expect(store.getState().episode?.isMine, `${verb.id} is possible`).toBe(true);
   const told: { words: string; ms: number }[] = [];

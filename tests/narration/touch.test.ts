@@ -5,7 +5,7 @@ import { storyOf } from '../../src/engine/testing.ts';
 import type { RaftMessageRow } from '../../src/model/journal.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
+import { offeredPdBalancingActions } from '../../src/ui/offers/store-offers.ts';
 import { engineOf } from '../figures/moment.ts';
 import { withLightLoad } from '../light.ts';
 
@@ -100,9 +100,9 @@ test.each([
 ])('an added store %s after one more click', (_, clicks, words) => {
   const engine = runOf(6, ...clicks, '4s addStore az=az-1');
   expect(narrateRun(engine, STORY).plain).toContain('It stays empty, since PD’s scheduling is off.');
-  const { action, also = [] } = must(balanceOffers(engine.frame())[0], 'the offer');
+  const { action, also = [] } = must(offeredPdBalancingActions(engine.frame())[0], 'the offer');
   for (const each of [action, ...also]) expect(engine.act(each).ok).toBe(true);
   engine.advance(12 * US_PER_S);
   expect(narrateRun(engine, STORY).plain).toMatch(words);
-  expect(balanceOffers(engine.frame())).toEqual([]);
+  expect(offeredPdBalancingActions(engine.frame())).toEqual([]);
 });

@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { english } from '../../src/dump/words/index.ts';
+import { englishSentences } from '../../src/dump/words/index.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { createEngineCore } from '../../src/engine/core.ts';
 import { WriteReplay } from '../../src/engine/waterfall/replay.ts';
-import type { Fork } from '../../src/model/fork.ts';
+import type { ForkExplanation } from '../../src/model/fork.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { labelRaceHistory } from '../../src/ui/breaking/fork/history/labels.ts';
 import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
 import { failureHeadline } from '../../src/ui/breaking/headline.ts';
-import { splitAtCode } from '../../src/ui/cluster/paste/split-at-code.ts';
+import { splitIntoProseAndCode } from '../../src/ui/cluster/paste/split-at-code.ts';
 import { markUpCaption, parseMarkup, stripMarkup } from '../../src/ui/narration/markup.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
@@ -56,7 +56,10 @@ function explained(key: string, old: string, newer: string) {
     [VALUE, old],
     ['new', newer],
   ]);
-  const retyped = JSON.parse(JSON.stringify(fork), (_, each: unknown) => typed.get(each) ?? each) as Fork;
+  const retyped = JSON.parse(
+    JSON.stringify(fork),
+    (_, each: unknown) => typed.get(each) ?? each,
+  ) as ForkExplanation;
   const own = { ...retyped, origin: { ...fork.origin, says } };
   const run = { ...both, scenario, damage: own.origin };
   const { cards, origin, keys, needs, names } = describeFailureFork(own, run);
@@ -173,8 +176,8 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
   });
 
   test('by the facts about a pasted cluster', () => {
-    const words = language === 'zh' ? importedZh : english;
-    const pieces = splitAtCode(
+    const words = language === 'zh' ? importedZh : englishSentences;
+    const pieces = splitIntoProseAndCode(
       [
         ['lag.lock', 'a`b'],
         ['region.table', '`t`'],

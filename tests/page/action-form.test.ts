@@ -6,10 +6,10 @@ import type { Action } from '../../src/model/command.ts';
 import { ACTIONS, type DraftAction } from '../../src/scenario/actions/index.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
 import {
-  type PaletteChoice,
-  paletteChoiceForOffer,
-  choicesForAllActionKinds,
-  searchTextOf,
+  type CommandPaletteRow,
+  paletteRowForAction,
+  paletteRowsForActionKinds,
+  searchTextOfPaletteRow,
 } from '../../src/ui/actions/choices.ts';
 import {
   actionFromFieldTexts,
@@ -25,8 +25,8 @@ import {
 } from '../../src/ui/actions/form/fields.ts';
 import { paletteMatchScore } from '../../src/ui/actions/palette-rank.ts';
 import { legacyMenuLabel } from '../../src/ui/offers/former-label.ts';
-import { COMMON_ACTIONS } from '../../src/ui/offers/common-offers.ts';
-import { allOffers } from '../../src/ui/offers/offers.ts';
+import { COMMON_ACTION_KINDS } from '../../src/ui/offers/common-offers.ts';
+import { allOfferedActions } from '../../src/ui/offers/offers.ts';
 import { isRedundantAction } from '../../src/ui/offers/redundant.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { judgedBy } from '../offers.ts';
@@ -37,9 +37,11 @@ engine.act({ do: 'fault', id: 'slow', fault: 'slow-disk', with: { process: 'stor
 const frame = engine.frame();
 
 const ignore = () => undefined;
-const declared = () => choicesForAllActionKinds(ignore, ignore);
-const found = (words: string, choices: readonly PaletteChoice[] = declared()) =>
-  choices.filter((choice) => paletteMatchScore(searchTextOf(choice), words) > 0).map(({ hint }) => hint);
+const declared = () => paletteRowsForActionKinds(ignore, ignore);
+const found = (words: string, choices: readonly CommandPaletteRow[] = declared()) =>
+  choices
+    .filter((choice) => paletteMatchScore(searchTextOfPaletteRow(choice), words) > 0)
+    .map(({ hint }) => hint);
 const filled = (draft: DraftAction, typed: FieldTexts = {}) =>
   actionFromFieldTexts(draft, { ...initialFieldTexts(draft, frame), ...typed }, frame);
 const fault = (kind: string): DraftAction => ({ do: 'fault', id: 'f', fault: kind });
@@ -67,8 +69,8 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
 
   test('the palette uses the label of every button beside a clicked thing', async () => {
     await loadLanguage(language);
-    const rows = [...allOffers(frame), ...declared()].map(({ words }) => words).join();
-    for (const kind of COMMON_ACTIONS) expect(rows).toContain(say.offers.labels[kind]);
+    const rows = [...allOfferedActions(frame), ...declared()].map(({ words }) => words).join();
+    for (const kind of COMMON_ACTION_KINDS) expect(rows).toContain(say.offers.labels[kind]);
   });
 });
 
@@ -104,13 +106,13 @@ test.each([
   ],
 ] as const)('the words of release 0.5 still find their offers in %s', async (language, all) => {
   await loadLanguage(language);
-  const offers = allOffers(frame);
+  const offers = allOfferedActions(frame);
   for (const words of all) {
     expect(offers.map(legacyMenuLabel)).toContain(words);
     expect(
       found(
         words,
-        offers.map((offer) => paletteChoiceForOffer(offer, ignore)),
+        offers.map((offer) => paletteRowForAction(offer, ignore)),
       ),
     ).not.toEqual([]);
   }
@@ -119,7 +121,7 @@ test.each([
 test('menus omit only what the engine refuses', () => {
   const omitted = judgedBy(
     engine,
-    allOffers(frame).filter((offer) => isRedundantAction(offer, frame)),
+    allOfferedActions(frame).filter((offer) => isRedundantAction(offer, frame)),
   );
   expect(omitted.map(({ words }) => words)).toEqual(
     expect.arrayContaining(['Restart store 1', 'Kill store 3']),

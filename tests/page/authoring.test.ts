@@ -5,11 +5,11 @@ import { captionTimeOf } from '../../src/scenario/document/captions.ts';
 import type { CaptionSpec } from '../../src/scenario/document/document.ts';
 import { World } from '../../src/sim/world.ts';
 import { removeCaptions, editStoryText, undoCaptionRemoval } from '../../src/ui/script/edit-story-text.ts';
-import { applyClick } from '../../src/ui/state/apply-click.ts';
+import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
 import { insertCaption } from '../../src/ui/state/authoring.ts';
 import { undo } from '../../src/ui/state/command-edits.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
-import { stopsOf } from '../../src/ui/state/lesson.ts';
+import { timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { openTab, type TestTab } from './tab.ts';
 
 const KILL = { do: 'kill', process: 'store-3' } as const;
@@ -24,7 +24,7 @@ const captionsIn = ({ state }: TestTab) => state.scenario?.beats.map(({ caption 
 
 async function allStops(tab: TestTab): Promise<number[]> {
   await goToLessonStop(tab.controller, 99);
-  return tab.state.lesson === null ? [] : stopsOf(tab.state.lesson).map(({ at }) => at);
+  return tab.state.lesson === null ? [] : timedLessonStopsOf(tab.state.lesson).map(({ at }) => at);
 }
 
 test('editing or removing words computes no event, and the stage stands', async () => {
@@ -54,10 +54,10 @@ test('editing or removing words computes no event, and the stage stands', async 
 
 test.each(['', '&tool=script'])('a click in the past keeps the commands of an author%s', async (tool) => {
   const tab = await openTab(`#/a-store-dies?t=0.5s${tool}`);
-  await applyClick(tab.controller, KILL);
+  await applyClickedAction(tab.controller, KILL);
   await addCaption(tab, 'It is dead.');
   await tab.controller.seek(300_000);
-  await applyClick(tab.controller, PUT);
+  await applyClickedAction(tab.controller, PUT);
   expect(tab.state.commands.slice(0, 3)).toMatchObject([
     { do: 'continueRun' },
     PUT,
@@ -71,13 +71,13 @@ test.each([
 ])('with a caption at %i µs, a first click keeps the story’s script: %s', async (at, isKept) => {
   const tab = await openTab('#/h5-merge-without-flush?t=0.2s');
   await addCaption(tab, 'Look.', { at });
-  await applyClick(tab.controller, PUT);
+  await applyClickedAction(tab.controller, PUT);
   expect(tab.state.commands.some((command) => command.do === 'mergeRegion')).toBe(isKept);
 });
 
 test('Undo brings back what Back to the lesson has taken away', async () => {
   const tab = await openTab('#/h5-merge-without-flush?look=lesson&stop=2');
-  await applyClick(tab.controller, KILL);
+  await applyClickedAction(tab.controller, KILL);
   const { commands } = tab.state;
   await goToLessonStop(tab.controller, 1);
   expect(tab.state.commands).not.toEqual(commands);
@@ -100,7 +100,7 @@ test('a removal can be undone after other edits and a reload, but not in another
 
 test('a caption whose event never comes is named', async () => {
   const author = await openTab('#/hlc-split?t=0.2s');
-  await applyClick(author.controller, PUT);
+  await applyClickedAction(author.controller, PUT);
   await addCaption(author, 'A **store** dies.', { kind: 'process.crashed', nth: 1 });
   const reader = await openTab(await author.lessonLink());
   expect(await allStops(reader)).toEqual([0]);

@@ -3,13 +3,13 @@ import { must } from '../../src/base/assert.ts';
 import { ms } from '../../src/model/fork-testing.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { CHECKED_RULES, withRuleSwitched } from '../../src/scenario/rules/index.ts';
+import { RULES_GUARDED_BY_CHECKS, withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 
 const STORY = must(libraryDoc('h1-transfer-without-flush'), 'the story');
 const RULE = must(
-  CHECKED_RULES.find(({ id }) => id === 'R-FLUSH-LEADER'),
+  RULES_GUARDED_BY_CHECKS.find(({ id }) => id === 'R-FLUSH-LEADER'),
   'the rule',
 );
 

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import {
-  CHOICE_PARAMS,
-  nonDefaultChoices,
+  DISPLAY_CHOICE_URL_PARAMS,
+  nonDefaultDisplayChoices,
   DEFAULT_DISPLAY_CHOICES,
 } from '../../src/scenario/link/choices.ts';
-import { composeStoryView } from '../../src/ui/state/composition.ts';
+import { chooseStoryViewContents } from '../../src/ui/state/composition.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
-import { openTradeOff } from '../../src/ui/state/open-trade-off.ts';
+import { openTradeOffPlot } from '../../src/ui/state/open-trade-off.ts';
 import { rerun, rerunWithTimerPreset } from '../../src/ui/state/rerun.ts';
 import { OTHER_CHOICES } from './other-choices.ts';
 import { openTab, type TestTab } from './tab.ts';
@@ -31,14 +31,14 @@ test.each<[string, (tab: TestTab) => Promise<unknown>]>([
   ['the timers', ({ controller }) => rerunWithTimerPreset(controller, 'real')],
   [
     'a trade-off’s point',
-    (tab) => openTradeOff(tab, { vary: '--over config.net.crossAzUs=1ms,2ms --until 4s' }),
+    (tab) => openTradeOffPlot(tab, { vary: '--over config.net.crossAzUs=1ms,2ms --until 4s' }),
   ],
 ])('switching %s keeps every choice', async (_, rebuild) => {
   const tab = await chosenTab();
   const { scenario } = tab.state;
   await rebuild(tab);
   expect(tab.state.scenario).not.toEqual(scenario);
-  expect([nonDefaultChoices(tab.state), tab.state.selection]).toEqual([OTHER_CHOICES, 'store:2']);
+  expect([nonDefaultDisplayChoices(tab.state), tab.state.selection]).toEqual([OTHER_CHOICES, 'store:2']);
 });
 
 test.each(['#/one-write?t=0.2s', '#/design/rawkv-cdc/1?look=story&t=0.2s'])(
@@ -51,18 +51,18 @@ test.each(['#/one-write?t=0.2s', '#/design/rawkv-cdc/1?look=story&t=0.2s'])(
       await vi.waitUntil(() => tab.address.href !== href, { interval: 1, timeout: 30_000 });
     }
     for (const again of [tab.address.href, await tab.link()])
-      expect(nonDefaultChoices((await openTab(again)).state)).toEqual(OTHER_CHOICES);
+      expect(nonDefaultDisplayChoices((await openTab(again)).state)).toEqual(OTHER_CHOICES);
     expect(tab.earlier).toEqual([]);
   },
 );
 
 test('a lesson has its author’s choices, also after its reader has made others', async () => {
   const reader = await openTab(await (await chosenTab()).lessonLink());
-  expect(nonDefaultChoices(reader.state)).toEqual(OTHER_CHOICES);
+  expect(nonDefaultDisplayChoices(reader.state)).toEqual(OTHER_CHOICES);
   exitLessonToFullView(reader.store);
   reader.store.setState(DEFAULT_DISPLAY_CHOICES);
   await goToLessonStop(reader.controller, 0);
-  expect(nonDefaultChoices(reader.state)).toEqual(OTHER_CHOICES);
+  expect(nonDefaultDisplayChoices(reader.state)).toEqual(OTHER_CHOICES);
 });
 
 test('another story starts without them, and Back returns to them', async () => {
@@ -70,19 +70,23 @@ test('another story starts without them, and Back returns to them', async () => 
   await tab.address.remember();
   await tab.opener.openStory('one-write');
   expect(tab.state).toMatchObject(DEFAULT_DISPLAY_CHOICES);
-  expect(nonDefaultChoices((await openTab(tab.earlier.at(-1) ?? '')).state)).toEqual(OTHER_CHOICES);
+  expect(nonDefaultDisplayChoices((await openTab(tab.earlier.at(-1) ?? '')).state)).toEqual(OTHER_CHOICES);
 });
 
 test('a changefeed or a Region that the run lacks gives way to the default', async () => {
   const { state } = await openTab('#/first-light?t=0.2s&changefeed=none&log=99');
-  expect(state.scenario && composeStoryView(state.scenario, state.frame, state).changefeed).toBe('cf-1');
+  expect(state.scenario && chooseStoryViewContents(state.scenario, state.frame, state).changefeed).toBe(
+    'cf-1',
+  );
   expect([state.openLog, state.banner]).toEqual([null, '']);
 });
 
 test('malformed choices are left out, and named', async () => {
-  const { state } = await openTab(`#/one-write?${CHOICE_PARAMS.map((name) => `${name}=%3Cb`).join('&')}`);
+  const { state } = await openTab(
+    `#/one-write?${DISPLAY_CHOICE_URL_PARAMS.map((name) => `${name}=%3Cb`).join('&')}`,
+  );
   expect(state).toMatchObject({
     ...DEFAULT_DISPLAY_CHOICES,
-    banner: expect.stringContaining(CHOICE_PARAMS.join(', ')),
+    banner: expect.stringContaining(DISPLAY_CHOICE_URL_PARAMS.join(', ')),
   });
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { runAtAddress } from '../../src/app/address.ts';
+import { runToOpenFromUrl } from '../../src/app/address.ts';
 import { must } from '../../src/base/assert.ts';
 import { cli } from '../../src/cli/testing.ts';
 import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
@@ -19,7 +19,7 @@ const SAVED = JSON.parse(readFileSync(new URL('course-0.5.0.json', import.meta.u
 
 /** The id of the stop that a link opens. A question has that of its answer, and a question mark. */
 async function stopAt(link: string): Promise<string | undefined> {
-  const { lesson, viewpoint } = valueOf(await runAtAddress(link));
+  const { lesson, viewpoint } = valueOf(await runToOpenFromUrl(link));
   const { stops, isAsking, question } = must(lesson, 'a lesson');
   return isAsking ? `${question?.before}?` : stops[(viewpoint.stop ?? 1) - 1]?.id;
 }
@@ -64,7 +64,7 @@ test('a step’s short link stands only for an unchanged run', async () => {
   await tab.controller.act({ do: 'kill', process: 'store-2' });
   expect(lessonAddress(tab.state)).toBeNull();
   const { out } = await cli(['url', '#/course/2', '--seed', '9']);
-  expect(valueOf(await runAtAddress(new URL(out).hash)).scenario.seed).toBe(9);
+  expect(valueOf(await runToOpenFromUrl(new URL(out).hash)).scenario.seed).toBe(9);
 });
 
 test('finished chapters count, and a step is finished at its last stop', async () => {

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
-import { guessInitialScreen, runAtAddress, releaseNamedInLink } from '../../src/app/address.ts';
-import { applyClick } from '../../src/ui/state/apply-click.ts';
+import { guessInitialScreen, runToOpenFromUrl, releaseNamedInLink } from '../../src/app/address.ts';
+import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
 import { goToLessonStop, scrubLessonTo } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
-import { openBuilder, openHunt, showBrokenRule } from '../../src/ui/state/navigate.ts';
+import { openBuilder, openFailureHunt, showBrokenRule } from '../../src/ui/state/navigate.ts';
 import { showTool } from '../../src/ui/state/tools.ts';
 import { openTab, valueOf, type TestTab } from './tab.ts';
 
@@ -84,7 +84,7 @@ test.each([
   ['#/one-write?edit', { screen: { kind: 'run' }, playing: false }],
 ])('a script that loads %s gets %j', async (link, expected) => {
   const tab = await openTab('#/hlc-split');
-  await tab.opener.openForScript(valueOf(await runAtAddress(link)));
+  await tab.opener.openForScript(valueOf(await runToOpenFromUrl(link)));
   expect([tab.state, tab.earlier]).toMatchObject([expected, []]);
   expect(tab.address.href).toContain(link.split('?')[0]);
 });
@@ -99,7 +99,7 @@ test('a story keeps its short address until it is touched, and then a reload kee
   expect(tab.address.href).toMatch(/#\/hlc-split$/);
   showTool(tab.controller, 'log');
   await expect.poll(() => tab.address.href, SOON).toContain('tool=log');
-  await applyClick(tab.controller, PUT);
+  await applyClickedAction(tab.controller, PUT);
   await expect.poll(() => tab.address.href, SOON).toContain('#/run/');
   await tab.controller.seek(700_000);
   await expect.poll(() => tab.address.href, SOON).toContain('t=0.7s');
@@ -113,7 +113,7 @@ test('a story keeps its short address until it is touched, and then a reload kee
 
 test.each<[string, (tab: TestTab) => unknown, entries: number]>([
   ['edit', ({ store }) => openBuilder(store, 'open-run'), 1],
-  ['#/hunt/R-SORT', ({ store }) => openHunt(store, { rule: 'R-SORT' }), 1],
+  ['#/hunt/R-SORT', ({ store }) => openFailureHunt(store, { rule: 'R-SORT' }), 1],
   ['#/one-write', ({ opener }) => opener.openStory('one-write'), 1],
   ['#/design/rawkv-cdc/1?t=', ({ opener }) => opener.openStep({ design: 'rawkv-cdc', step: 1 }, 1), 1],
   ['break=R-RMT-SPLIT', ({ store }) => showBrokenRule(store, 'R-RMT-SPLIT'), 0],
@@ -144,7 +144,7 @@ test('a lesson plays to its next stop, and its address follows', async () => {
 
 test('leaving Explain early returns to the visitor’s run', async () => {
   const tab = await openTab('#/a-store-dies?t=0.3s&tool=log&whole=true');
-  await applyClick(tab.controller, PUT);
+  await applyClickedAction(tab.controller, PUT);
   const { commands, versions } = tab.state;
   await tab.opener.explainScreen();
   expect(tab.state).toMatchObject({ ...atStop(0), tool: null, showsWholeRun: false });

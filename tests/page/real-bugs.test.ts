@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runAtAddress } from '../../src/app/address.ts';
+import { runToOpenFromUrl } from '../../src/app/address.ts';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { KNOWN_BUGS, reportUrl } from '../../src/scenario/library/known-bugs.ts';
@@ -7,7 +7,7 @@ import { storySearch } from '../../src/scenario/library/search.ts';
 import { ruleHolds } from '../../src/scenario/rules/index.ts';
 import { isScenarioForRule } from '../../src/scenario/rules/with-and-without.ts';
 import { topicFilters } from '../../src/ui/course/gallery/filters.ts';
-import { bugAfter, bugHref, REAL_BUGS, realBugOf } from '../../src/ui/state/real-bugs.ts';
+import { nextRealBug, bugHref, REAL_BUGS, realBugOf } from '../../src/ui/state/real-bugs.ts';
 import { bugsEn } from '../../src/ui/strings/en/bugs.ts';
 import { valueOf } from './tab.ts';
 
@@ -15,7 +15,7 @@ test('the gallery lists every known bug, in the order of Next bug', () => {
   const list = topicFilters(storySearch()('')).find(({ isBugs }) => isBugs);
   const listed = list?.stories.map(({ id }) => id) ?? [];
   expect(listed.toSorted()).toEqual(KNOWN_BUGS.flatMap(({ stories }) => stories).sort());
-  expect(REAL_BUGS.map((bug) => bugAfter(bug).story)).toEqual([...listed.slice(1), listed[0]]);
+  expect(REAL_BUGS.map((bug) => nextRealBug(bug).story)).toEqual([...listed.slice(1), listed[0]]);
 });
 
 test('every report has a URL', () => {
@@ -26,7 +26,7 @@ test('every report has a URL', () => {
 
 test('a bug opens on its broken run, and its story has the fix', async () => {
   for (const bug of REAL_BUGS) {
-    const { scenario, viewpoint } = valueOf(await runAtAddress(bugHref(bug)));
+    const { scenario, viewpoint } = valueOf(await runToOpenFromUrl(bugHref(bug)));
     expect([scenario.id, viewpoint.brokenRule]).toEqual([bug.story, bug.rule?.id]);
     expect(bug.rule === null || ruleHolds(scenario.rules, bug.rule.id), bug.story).toBe(true);
   }

@@ -7,8 +7,8 @@ import type { TimeAxisMark } from '../../src/model/series.ts';
 import { writeAddress } from '../../src/scenario/link/address.ts';
 import { addressAsLesson } from '../../src/ui/share/lesson-address.ts';
 import { Controller } from '../../src/ui/state/controller.ts';
-import { openTradeOff } from '../../src/ui/state/open-trade-off.ts';
-import { copiedLink, makeLink } from '../../src/ui/state/page.ts';
+import { openTradeOffPlot } from '../../src/ui/state/open-trade-off.ts';
+import { linkForCopyButton, makeLink } from '../../src/ui/state/page.ts';
 import { createUiStore, type UiState } from '../../src/ui/state/store.ts';
 import { leaveTradeOff } from '../../src/ui/state/trade-off.ts';
 import { EngineHost } from '../../src/worker/host.ts';
@@ -80,7 +80,7 @@ export async function openTab(link: string, initial: Partial<UiState> = {}) {
   const isEmbedded = store.getState().embed !== null;
   const address = new AddressBar(store, (more) => makeLink(engine, store, more), isEmbedded, browser);
   const opener = new RunOpener(store, controller, address, isEmbedded, (viewpoint) =>
-    openTradeOff(page, viewpoint),
+    openTradeOffPlot(page, viewpoint),
   );
   onTestFinished(() => {
     controller.run.close();
@@ -98,7 +98,7 @@ export async function openTab(link: string, initial: Partial<UiState> = {}) {
     get state() {
       return store.getState();
     },
-    link: async () => valueOf(await copiedLink(page)),
+    link: async () => valueOf(await linkForCopyButton(page)),
     lessonLink: async () => valueOf(await writeAddress(await addressAsLesson(page))),
     frame: async () => {
       now += FRAME_MS;

@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { ok } from '../../src/base/result.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/chance.ts';
-import { CHOICE_KEYS, nonDefaultChoices } from '../../src/scenario/link/choices.ts';
+import { DISPLAY_CHOICE_KEYS, nonDefaultDisplayChoices } from '../../src/scenario/link/choices.ts';
 import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { removeCaptions, editStoryText, undoCaptionRemoval } from '../../src/ui/script/edit-story-text.ts';
-import { applyClick } from '../../src/ui/state/apply-click.ts';
+import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
 import { insertCaption } from '../../src/ui/state/authoring.ts';
 import { undo } from '../../src/ui/state/command-edits.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import {
-  openLessonOf,
+  lessonIfOpen,
   isUserActingInLesson,
   isRunUnchanged,
   exitLessonToFullView,
-  stopsOf,
-  shownStop,
+  timedLessonStopsOf,
+  lessonStopForText,
 } from '../../src/ui/state/lesson.ts';
 import { userCommandIndexesOf } from '../../src/ui/state/original.ts';
 import { rerun } from '../../src/ui/state/rerun.ts';
@@ -33,7 +33,7 @@ async function reachStop(tab: TestTab, index: number): Promise<void> {
   await goToLessonStop(tab.controller, index);
   const { lesson, cursor } = tab.state;
   if (lesson === null) return;
-  const stops = stopsOf(lesson);
+  const stops = timedLessonStopsOf(lesson);
   expect(lesson).toMatchObject({ isOpen: true, move: null, index: Math.min(index, stops.length - 1) });
   expect([cursor, isRunUnchanged(lesson.run, tab.state)]).toEqual([stops[lesson.index]?.at, true]);
 }
@@ -59,17 +59,17 @@ const ACTS: Readonly<Record<string, Act>> = {
     if (!isUserActingInLesson(tab.state)) await reachStop(tab, index);
     await pressLessonSwitch(tab.controller, pick(stops[index]?.switches ?? [], rng));
     await tab.frame();
-    expect(openLessonOf(tab.state)).toMatchObject({ index });
+    expect(lessonIfOpen(tab.state)).toMatchObject({ index });
   },
   seek: ({ controller }, rng) => controller.seek(1 + rng.below(2_000_000)),
   click: ({ controller }, rng) =>
-    applyClick(controller, { do: 'put', key: 'z', value: `${rng.below(1_000)}` }),
+    applyClickedAction(controller, { do: 'put', key: 'z', value: `${rng.below(1_000)}` }),
   undo: ({ controller }) => undo(controller),
   tool: ({ controller }, rng) =>
     showTool(controller, rng.chance(1, 3) ? null : pick(['log', 'script'] as const, rng)),
   select: outside(({ controller }, rng) => controller.select(pick(['region:1', 'store:2'], rng))),
   choose: outside(({ store }, rng) => {
-    const key = pick(CHOICE_KEYS, rng);
+    const key = pick(DISPLAY_CHOICE_KEYS, rng);
     store.setState({ [key]: OTHER_CHOICES[key] });
   }),
   rule: outside(({ controller }, rng) =>
@@ -94,7 +94,7 @@ const ACTS: Readonly<Record<string, Act>> = {
 async function seenIn({ state, engine }: TestTab) {
   const { cursor, frame, selection, tool, differsFrom } = state;
   // A Your turn that was played is shared as its run, on the whole page.
-  const lesson = isUserActingInLesson(state) ? null : openLessonOf(state);
+  const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
   return {
     ...{
       document: await engine.document(),
@@ -105,9 +105,9 @@ async function seenIn({ state, engine }: TestTab) {
     ...{
       selection,
       tool,
-      ...nonDefaultChoices(state),
+      ...nonDefaultDisplayChoices(state),
       ...userCommandIndexesOf(state),
-      stop: lesson && shownStop(lesson)?.id,
+      stop: lesson && lessonStopForText(lesson)?.id,
     },
   };
 }

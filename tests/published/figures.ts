@@ -9,7 +9,7 @@ import { DEFAULT_CONFIG } from '../../src/scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { medianOf } from '../../src/scenario/layouts/cells.ts';
 import type { ValidationMetric } from '../../src/scenario/published/rows.ts';
-import { toTenth } from '../../src/scenario/published/simulated.ts';
+import { roundToTenth } from '../../src/scenario/published/simulated.ts';
 
 interface Played {
   readonly scenario: ScenarioDoc;
@@ -124,5 +124,5 @@ const FIGURES: Readonly<Record<ValidationMetric, (run: Played) => number>> = {
 
 /** Plays the document and reads the figure, to a tenth of its unit. */
 export function measure(scenario: ScenarioDoc, figure: ValidationMetric, faultAt: number): number {
-  return toTenth(FIGURES[figure](play(scenario, faultAt)));
+  return roundToTenth(FIGURES[figure](play(scenario, faultAt)));
 }

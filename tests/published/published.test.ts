@@ -1,14 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { medianOf } from '../../src/scenario/layouts/cells.ts';
-import { publishedScenario, FAULT_AT } from '../../src/scenario/published/documents.ts';
+import { publishedScenario, EXPERIMENT_FAULT_AT_US } from '../../src/scenario/published/documents.ts';
 import {
   agreesWithReal,
   faultTimeForSeed,
   REAL_CLUSTER_MEASUREMENTS,
   MEASURED_IDS,
   MEASURED_SEEDS,
-  measuredDocumentOf,
+  scenarioOfMeasurement,
 } from '../../src/scenario/published/measured.ts';
 import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS, PUBLISHED_SEEDS } from '../../src/scenario/published/rows.ts';
 import { partOf } from '../matrix.ts';
@@ -39,7 +39,7 @@ test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not
   const row = PUBLISHED_MEASUREMENTS[id];
   const scenario = publishedScenario(id, row.title, row);
   const figures = checkedFigures(id, PUBLISHED_SEEDS, (seed) =>
-    measure({ ...scenario, seed }, row.figure, FAULT_AT),
+    measure({ ...scenario, seed }, row.figure, EXPERIMENT_FAULT_AT_US),
   );
   const [min, max] = row.range;
   const judged = row.kind === 'measurement' ? [medianOf(figures) ?? NaN] : figures;
@@ -50,7 +50,7 @@ test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not
 test.each(MEASURED_IDS)('%s agrees with the real cluster, unless the row says why not @full', (id) => {
   const row = REAL_CLUSTER_MEASUREMENTS[id];
   const figures = checkedFigures(id, MEASURED_SEEDS, (seed) =>
-    measure(measuredDocumentOf(id, seed), row.figure, faultTimeForSeed(seed)),
+    measure(scenarioOfMeasurement(id, seed), row.figure, faultTimeForSeed(seed)),
   );
   const agrees = agreesWithReal(row, figures);
   expect(agrees, `${figures.join(', ')} against ${row.real.join(', ')}`).toBe(row.differs === undefined);

@@ -4,8 +4,8 @@ import { must } from '../../src/base/assert.ts';
 import { SqliteMirror } from '../../src/database/mirror.ts';
 import { readAllTables, splitIntoTransactions } from '../../src/database/testing.ts';
 import type { Engine } from '../../src/engine/index.ts';
-import { everyDdlWithCrashes, tablesInStores } from '../../src/engine/servers/testing.ts';
-import type { Tables } from '../../src/engine/servers/testing.ts';
+import { runEveryDdlWithCrashes, tablesInStores } from '../../src/engine/servers/testing.ts';
+import type { TableContentsByName } from '../../src/engine/servers/testing.ts';
 import { initialTables } from '../../src/model/catalogue.ts';
 import { SQL_HISTORY_START } from '../../src/model/sql-history.ts';
 
@@ -14,10 +14,10 @@ import { SQL_HISTORY_START } from '../../src/model/sql-history.ts';
 const sql = await initSqlJs();
 const QUEUE = 'partition-num=3&partition=index-value';
 let engine: Engine;
-let upstream: Tables;
+let upstream: TableContentsByName;
 
 beforeAll(() => {
-  engine = everyDdlWithCrashes([
+  engine = runEveryDdlWithCrashes([
     'mysql://root@mysql-1:3306/',
     `kafka://kafka-1:9092/canal?protocol=canal-json&enable-tidb-extension=true&${QUEUE}`,
     `kafka://kafka-1:9092/open?protocol=open-protocol&${QUEUE}`,
@@ -60,14 +60,14 @@ function canalChanges({ table, type, data }: Canal): readonly string[] {
   return (data ?? []).map((cells) => change(table, cells, type === 'DELETE'));
 }
 
-function executed(txns: readonly (readonly string[])[]): Tables {
+function executed(txns: readonly (readonly string[])[]): TableContentsByName {
   const mirror = new SqliteMirror(sql);
   mirror.follow({ from: 0, tables: initialTables(engine.doc.cluster.tables), txns, length: 1, digest: 0 });
   return readAllTables(mirror);
 }
 
 /** A schema change that came twice is executed once. */
-function rebuilt(steps: readonly Step[]): Tables {
+function rebuilt(steps: readonly Step[]): TableContentsByName {
   const once = steps.filter(
     (step, i) =>
       !/^(ALTER|CREATE|TRUNCATE|RENAME|DROP) /.test(step.statement) ||

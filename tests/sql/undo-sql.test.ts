@@ -4,10 +4,10 @@ import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { SqliteMirror } from '../../src/database/mirror.ts';
 import { readAllTables, splitIntoTransactions } from '../../src/database/testing.ts';
-import { PlayedRun, storyVariantOf } from '../../src/engine/recovery/testing.ts';
+import { QueryableTestRun, storyVariantOf } from '../../src/engine/recovery/testing.ts';
 import { tablesInStores } from '../../src/engine/servers/testing.ts';
 import type { KeyValueChange } from '../../src/formats/row-change.ts';
-import { ACCOUNTS_ONLY_HISTORY, initialTables } from '../../src/model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE, initialTables } from '../../src/model/catalogue.ts';
 import { UNDO_MODES } from '../../src/model/recovery.ts';
 import { ACCOUNTS_TABLE, encodeRow, readableValue } from '../../src/model/table-row.ts';
 import type { Ts } from '../../src/model/ts.ts';
@@ -35,7 +35,7 @@ function afterScript(rows: Readonly<Record<string, string | null>>, script: stri
 test.each(UNDO_MODES)(
   'undo.sql takes SQLite from the state of the disaster to that of the syncpoint: %s',
   (mode) => {
-    const run = new PlayedRun(storyVariantOf('dr-undo', ['at=4.7s disaster']), 4.8);
+    const run = new QueryableTestRun(storyVariantOf('dr-undo', ['at=4.7s disaster']), 4.8);
     run.type(`cdc cli undo --mode ${mode}`, 0);
     run.until('recovery.phase', 2);
     const torn = run.accounts('recovery');
@@ -59,7 +59,7 @@ test.each(UNDO_MODES)(
       'workload[1].rows=30',
       'workload[1].deletePercent=50',
     ];
-    const run = new PlayedRun(storyVariantOf('ddl-no-way-back', [column], set), 6.5);
+    const run = new QueryableTestRun(storyVariantOf('ddl-no-way-back', [column], set), 6.5);
     const { primaryTs } = must(run.all('syncpoint.written').at(-1), 'syncpoint');
     const then = tablesInStores(run.engine, 'upstream', primaryTs);
     run.type('disaster', 0.1);
@@ -101,7 +101,7 @@ test('redo into an SQL database writes each row by the schema of its commit ts',
     'at=2.3s ddl op=dropColumn table=journal column=note',
     'at=2.6s ddl op=renameTable table=journal to=ledger',
   ];
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     storyVariantOf(
       'ddl-every-kind',
       ['at=1.9s kill process=mysql-1', ...commands],
@@ -155,7 +155,7 @@ test('both modes reach the same state from random histories, also when cut short
     const then = rowsOf(log.slice(0, point));
     for (const mode of UNDO_MODES) {
       const txns = inversesOf(log.slice(point), mode, 64);
-      expect(afterScript(rowsOf(log), sqlOfInverses(txns, ACCOUNTS_ONLY_HISTORY))).toEqual(then);
+      expect(afterScript(rowsOf(log), sqlOfInverses(txns, ACCOUNTS_ONLY_CATALOGUE))).toEqual(then);
       for (let done = 0; done <= txns.length; done++) {
         const again = [...log];
         for (const rows of txns.slice(0, done)) commit(again, rows);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { advanceTo, runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
-import { bankReceiptAt } from '../../src/ui/causes/receipt.ts';
+import { advanceRunTo, runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
+import { bankTotalEvidenceAt } from '../../src/ui/causes/receipt.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
 import { startEngine } from './broken.ts';
@@ -14,7 +14,7 @@ describe('"Now break it"', () => {
     const engine = startEngine();
     await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, traceKindsFor({ is: 'accounts' }));
     const receiptBefore = async (before: number) => {
-      await advanceTo(engine, before);
+      await advanceRunTo(engine, before);
       const { frame } = await engine.seek(before, Infinity);
       const filter = {
         before,
@@ -24,7 +24,7 @@ describe('"Now break it"', () => {
         process: null,
         text: '',
       };
-      return bankReceiptAt(frame, (await engine.trace(filter)).records);
+      return bankTotalEvidenceAt(frame, (await engine.trace(filter)).records);
     };
     expect(await receiptBefore(5_000_000)).toBeNull();
     expect(await receiptBefore(7_000_000)).toMatchObject({

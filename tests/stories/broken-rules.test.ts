@@ -2,15 +2,15 @@ import { writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { afterEach, describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import type { Fork } from '../../src/model/fork.ts';
-import type { RuleDifference } from '../../src/model/history.ts';
+import type { ForkExplanation } from '../../src/model/fork.ts';
+import type { DifferenceWithRuleOn } from '../../src/model/history.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { RULES_WITH_FAILING_STORY } from '../../src/scenario/rules/index.ts';
 import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
 import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
 import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
-import { evaluateReceiptQuery } from '../../src/ui/causes/receipt.ts';
-import type { ReceiptQuery } from '../../src/ui/causes/receipt.ts';
+import { evaluateEvidenceQuery } from '../../src/ui/causes/receipt.ts';
+import type { EvidenceQuery } from '../../src/ui/causes/receipt.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { bothOf, explanationOf, forkOf, startEngine, violatedWith } from './broken.ts';
@@ -51,7 +51,7 @@ const SAMPLE = [
   'R-TXN-PRIMARY-FIRST',
 ];
 
-const results = new Map<string, Promise<{ both: BrokenRuleResult; fork: Fork }>>();
+const results = new Map<string, Promise<{ both: BrokenRuleResult; fork: ForkExplanation }>>();
 
 function explained(rule: string) {
   const result = results.get(rule) ?? bothOf(rule).then(async (both) => ({ both, fork: await forkOf(both) }));
@@ -129,7 +129,7 @@ test('a receipt to which nothing has answered is neither right nor wrong', async
   const engine = startEngine();
   await engine.load(must(libraryDoc('txn-bank'), 'the story'), null, []);
   const { frame } = await engine.seek(0, Infinity);
-  const questions: ReceiptQuery[] = [
+  const questions: EvidenceQuery[] = [
     { is: 'read', key: 'a', client: 'client-1', since: 0, written: null },
     { is: 'swap', key: 'a', at: 0 },
     { is: 'sum', at: 0 },
@@ -138,7 +138,7 @@ test('a receipt to which nothing has answered is neither right nor wrong', async
     { is: 'view', stream: 'orders', view: 'totals', epoch: 1 },
     { is: 'promise', says: (await explained('R-TSO-CLEAR')).both.damage.says, at: 0 },
   ];
-  expect(questions.map((each) => evaluateReceiptQuery(each, frame, [])?.holds)).toEqual(
+  expect(questions.map((each) => evaluateEvidenceQuery(each, frame, [])?.holds)).toEqual(
     questions.map(() => null),
   );
 });
@@ -196,7 +196,7 @@ test('the judge notices a false claim about the run with the rule', async () => 
   const { both, fork, history } = await raceOf('R-LEASE-SUSPECT-EARLY');
   const lease = history.bars.findIndex(({ state }) => state === 'lease');
   const [event] = must(fork.cards.at(-1), 'the last card').events;
-  const differences: RuleDifference[] = [
+  const differences: DifferenceWithRuleOn[] = [
     { is: 'end', bar: lease, at: fork.origin.at - 7 },
     { is: 'event', lane: 'client-1', at: fork.origin.at, event: must(event, 'the stale read') },
     {

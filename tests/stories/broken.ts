@@ -1,6 +1,6 @@
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import type { Fork } from '../../src/model/fork.ts';
+import type { ForkExplanation } from '../../src/model/fork.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { formatSeconds, describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
@@ -28,7 +28,12 @@ export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise
 }
 
 /** In the smallest portions, as no result may depend on them. */
-export async function forkOf({ scenario, rule, damage: harm, violations }: BrokenRuleResult): Promise<Fork> {
+export async function forkOf({
+  scenario,
+  rule,
+  damage: harm,
+  violations,
+}: BrokenRuleResult): Promise<ForkExplanation> {
   const engine = startEngine();
   for (;;) {
     const answer = await engine.findFork({ scenario, rule: rule?.id ?? null, harm, violations }, 0);
@@ -37,7 +42,7 @@ export async function forkOf({ scenario, rule, damage: harm, violations }: Broke
 }
 
 /** What the screen says, line by line. A star marks the rule's step. */
-export function explanationOf(both: BrokenRuleResult, fork: Fork): string[] {
+export function explanationOf(both: BrokenRuleResult, fork: ForkExplanation): string[] {
   const { cards, needs, origin } = describeFailureFork(fork, both);
   return [
     stripMarkup(failureHeadline(both, fork)),

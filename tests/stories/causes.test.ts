@@ -4,7 +4,7 @@ import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { StoryId } from '../../src/scenario/library/catalogue.ts';
-import { quorumCountMark } from '../../src/ui/causes/count.ts';
+import { quorumTallyCellMark } from '../../src/ui/causes/count.ts';
 import { lineToRootCause } from '../../src/ui/causes/line.ts';
 import { statusNotesInFrame } from '../../src/ui/causes/notes.ts';
 import { cellsOf } from './cells.ts';
@@ -30,7 +30,7 @@ test('a split vote is two counts that both fall short', () => {
   );
   expect(
     rounds
-      .map((round) => quorumCountMark(round, round.term, '').dots)
+      .map((round) => quorumTallyCellMark(round, round.term, '').dots)
       .sort((a, b) => (a.join() < b.join() ? -1 : 1)),
   ).toEqual([[['none', 'no', 'yes']], [['none', 'yes', 'no']]]);
 });

@@ -1,5 +1,5 @@
 import type { Frame } from '../../src/model/frame.ts';
-import { describeMark } from '../../src/ui/causes/cell-mark.tsx';
+import { describeReplicaCellMark } from '../../src/ui/causes/cell-mark.tsx';
 import { markForReplicaCell, blockingLocks } from '../../src/ui/causes/cells.ts';
 
 /** What the cells of running stores say, by replica. */
@@ -11,7 +11,7 @@ export function cellsOf(frame: Frame): Record<string, string> {
       .filter(({ store }) => running.some(({ id }) => id === store))
       .flatMap((peer) => {
         const mark = markForReplicaCell(frame, peer, peer.role, locks);
-        return mark === null ? [] : [[`${peer.region}@${peer.store}`, describeMark(mark)]];
+        return mark === null ? [] : [[`${peer.region}@${peer.store}`, describeReplicaCellMark(mark)]];
       }),
   );
 }

@@ -5,7 +5,7 @@ import { applyVariantChanges } from '../../src/scenario/document/variant.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { exampleVariantFor } from '../../src/ui/compare/example.ts';
-import { runExample } from '../../src/ui/panels/console-example.ts';
+import { runConsoleExample } from '../../src/ui/panels/console-example.ts';
 import { compareRuns } from '../../src/ui/state/comparison.ts';
 import { readGolden } from '../goldens.ts';
 import { oneOfEach, partOf } from '../matrix.ts';
@@ -71,7 +71,7 @@ describe('the example of Console', () => {
   /** Those since its first line. */
   async function answersIn(tab: TestTab): Promise<string[]> {
     const before = new Set(tab.state.commands.map((command) => JSON.stringify(command)));
-    await runExample(tab.controller);
+    await runConsoleExample(tab.controller);
     tab.controller.refresh();
     await tab.controller.idle();
     const from = tab.state.commands.find((command) => !before.has(JSON.stringify(command)))?.at ?? Infinity;

@@ -6,9 +6,9 @@ import { createEngine } from '../../src/engine/index.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { faultEndingCommands } from '../../src/hunt/healing.ts';
 import type { RunRules } from '../../src/model/config.ts';
-import { VIOLATION_GRACE_US, type Fork } from '../../src/model/fork.ts';
+import { VIOLATION_GRACE_US, type ForkExplanation } from '../../src/model/fork.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
-import { isContinueRun } from '../../src/scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../src/scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
 import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts';
@@ -41,7 +41,7 @@ function traceOf(scenario: ScenarioDoc, until: number, rule = '', onFrom = Infin
 const violated = (records: readonly TraceRecord[]) =>
   records.flatMap(({ event }) => (event.kind === 'check.violated' ? event.check : []));
 
-function expectInOrder(cards: Fork['cards'], records: readonly TraceRecord[]): void {
+function expectInOrder(cards: ForkExplanation['cards'], records: readonly TraceRecord[]): void {
   let last = -1;
   for (const { at, events } of cards)
     for (const event of events) {
@@ -53,7 +53,11 @@ function expectInOrder(cards: Fork['cards'], records: readonly TraceRecord[]): v
   expect(moments).toEqual(moments.toSorted((a, b) => a - b));
 }
 
-export async function expectTrueCards(rule: string, both: BrokenRuleResult, fork: Fork): Promise<void> {
+export async function expectTrueCards(
+  rule: string,
+  both: BrokenRuleResult,
+  fork: ForkExplanation,
+): Promise<void> {
   const { cards, origin, arrows } = fork;
   expect(cards.length).toBeGreaterThanOrEqual(2);
   expect(cards.length).toBeLessThanOrEqual(6);
@@ -82,10 +86,10 @@ export async function expectTrueCards(rule: string, both: BrokenRuleResult, fork
 }
 
 /** Runs only the commands that an explanation names, with the healings of their faults, unless that is the run itself. */
-export function expectNamedToFail({ scenario }: BrokenRuleResult, { needs, origin }: Fork): void {
+export function expectNamedToFail({ scenario }: BrokenRuleResult, { needs, origin }: ForkExplanation): void {
   const healings = faultEndingCommands(scenario.commands).filter((_, i) => needs.all.includes(i));
   const commands = scenario.commands.filter(
-    (each, i) => needs.all.includes(i) || healings.includes(each) || isContinueRun(each),
+    (each, i) => needs.all.includes(i) || healings.includes(each) || isContinueRunCommand(each),
   );
   if (scenario.commands.every((each) => each.at > origin.at || commands.includes(each))) return;
   // Without its later commands, a run may come to rest before the harm.
@@ -96,7 +100,11 @@ export function expectNamedToFail({ scenario }: BrokenRuleResult, { needs, origi
   expect(fails(), JSON.stringify(commands)).toBe(true);
 }
 
-export function expectStepToDecide(rule: string, { scenario }: BrokenRuleResult, fork: Fork): void {
+export function expectStepToDecide(
+  rule: string,
+  { scenario }: BrokenRuleResult,
+  fork: ForkExplanation,
+): void {
   const { cards, origin, instead, ending } = fork;
   const { at } = must(
     cards.find(({ isStep }) => isStep),

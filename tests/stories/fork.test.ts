@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { EVENT_KINDS_BY_RULE } from '../../src/engine/fork/rule-events.ts';
 import { storyVariantOf } from '../../src/engine/recovery/testing.ts';
-import { CHECKED_RULES } from '../../src/scenario/rules/index.ts';
+import { RULES_GUARDED_BY_CHECKS } from '../../src/scenario/rules/index.ts';
 import { forkEn } from '../../src/ui/strings/en/fork/index.ts';
 import { forkZh } from '../../src/ui/strings/zh/fork/index.ts';
 import { bothOf, forkOf } from './broken.ts';
@@ -19,7 +19,7 @@ test('a visitor’s own run has a step, also for a rule without a story', async 
 });
 
 test('every guarded rule has its clause in both languages, and concerns name only rules', () => {
-  const ids = CHECKED_RULES.map(({ id }) => id).sort();
+  const ids = RULES_GUARDED_BY_CHECKS.map(({ id }) => id).sort();
   for (const { lapses } of [forkEn, forkZh]) expect(Object.keys(lapses).sort()).toEqual(ids);
   expect(ids).toEqual(expect.arrayContaining(Object.keys(EVENT_KINDS_BY_RULE)));
 });

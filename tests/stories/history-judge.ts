@@ -3,12 +3,12 @@ import { isDeepEqual } from '../../src/base/same.ts';
 import { startRun } from '../../src/engine/run/start.ts';
 import { isStore, storeActor } from '../../src/engine/servers/stores.ts';
 import type { RunRules } from '../../src/model/config.ts';
-import { VIOLATION_GRACE_US, type Fork } from '../../src/model/fork.ts';
+import { VIOLATION_GRACE_US, type ForkExplanation } from '../../src/model/fork.ts';
 import type {
-  RaceBar,
-  RaceBarOf,
-  RuleDifference,
-  RaceHistory,
+  RaceDiagramBar,
+  RaceDiagramBarOf,
+  DifferenceWithRuleOn,
+  RaceDiagramData,
   RaceStateId,
 } from '../../src/model/history.ts';
 import type { SimTime } from '../../src/model/time.ts';
@@ -64,7 +64,7 @@ interface Observed {
 /** Runs a document up to `end`. With `rule`, that is switched on at `onFrom`. */
 function observe(
   scenario: ScenarioDoc,
-  { bars }: RaceHistory,
+  { bars }: RaceDiagramData,
   end: SimTime,
   rule = '',
   onFrom = Infinity,
@@ -108,7 +108,7 @@ function subjectOf({ by, event }: TraceRecord): unknown {
   return event.kind === 'etcd.lease-expired' ? event.owner : (fieldsOf(event)['process'] ?? by);
 }
 
-function isEndOf(bar: Exclude<RaceBar, RaceBarOf<'lease'>>, record: TraceRecord): boolean {
+function isEndOf(bar: Exclude<RaceDiagramBar, RaceDiagramBarOf<'lease'>>, record: TraceRecord): boolean {
   const [own, other] = [fieldsOf(bar.event), fieldsOf(record.event)];
   const agrees = (field: string) => !(field in own && field in other) || own[field] === other[field];
   const { kind } = record.event;
@@ -131,7 +131,7 @@ function isEndOf(bar: Exclude<RaceBar, RaceBarOf<'lease'>>, record: TraceRecord)
 }
 
 function falseInBar(
-  bar: Exclude<RaceBar, RaceBarOf<'lease'>>,
+  bar: Exclude<RaceDiagramBar, RaceDiagramBarOf<'lease'>>,
   { records }: Observed,
   end: SimTime,
 ): string | null {
@@ -153,7 +153,7 @@ function falseInBar(
 }
 
 function falseInLease(
-  { lane, event, from, to }: RaceBarOf<'lease'>,
+  { lane, event, from, to }: RaceDiagramBarOf<'lease'>,
   { leases }: Observed,
   end: SimTime,
 ): string | null {
@@ -164,11 +164,11 @@ function falseInLease(
   return holds(from - 1) || (to !== null && holds(to)) ? 'is too short' : null;
 }
 
-const falseIn = (bar: RaceBar, seen: Observed, end: SimTime) =>
+const falseIn = (bar: RaceDiagramBar, seen: Observed, end: SimTime) =>
   bar.state === 'lease' ? falseInLease(bar, seen, end) : falseInBar(bar, seen, end);
 
 /** What a store does as a leader, or by its lease, lies on such a bar if it has any. */
-function uncovered({ bars }: RaceHistory, { records }: Observed, end: SimTime): string[] {
+function uncovered({ bars }: RaceDiagramData, { records }: Observed, end: SimTime): string[] {
   const since = Math.min(...bars.map(({ from }) => from).filter((from) => from > 0));
   return records.flatMap(({ at, by, event }) => {
     const state = { 'raft.lease-read': 'lease', 'raw.proposed': 'leads' }[event.kind as string];
@@ -183,7 +183,7 @@ function uncovered({ bars }: RaceHistory, { records }: Observed, end: SimTime): 
 }
 
 /** Whatever a history shows that its run, up to the harm at `end`, does not have. */
-export function falsehoodsIn(scenario: ScenarioDoc, history: RaceHistory, end: SimTime): string[] {
+export function falsehoodsIn(scenario: ScenarioDoc, history: RaceDiagramData, end: SimTime): string[] {
   const seen = observe(scenario, history, end);
   const bars = history.bars.flatMap((bar) => {
     const wrong = falseIn(bar, seen, end);
@@ -211,7 +211,12 @@ export function falsehoodsIn(scenario: ScenarioDoc, history: RaceHistory, end: S
 /** These fields depend on the timing, so they may differ in the same event of another run. */
 const INCIDENTAL = ['index', 'digest', 'request', 'requestId', 'requestIds', 'regions', 'count'];
 
-function beginsAgain(bar: RaceBar, { records, leases }: Observed, from: SimTime, to: SimTime): boolean {
+function beginsAgain(
+  bar: RaceDiagramBar,
+  { records, leases }: Observed,
+  from: SimTime,
+  to: SimTime,
+): boolean {
   const isInside = ({ at }: { readonly at: SimTime }) => from <= at && at <= to;
   if (bar.state === 'lease')
     return must(leases.get(`${bar.lane} ${bar.event.region}`), 'the leases').some(
@@ -228,9 +233,9 @@ function beginsAgain(bar: RaceBar, { records, leases }: Observed, from: SimTime,
 export function falseDifferencesIn(
   scenario: ScenarioDoc,
   rule: string,
-  { cards, origin }: Fork,
-  history: RaceHistory,
-): RuleDifference[] {
+  { cards, origin }: ForkExplanation,
+  history: RaceDiagramData,
+): DifferenceWithRuleOn[] {
   if (history.differences.length === 0) return [];
   const stepAt = must(
     cards.find(({ isStep }) => isStep),
@@ -238,7 +243,7 @@ export function falseDifferencesIn(
   ).at;
   const end = origin.at + VIOLATION_GRACE_US;
   const saved = observe(scenario, history, end, rule, stepAt);
-  const holds = (each: RuleDifference): boolean => {
+  const holds = (each: DifferenceWithRuleOn): boolean => {
     if (each.is === 'event')
       return saved.records.some(
         ({ at, event }) => at === each.at && at >= stepAt && isDeepEqual(event, each.event),

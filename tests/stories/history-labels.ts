@@ -1,5 +1,5 @@
 import { must } from '../../src/base/assert.ts';
-import type { Fork } from '../../src/model/fork.ts';
+import type { ForkExplanation } from '../../src/model/fork.ts';
 import { overlaps } from '../../src/ui/base/geometry.ts';
 import { layoutHistory } from '../../src/ui/breaking/fork/history/layout.ts';
 import { labelRaceHistory } from '../../src/ui/breaking/fork/history/labels.ts';
@@ -25,7 +25,7 @@ function badLabelsAt(width: number, told: ReturnType<typeof labelRaceHistory>): 
 }
 
 /** Labels that lie on another, leave the picture, or found no place. */
-export async function badLabelsIn(both: BrokenRuleResult, fork: Fork): Promise<string[]> {
+export async function badLabelsIn(both: BrokenRuleResult, fork: ForkExplanation): Promise<string[]> {
   const bad: string[] = [];
   for (const language of ['zh', 'en'] as const) {
     await loadLanguage(language);

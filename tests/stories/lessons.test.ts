@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { QUESTIONS } from '../../src/scenario/library/lessons/questions.ts';
+import { QUIZ_QUESTIONS } from '../../src/scenario/library/lessons/questions.ts';
 import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
 import { LEARNING_PATHS, learningStepAt, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
-import { lessonClosedAt, createLesson, stopsOf } from '../../src/ui/state/lesson.ts';
+import { lessonClosedAt, createLesson, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { buttonLabelsOf } from '../../src/scenario/library/lessons/switches.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
 import { engineOf as coreOf } from '../figures/moment.ts';
@@ -30,7 +30,7 @@ describe.each(LEARNING_PATH_IDS)('the lessons of %s', (design) => {
       const times = engine
         .findCaptions()
         .advance(0, step.stops.every(({ on }) => 'at' in on) ? 0 : run.untilUs, Infinity);
-      engine.advance(must(stopsOf({ ...createLesson(run, step), times }).at(-1), 'a stop').at);
+      engine.advance(must(timedLessonStopsOf({ ...createLesson(run, step), times }).at(-1), 'a stop').at);
       expect.soft(engine.events, `step ${index + 1}`).toBeLessThanOrEqual(15_000);
     }
   });
@@ -38,7 +38,7 @@ describe.each(LEARNING_PATH_IDS)('the lessons of %s', (design) => {
 
 describe.each(LEARNING_PATH_IDS)('the stops of %s', (design) => {
   const stops = LEARNING_PATHS[design].flatMap((step) => step.stops);
-  const asked = Object.values(QUESTIONS).flatMap(({ path, asks, options }) =>
+  const asked = Object.values(QUIZ_QUESTIONS).flatMap(({ path, asks, options }) =>
     path === design ? [asks, ...Object.values<string[]>(options).flat()] : [],
   );
 

@@ -6,11 +6,11 @@ import { withLighterLoad, withLoadEndingAt, storyOf } from '../../src/engine/tes
 import { drawRegionRaceScenario } from '../../src/hunt/draw/race.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { traceKindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
+import { traceKindsToKeep, diagramSubjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
 import type { PictureData, PictureDataOfKind } from '../../src/ui/subjects/picture.ts';
 import { mayWriteSpan } from '../../src/ui/subjects/spans.ts';
-import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
+import { fetchRecordsForDiagram } from '../../src/ui/subjects/subject.ts';
 
 /** Each picture is compared with what the engine counts in another way. */
 
@@ -20,10 +20,10 @@ function picturesOf<Is extends PictureData['is']>(is: Is, story: string, change:
   const built = createEngine(scenario, { history: true, keptKinds: traceKindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
-  const subject = subjectFor(scenario);
+  const subject = diagramSubjectFor(scenario);
   return async (seconds: number) => {
     engine.advance(seconds * 1e6, Infinity, true);
-    const records = await fetchSubjectRecords(subject, engine.at, (filter) =>
+    const records = await fetchRecordsForDiagram(subject, engine.at, (filter) =>
       Promise.resolve(engine.trace(filter)),
     );
     const picture = pictureDataAt(subject, engine.frame(), records);
@@ -175,7 +175,7 @@ test('a table that the filter leaves out is marked, and its changes do not wait'
 test('a race shows its Regions, whichever way of replication the hunt drew for it', () => {
   const races = Array.from({ length: 20 }, (_, seed) => drawRegionRaceScenario(Rng.fromSeed(seed)));
   const relayed = races.filter(({ config }) => config.replication.mode !== 'leader');
-  expect(new Set(relayed.map((race) => subjectFor(race).is))).toEqual(new Set(['cluster']));
+  expect(new Set(relayed.map((race) => diagramSubjectFor(race).is))).toEqual(new Set(['cluster']));
 });
 
 test('a zombie’s rows are shown as fenced, and only where the target has a fence', async () => {

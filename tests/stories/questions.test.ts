@@ -6,19 +6,23 @@ import { physicalMs } from '../../src/model/ts.ts';
 import { withOtherReplicationMode } from '../../src/scenario/document/baselines.ts';
 import { sortCommands } from '../../src/scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { QUESTIONS, type Question, type QuestionId } from '../../src/scenario/library/lessons/questions.ts';
+import {
+  QUIZ_QUESTIONS,
+  type QuizQuestion,
+  type QuizQuestionId,
+} from '../../src/scenario/library/lessons/questions.ts';
 import { quizQuestionAt, learningStepAt, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
 import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
-import { firstTrue } from '../../src/ui/base/first-true.ts';
-import { questionStopIndex, createLesson, stopsOf } from '../../src/ui/state/lesson.ts';
+import { firstTrueKey } from '../../src/ui/base/first-true.ts';
+import { questionStopIndex, createLesson, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { accountsPictureAt } from '../../src/ui/subjects/accounts.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { Trace } from './answers/oracle.ts';
 
 type Change = (run: ScenarioDoc) => ScenarioDoc;
 
-function lessonWith(question: Question) {
+function lessonWith(question: QuizQuestion) {
   const place = must(
     stepsOfLearningPath(question.path).find((each) => quizQuestionAt(each) === question),
     'its step',
@@ -27,8 +31,8 @@ function lessonWith(question: Question) {
 }
 
 /** A step's trace, with its frames at the question, at the stop that reveals the answer, and at the last stop. */
-function play(id: QuestionId, change: Change = (run) => run) {
-  const lesson = lessonWith(QUESTIONS[id]);
+function play(id: QuizQuestionId, change: Change = (run) => run) {
+  const lesson = lessonWith(QUIZ_QUESTIONS[id]);
   const engine = engineOf({ ...change(lesson.run), stopOnViolation: false }, false);
   const [trace, records] = [new Trace(), [] as TraceRecord[]];
   engine.onRecord = (record) => {
@@ -36,7 +40,7 @@ function play(id: QuestionId, change: Change = (run) => run) {
     records.push(record);
   };
   const frameAt = (stop: number) => {
-    engine.advance(must(stopsOf(lesson).at(stop), 'a stop').at);
+    engine.advance(must(timedLessonStopsOf(lesson).at(stop), 'a stop').at);
     return engine.frame();
   };
   const [asked, shown, last] = [
@@ -49,9 +53,9 @@ function play(id: QuestionId, change: Change = (run) => run) {
 }
 
 /** The option that a run makes true. */
-const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = {
+const JUDGES: Record<QuizQuestionId, (played: ReturnType<typeof play>) => string> = {
   write: ({ puts, asked, shown }) =>
-    firstTrue(
+    firstTrueKey(
       {
         election: shown.regions[0]?.leader !== asked.regions[0]?.leader,
         answered: puts.some(({ at }) => at > asked.at && at <= shown.at),
@@ -61,7 +65,7 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
   leader({ puts, run }) {
     const waitUs = Math.max(...puts.map(({ latencyUs }) => latencyUs));
     const beatUs = run.config.raft.heartbeatTicks * run.config.raft.tickUs;
-    return firstTrue(
+    return firstTrueKey(
       { trip: waitUs < beatUs / 2, heartbeat: waitUs < 2 * beatUs, timeout: waitUs < 1.5 * US_PER_S },
       'back',
     );
@@ -72,7 +76,7 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
   },
   clock({ puts: [v1, v2] }) {
     if (!v1 || !v2) return 'refused';
-    return firstTrue({ own: v2.ts < v1.ts, above: physicalMs(v2.ts) === physicalMs(v1.ts) }, 'now');
+    return firstTrueKey({ own: v2.ts < v1.ts, above: physicalMs(v2.ts) === physicalMs(v1.ts) }, 'now');
   },
   resolved({ puts, trace, shown }) {
     const end = must(
@@ -81,7 +85,7 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
     ).endWords;
     const late = puts.filter(({ at, key }) => at > shown.at - 1.9 * US_PER_S && key < end);
     const copied = trace.all('sink.wrote').some(({ ts }) => late.some((put) => put.ts === ts));
-    return firstTrue({ unanswered: late.length === 0, copied }, 'held');
+    return firstTrueKey({ unanswered: late.length === 0, copied }, 'held');
   },
   capture({ trace, asked, shown }) {
     const resumed = trace
@@ -93,10 +97,10 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
   },
   sink({ asked, shown, last }) {
     const [before, during, after] = [asked, shown, last].map(({ targets }) => targets[0]?.balances?.sum);
-    return firstTrue({ forever: after !== before, passing: during !== before }, 'atomic');
+    return firstTrueKey({ forever: after !== before, passing: during !== before }, 'atomic');
   },
   disaster: ({ records, asked, last }) =>
-    firstTrue(
+    firstTrueKey(
       {
         wrong: accountsPictureAt(records, last.at).sum !== accountsPictureAt(records, asked.at).sum,
         older: (last.recovery?.lostTxns ?? 0) > 0,
@@ -107,7 +111,7 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
     const [before, after] = [asked, last].map(({ streams }) =>
       streams[0]?.views.find(({ name }) => name === 'accounts'),
     );
-    return firstTrue(
+    return firstTrueKey(
       { stale: (after?.ageUs ?? 0) > 2 * US_PER_S, log: (after?.logBytes ?? 0) > (before?.logBytes ?? 0) },
       'nothing',
     );
@@ -117,12 +121,12 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
       ({ outcome }) => outcome.service.latency?.p50Ms,
     );
     const hopMs = run.config.net.intraAzUs / US_PER_MS;
-    return firstTrue({ none: relayed - direct < hopMs / 2, hop: relayed < 1.5 * direct }, 'twice');
+    return firstTrueKey({ none: relayed - direct < hopMs / 2, hop: relayed < 1.5 * direct }, 'twice');
   },
 };
 
 /** Words that would give each answer away. */
-const TELLTALE: Record<QuestionId, RegExp> = {
+const TELLTALE: Record<QuizQuestionId, RegExp> = {
   write: /any two|own disk/i,
   leader: /election|timer|\ba second\b/i,
   split: /leads both|moves no leader/i,
@@ -135,8 +139,8 @@ const TELLTALE: Record<QuestionId, RegExp> = {
   zones: /no write waits|no vote/i,
 };
 
-describe.each(Object.keys(QUESTIONS) as QuestionId[])('the question on %s', (id) => {
-  const question: Question = QUESTIONS[id];
+describe.each(Object.keys(QUIZ_QUESTIONS) as QuizQuestionId[])('the question on %s', (id) => {
+  const question: QuizQuestion = QUIZ_QUESTIONS[id];
 
   test('has the right option of its run', () => {
     expect(JUDGES[id](play(id))).toBe(question.right);
@@ -159,7 +163,7 @@ const adding =
   (run) => ({ ...run, commands: sortCommands([...run.commands, command]) });
 const healthy: Change = (run) => ({ ...run, commands: [] });
 
-test.each<[QuestionId, string, Change]>([
+test.each<[QuizQuestionId, string, Change]>([
   [
     'write',
     'disk',
@@ -176,7 +180,7 @@ test.each<[QuestionId, string, Change]>([
 
 test('the reply on the election names the write’s real wait', () => {
   const waitUs = Math.max(...play('leader').puts.map(({ latencyUs }) => latencyUs));
-  expect(QUESTIONS.leader.options.timeout[1]).toContain(`${(waitUs / US_PER_S).toFixed(1)} s`);
+  expect(QUIZ_QUESTIONS.leader.options.timeout[1]).toContain(`${(waitUs / US_PER_S).toFixed(1)} s`);
 });
 
 test.each(LEARNING_PATH_IDS)('%s has a question and a Your turn', (path) => {

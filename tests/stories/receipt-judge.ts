@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { LEARNING_PATHS } from '../../src/scenario/library/path-runs.ts';
 import type { RuleSpec } from '../../src/scenario/rules/index.ts';
 import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
-import { receiptTypeForViolation } from '../../src/ui/causes/receipt.ts';
+import { evidenceKindForViolation } from '../../src/ui/causes/receipt.ts';
 import { parseMarkup } from '../../src/ui/narration/markup.ts';
 import { violationClause as english } from '../../src/ui/strings/en/violation-clause.ts';
 import { violationClause as chinese } from '../../src/ui/strings/zh/page/violation-clause.ts';
@@ -18,7 +18,7 @@ const taught = new Set(
 
 /** The receipt, compared with what the check counted by itself. */
 function expectTrue({ damage: { says }, receipt, halves }: BrokenRuleResult): void {
-  if (receipt === null) return expect(receiptTypeForViolation(says)).toBe('promise');
+  if (receipt === null) return expect(evidenceKindForViolation(says)).toBe('promise');
   expect(receipt.holds).toBe(false);
   if (receipt.form === 'rows') {
     if (says[0] === 'downstream-equality.differs') expect(receipt.differing).toBe(says[1]);
@@ -55,7 +55,7 @@ export function expectHarmTold(rule: RuleSpec, found: BrokenRuleResult): void {
     expect({ ...halves.safe.receipt, holds: null }).not.toEqual({ ...receipt, holds: null });
   }
   if (taught.has(rule.id))
-    expect([receiptTypeForViolation(found.damage.says) === 'promise', halves === null]).toEqual([
+    expect([evidenceKindForViolation(found.damage.says) === 'promise', halves === null]).toEqual([
       false,
       false,
     ]);

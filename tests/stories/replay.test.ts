@@ -11,7 +11,7 @@ import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { rewindTargetOf } from '../../src/ui/base/playable.ts';
 import { captionsValidUntil } from '../../src/ui/narration/script.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { actionTargetRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
+import { actionTargetRegion, defaultActionButtonVerbs } from '../../src/ui/narration/verbs.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../goldens.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 
@@ -136,9 +136,12 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
 
   const frame = engine.frame();
   const past = engine.print(frame.at - 1);
-  const actions = defaultVerbs(frame, actionTargetRegion(frame, null, null), null, undefined).flatMap(
-    ({ action }) => action ?? [],
-  );
+  const actions = defaultActionButtonVerbs(
+    frame,
+    actionTargetRegion(frame, null, null),
+    null,
+    undefined,
+  ).flatMap(({ action }) => action ?? []);
   const action = must(actions[nth % actions.length], 'a verb that is possible');
   expect(performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({
     ok: true,

@@ -13,7 +13,7 @@ import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { originalScenarioOf } from '../../src/scenario/library/original.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
-import { episodesOf } from '../../src/ui/narration/episode.ts';
+import { groupCommandsIntoEpisodes } from '../../src/ui/narration/episode.ts';
 import { traceNarrationStart } from '../../src/ui/narration/script.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 
@@ -42,7 +42,7 @@ function tellingOf({ original, scenario }: { original: ScenarioDoc; scenario: Sc
   const { commands } = scenario;
   return {
     from: traceNarrationStart(original, scenario, commands),
-    episodes: episodesOf(original, scenario, commands),
+    episodes: groupCommandsIntoEpisodes(original, scenario, commands),
   };
 }
 

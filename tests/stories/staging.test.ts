@@ -2,15 +2,15 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { Result } from '../../src/base/result.ts';
 import { createEngine } from '../../src/engine/index.ts';
-import { applyEdit, type Edit } from '../../src/scenario/builder/edits.ts';
+import { applyEdit, type ScenarioEdit } from '../../src/scenario/builder/edits.ts';
 import { editableCopy } from '../../src/scenario/builder/presets.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { withSubjectKept } from '../../src/scenario/library/subject-of.ts';
+import { withStoryDiagramKept } from '../../src/scenario/library/subject-of.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
-import { buttonAndMenuVerbs } from '../../src/ui/actions/take-verb.ts';
-import { composeStoryView } from '../../src/ui/state/composition.ts';
+import { actionButtonVerbsByPlace } from '../../src/ui/actions/take-verb.ts';
+import { chooseStoryViewContents } from '../../src/ui/state/composition.ts';
 import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
 
@@ -21,12 +21,12 @@ function valueOf<T>(result: Result<T, unknown>): T {
   return result.value;
 }
 
-function edited(scenario: ScenarioDoc, edit: Edit): ScenarioDoc {
-  return withSubjectKept(scenario, valueOf(applyEdit(editableCopy(scenario, 'Mine'), edit)));
+function edited(scenario: ScenarioDoc, edit: ScenarioEdit): ScenarioDoc {
+  return withStoryDiagramKept(scenario, valueOf(applyEdit(editableCopy(scenario, 'Mine'), edit)));
 }
 
 function stageOf(scenario: ScenarioDoc) {
-  const { subject, own, design, hasLocks, staging } = composeStoryView(scenario, null, {
+  const { subject, own, design, hasLocks, staging } = chooseStoryViewContents(scenario, null, {
     ...INITIAL_UI_STATE,
     scenario,
   });
@@ -35,7 +35,7 @@ function stageOf(scenario: ScenarioDoc) {
 
 test('every story keeps its picture through two edits and their link', async () => {
   for (const { id } of CATALOGUE) {
-    const edit: Edit = { do: 'length', us: story(id).untilUs };
+    const edit: ScenarioEdit = { do: 'length', us: story(id).untilUs };
     const link = valueOf(await encodeLink(edited(edited(story(id), edit), edit)));
     const { doc } = valueOf(await decodeLink(link));
     expect(doc.id).not.toBe(id);
@@ -68,9 +68,9 @@ function withPausedChangefeed(id: string) {
   const frame = engine.frame();
   return (changefeed: string) => {
     const state = { ...INITIAL_UI_STATE, scenario, frame, changefeed };
-    const composed = composeStoryView(scenario, frame, state);
+    const composed = chooseStoryViewContents(scenario, frame, state);
     const picture = pictureDataAt(composed.subject, frame, [], composed.changefeed);
-    return { ...composed, picture, verbs: buttonAndMenuVerbs(state, undefined).shown };
+    return { ...composed, picture, verbs: actionButtonVerbsByPlace(state, undefined).shown };
   };
 }
 

@@ -1,8 +1,8 @@
 import type { Engine } from '../../src/engine/index.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
-import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
+import { authoredCaptionsSoFar } from '../../src/ui/narration/narrate.ts';
 import { advancePlayhead } from '../../src/ui/narration/pace.ts';
-import { stopsOf, type Lesson } from '../../src/ui/state/lesson.ts';
+import { timedLessonStopsOf, type Lesson } from '../../src/ui/state/lesson.ts';
 import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 import { playbackSpeedRangesOf } from '../../src/ui/state/story-pace.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
@@ -24,7 +24,7 @@ export async function hurriedCaptions(engine: Engine, lesson: Lesson | null = nu
 function hurried(engine: Engine, lesson: Lesson | null): string[] {
   const { doc } = engine;
   const marks = engine.marks();
-  const captions = writtenCaptions(doc, marks, engine.at, Infinity);
+  const captions = authoredCaptionsSoFar(doc, marks, engine.at, Infinity);
   const captionTimes = { at: captions.map(({ at }) => at), reached: Infinity };
   const state = {
     ...INITIAL_UI_STATE,
@@ -35,7 +35,7 @@ function hurried(engine: Engine, lesson: Lesson | null): string[] {
     lesson,
     tracedFrom: Infinity,
   };
-  const from = (lesson && stopsOf(lesson)[lesson.index]?.at) ?? 0;
+  const from = (lesson && timedLessonStopsOf(lesson)[lesson.index]?.at) ?? 0;
   const frames: number[] = [];
   for (let now = from; now < (captions.at(-1)?.at ?? 0);) {
     frames.push(captions.findLastIndex(({ at }) => at <= now));

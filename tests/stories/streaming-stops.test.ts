@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import type { DesignId } from '../../src/scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../src/scenario/library/designs.ts';
 import { actionsOfButtonPress } from '../../src/scenario/library/lessons/switches.ts';
 import { LEARNING_PATHS, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 import { spansPictureAt } from '../../src/ui/subjects/spans.ts';
 import { engineOf } from '../figures/moment.ts';
 
-function stopOf(design: DesignId, id: string) {
+function stopOf(design: PublishedDesignId, id: string) {
   const { on, switches = [] } = must(
     LEARNING_PATHS[design].flatMap(({ stops }) => stops).find((stop) => stop.id === id),
     id,
@@ -16,7 +16,7 @@ function stopOf(design: DesignId, id: string) {
   return { at: must('at' in on ? on.at : null, 'a fixed moment'), switches };
 }
 
-function engineAtStop(design: DesignId, id: string): EngineCore {
+function engineAtStop(design: PublishedDesignId, id: string): EngineCore {
   const step = 1 + LEARNING_PATHS[design].findIndex(({ stops }) => stops.some((stop) => stop.id === id));
   const run = must(scenarioOfLesson({ design, step }), 'a step');
   const engine = engineOf({ ...run, stopWhenDrained: false, untilUs: 60 * US_PER_S });
@@ -25,7 +25,7 @@ function engineAtStop(design: DesignId, id: string): EngineCore {
 }
 
 /** Presses a switch for the first time, and plays four seconds. */
-function press(engine: EngineCore, design: DesignId, label: string): void {
+function press(engine: EngineCore, design: PublishedDesignId, label: string): void {
   const pressed = stopOf(design, 'your-turn').switches.find((each) => each.label === label);
   if (pressed === undefined || 'replays' in pressed) throw new Error(`no switch ${label}`);
   for (const action of actionsOfButtonPress(pressed, engine.frame(), engine.doc.commands))

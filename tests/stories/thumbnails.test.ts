@@ -9,11 +9,11 @@ import { storyRowOf } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { readRecordings, writeRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
 import type { StoryRecording } from '../../src/ui/course/gallery/thumbnails.ts';
-import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
+import { authoredCaptionsSoFar } from '../../src/ui/narration/narrate.ts';
 import { isStoryOver, storyProgressAt, watchDurationUs } from '../../src/ui/narration/reading.ts';
-import { traceKindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
+import { traceKindsToKeep, diagramSubjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
-import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
+import { fetchRecordsForDiagram } from '../../src/ui/subjects/subject.ts';
 
 /** `UPDATE_GOLDEN=1 npx vitest run tests/stories/thumbnails.test.ts` records all stories anew; `STORIES=a,b` with it, only those. */
 const FILE = fileURLToPath(new URL('../../src/ui/course/gallery/thumbnails.json', import.meta.url));
@@ -116,8 +116,8 @@ async function recorded(id: string): Promise<StoryRecording> {
   )
     engine.advance(engine.at + US_PER_S / 2);
   const seconds = Math.round(watchDurationUs(scenario, engine.marks(), engine.at) / US_PER_S);
-  const subject = subjectFor(scenario);
-  const captions = writtenCaptions(scenario, engine.marks(), engine.at, Infinity);
+  const subject = diagramSubjectFor(scenario);
+  const captions = authoredCaptionsSoFar(scenario, engine.marks(), engine.at, Infinity);
   // These pictures keep what happened, so they show most at the end.
   const accumulates = subject.is === 'clocks' || subject.is === 'sink';
   const usual = accumulates
@@ -125,7 +125,9 @@ async function recorded(id: string): Promise<StoryRecording> {
     : (captions.at(captions.length > 2 ? -2 : -1)?.at ?? 0) + AFTER_CAPTION_US;
   const at = Math.min(engine.at, Math.round((MOMENTS[id] ?? usual / US_PER_S) * US_PER_S));
   engine.seek(at);
-  const records = await fetchSubjectRecords(subject, at, (filter) => Promise.resolve(engine.trace(filter)));
+  const records = await fetchRecordsForDiagram(subject, at, (filter) =>
+    Promise.resolve(engine.trace(filter)),
+  );
   return { seconds, at, picture: pictureDataAt(subject, engine.frame(), records) };
 }
 

@@ -5,11 +5,15 @@ import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { LEARNING_PATHS, scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
-import { buildBasicsScene, type SceneInput, type BasicsScene } from '../../src/ui/course/scene/scene.ts';
+import {
+  buildRaftBasicsScene,
+  type RaftBasicsSceneInput,
+  type RaftBasicsScene,
+} from '../../src/ui/course/scene/scene.ts';
 import { runToEndWithoutRule } from '../../src/ui/course/scene/without-rule.ts';
 import { writeProgressAt } from '../../src/ui/course/scene/writes.ts';
 import { writeSlowMotion } from '../../src/ui/narration/slow-writes.ts';
-import { createLesson, stopsOf } from '../../src/ui/state/lesson.ts';
+import { createLesson, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
 import { fetchTraceRecords } from '../../src/ui/subjects/subject.ts';
 import { Trace } from './answers/oracle.ts';
@@ -22,7 +26,7 @@ function player(run: ScenarioDoc) {
   const [engine, trace] = [engineOf(run), new Trace()];
   engine.onRecord = (record) => trace.add(record);
   const kinds = traceKindsFor({ is: 'log', region: 1, line: null });
-  const momentAt = async (now: SimTime): Promise<SceneInput> => {
+  const momentAt = async (now: SimTime): Promise<RaftBasicsSceneInput> => {
     engine.advance(now);
     const records = await fetchTraceRecords(
       (filter) => Promise.resolve(engine.trace(filter)),
@@ -40,20 +44,20 @@ function stopOf(id: string) {
   const run = must(scenarioOfLesson({ design: 'basics', step: index + 1 }), 'a run');
   const lesson = createLesson(run, LEARNING_PATHS.basics[index]);
   const stop = must(
-    stopsOf(lesson).find((each) => each.id === id),
+    timedLessonStopsOf(lesson).find((each) => each.id === id),
     'a stop',
   );
   return { run, stop, showsElection: lesson.panes.showsElection === true };
 }
 
 /** `3>1` has arrived, `3~1` is on its way, and an `x` marks a receiver that is down. */
-function arrowsOf({ talk }: BasicsScene): string[] {
+function arrowsOf({ talk }: RaftBasicsScene): string[] {
   return (talk?.messages ?? []).map(
     ({ from, to, share, isLost }) => `${from}${share < 1 ? '~' : '>'}${to}${isLost ? 'x' : ''}`,
   );
 }
 
-const copiesOf = ({ puts }: BasicsScene) =>
+const copiesOf = ({ puts }: RaftBasicsScene) =>
   puts.at(-1)?.copies.map((copy) => (copy?.isFresh === true ? 'fresh' : (copy?.state ?? '-')));
 
 test.each([
@@ -88,7 +92,7 @@ describe('a stop draws what its sentence says', () => {
     ['refused', 'follower follower candidate', 'disk disk missing', 'vote', '3>1 1~3 3>2 2>3', 'votes no no yes'],
   ])('%s', async (id, roles, copies, says, arrows, count) => {
     const { run, stop } = stopOf(id);
-    const scene = buildBasicsScene(await player(run).momentAt(stop.at), true);
+    const scene = buildRaftBasicsScene(await player(run).momentAt(stop.at), true);
     expect(scene.stores.map(({ role }) => role).join(' ')).toBe(roles);
     expect(copiesOf(scene)?.join(' ')).toBe(copies);
     expect(scene.talk?.says).toEqual(says);
@@ -103,23 +107,25 @@ describe('a stop draws what its sentence says', () => {
   ])('%s', async (id, copies, found, arrows) => {
     const { run, stop, showsElection } = stopOf(id);
     const end = await runToEndWithoutRule(startEngine(), run, must(stop.without, 'a rule'), stop.at);
-    const scene = buildBasicsScene(end, showsElection);
+    const scene = buildRaftBasicsScene(end, showsElection);
     expect(scene.puts.at(-1)?.answeredUs).toBeGreaterThan(0);
     expect(copiesOf(scene)?.join(' ')).toBe(copies);
     expect(scene.staleRead).toEqual({ key: 'a', value: found });
     expect(arrowsOf(scene).join(' ')).toBe(arrows);
     // With the rule, the same read finds the write.
-    expect(buildBasicsScene(await player(run).momentAt(run.untilUs), showsElection).staleRead).toBeNull();
+    expect(buildRaftBasicsScene(await player(run).momentAt(run.untilUs), showsElection).staleRead).toBeNull();
   });
 });
 
 test('the shortest timer runs out when it said, and its store asks for votes', async () => {
   const { run, stop } = stopOf('timer');
   const { trace, momentAt } = player(run);
-  const { stores } = buildBasicsScene(await momentAt(stop.at), true);
+  const { stores } = buildRaftBasicsScene(await momentAt(stop.at), true);
   const [, second = 0, third = 0] = stores.map(({ timer }) => timer?.overdue?.leftUs);
   expect(third).toBeLessThan(second);
-  expect(buildBasicsScene(await momentAt(stopOf('request').stop.at), true).stores[2]?.timer?.share).toBe(0);
+  expect(buildRaftBasicsScene(await momentAt(stopOf('request').stop.at), true).stores[2]?.timer?.share).toBe(
+    0,
+  );
   const asked = trace.all('raft.role-changed').find(({ at }) => at > stop.at);
   expect(asked).toMatchObject({ store: 3, at: stop.at + third });
 });
@@ -134,7 +140,8 @@ test.each([
   const { from, to } = must(stop.slowMotion, 'slow motion');
   const { momentAt } = player(run);
   const seen: string[] = [];
-  for (let at = from; at < to; at += 100) seen.push(...arrowsOf(buildBasicsScene(await momentAt(at), true)));
+  for (let at = from; at < to; at += 100)
+    seen.push(...arrowsOf(buildRaftBasicsScene(await momentAt(at), true)));
   expect(seen).toEqual(expect.arrayContaining(wanted));
 });
 
@@ -159,7 +166,7 @@ test('whichever stores die and return, every role, vote and refusal is in the tr
   const { trace, momentAt } = player({ ...run, untilUs, commands: [...run.commands, ...commands] });
   const tallies = new Set<string>();
   for (let at = stop.at; at < untilUs; at += 100_000) {
-    const scene = buildBasicsScene(await momentAt(at), true);
+    const scene = buildRaftBasicsScene(await momentAt(at), true);
     const { stores, talk, count } = scene;
     expect(stores.map(({ role }) => role !== 'down')).toEqual(
       [1, 2, 3].map((id) => trace.isUp(`store-${id}`)),

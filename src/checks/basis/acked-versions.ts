@@ -1,5 +1,5 @@
 import { InFlightMap } from '../../base/in-flight.ts';
-import { EMPTY, appendedTo } from '../../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo } from '../../base/lists.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SharedCheckState } from './shared-state.ts';
 import { CopyOnWriteList } from './chunks.ts';
@@ -28,7 +28,7 @@ export class AckedVersions {
 
   /** The number of the last trace record observed. `news` lists the key versions that this record showed to have been applied. */
   private newest = -1;
-  private news: readonly { readonly key: number; readonly version: AckedVersion }[] = EMPTY;
+  private news: readonly { readonly key: number; readonly version: AckedVersion }[] = SHARED_EMPTY_LIST;
 
   /** Call with each trace record. Several checks may pass the same record: each gets the same versions, and the work is done once. */
   observe(record: TraceRecord, basis: SharedCheckState, visit: VersionVisitor): void {
@@ -38,7 +38,7 @@ export class AckedVersions {
 
   private take(record: TraceRecord, { keys, writes }: SharedCheckState): void {
     this.newest = record.n;
-    this.news = EMPTY;
+    this.news = SHARED_EMPTY_LIST;
     writes.observe(record, (write) => {
       if (write.cluster === 'upstream')
         this.tookEffect(keys.idOf(write.key), { ts: write.ts, value: write.value });
@@ -66,7 +66,7 @@ export class AckedVersions {
 
   /** Returns the versions of the key that took effect and are newer than its last acknowledged version. */
   newerOf(key: number): readonly AckedVersion[] {
-    return this.unacked.get(key) ?? EMPTY;
+    return this.unacked.get(key) ?? SHARED_EMPTY_LIST;
   }
 
   clone(): AckedVersions {

@@ -1,4 +1,4 @@
-import { isDdlFeedId } from '../../model/catalogue.ts';
+import { isDdlSubscriptionId } from '../../model/catalogue.ts';
 import type { ChangefeedId, ClusterName } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -103,7 +103,7 @@ export class ChangefeedScopes {
     if (this.removed.has(event.changefeed)) return false;
     // Ignore subscriptions of tools and of the DDL job table. An undo, for example, reads the downstream cluster and need not replicate
     // anything to it.
-    if (event.capture.startsWith('tool-') || isDdlFeedId(event.changefeed)) return false;
+    if (event.capture.startsWith('tool-') || isDdlSubscriptionId(event.changefeed)) return false;
     const { startKey, endKey } = event;
     const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
     const known = this.scopes.get(event.changefeed);

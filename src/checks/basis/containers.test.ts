@@ -3,7 +3,7 @@ import { Rng } from '../../base/rng.ts';
 import { CopyOnWriteList, CopyOnWriteNumbers, CopyOnWriteTriples } from './chunks.ts';
 import { RangeMap } from './range-map.ts';
 import { RegionStateTable } from './region-state-table.ts';
-import { TermRuns } from './term-runs.ts';
+import { SameTermRanges } from './term-runs.ts';
 
 describe('chunks', () => {
   it('keep clones apart, whichever side writes', () => {
@@ -112,7 +112,7 @@ describe('term runs', () => {
   it('answer like a plain list of terms', () => {
     const rng = Rng.fromSeed(2);
     for (let round = 0; round < 60; round++) {
-      const runs = new TermRuns();
+      const runs = new SameTermRanges();
       let twin = new Map<number, number>();
       let last = 5;
       let term = 5;
@@ -152,7 +152,7 @@ describe('term runs', () => {
   });
 
   it('keep the terms after a compaction', () => {
-    const runs = new TermRuns();
+    const runs = new SameTermRanges();
     runs.append(6, [5, 5, 6, 6, 7]);
     runs.compactTo(8);
     expect([7, 8, 9, 10].map((index) => runs.termAt(index))).toEqual([0, 6, 6, 7]);

@@ -1,6 +1,6 @@
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../../base/lists.ts';
 import {
-  ACCOUNTS_ONLY_HISTORY,
+  ACCOUNTS_ONLY_CATALOGUE,
   decodeJob,
   jobThatEndedTable,
   withCommittedJob,
@@ -75,7 +75,7 @@ export abstract class AppliedProposalTracker<P extends Entry> {
   private newest = -1;
   private found: readonly Effective<P>[] = [];
   private readonly regions: RegionColumn<RegionWrites<P>>;
-  private held: readonly Batch[] = EMPTY;
+  private held: readonly Batch[] = SHARED_EMPTY_LIST;
 
   constructor(rows: RegionStateTable, name: string) {
     this.regions = rows.byRegion(name, (region) => ({
@@ -118,7 +118,7 @@ export abstract class AppliedProposalTracker<P extends Entry> {
   }
 
   private take(record: TraceRecord): readonly Effective<P>[] {
-    let found: readonly Effective<P>[] = EMPTY;
+    let found: readonly Effective<P>[] = SHARED_EMPTY_LIST;
     if (this.waits && (this.held[0]?.record.item !== record.item || record.event.kind === 'run.drained')) {
       found = this.flush();
     }
@@ -168,9 +168,9 @@ export abstract class AppliedProposalTracker<P extends Entry> {
   }
 
   private flush(): readonly Effective<P>[] {
-    let found: readonly Effective<P>[] = EMPTY;
+    let found: readonly Effective<P>[] = SHARED_EMPTY_LIST;
     const { held } = this;
-    this.held = EMPTY;
+    this.held = SHARED_EMPTY_LIST;
     for (const { record, event } of held) {
       const region = this.regionOf(event.region);
       const end = event.from + event.terms.length - 1;
@@ -194,7 +194,7 @@ export abstract class AppliedProposalTracker<P extends Entry> {
   private regionOf(id: RegionId): RegionWrites<P> {
     let region = this.regions.get(id);
     if (region === undefined) {
-      region = { applied: 0, pending: EMPTY, step: null };
+      region = { applied: 0, pending: SHARED_EMPTY_LIST, step: null };
       this.regions.set(id, region);
     }
     return region;
@@ -214,7 +214,7 @@ export class AppliedWriteTracker extends AppliedProposalTracker<WriteProposal> {
 
   constructor(
     rows: RegionStateTable,
-    private known = ACCOUNTS_ONLY_HISTORY,
+    private known = ACCOUNTS_ONLY_CATALOGUE,
   ) {
     super(rows, 'writes');
   }
@@ -232,7 +232,7 @@ export class AppliedWriteTracker extends AppliedProposalTracker<WriteProposal> {
   }
 
   protected override tells({ cluster, key, value, ts }: WriteProposal): boolean {
-    if (this.known === ACCOUNTS_ONLY_HISTORY || !isDdlJobKey(key)) return true;
+    if (this.known === ACCOUNTS_ONLY_CATALOGUE || !isDdlJobKey(key)) return true;
     if (cluster === 'upstream' && value?.startsWith('{"version"') === true)
       this.known = withCommittedJob(this.known, decodeJob(value), ts);
     return false;

@@ -1,11 +1,11 @@
-import { isDdlFeedId } from '../../model/catalogue.ts';
+import { isDdlSubscriptionId } from '../../model/catalogue.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ChangefeedId, StoreId } from '../../model/ids.ts';
 import { decodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import { coveringRange, rangesOverlap } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
-import { DEFAULT_SINK, parseSinkUri, canFeedViews } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, canFeedMaterializedViews } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -155,7 +155,7 @@ export class ForfeitedGuarantees {
         this.onSink(event);
         return;
       case 'cdc.subscribed':
-        if (!event.capture.startsWith('tool-') && !isDdlFeedId(event.changefeed))
+        if (!event.capture.startsWith('tool-') && !isDdlSubscriptionId(event.changefeed))
           this.onSubscribed(event, owed);
         return;
       case 'changefeed.checkpoint': {
@@ -231,7 +231,7 @@ export class ForfeitedGuarantees {
     const target = sinkTargetOf(sink);
     const known = this.writers.get(changefeed);
     const parsed = parseSinkUri(sink);
-    const suits = parsed.ok && canFeedViews(parsed.value);
+    const suits = parsed.ok && canFeedMaterializedViews(parsed.value);
     if (known?.target === target) {
       if (known.suitsViews === true && !suits)
         this.add('other-format', known, this.command('updateChangefeed', changefeed));

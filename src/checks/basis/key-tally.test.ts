@@ -4,10 +4,10 @@ import { encodeJob, initialTables } from '../../model/catalogue.ts';
 import { ddlJobKey, recordKey, tableOfKey } from '../../model/record-key.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
-import { downstreamEquality } from '../capture/downstream-equality.ts';
-import { targetCompleteness } from '../capture/target-completeness.ts';
+import { downstreamEqualityCheck } from '../capture/downstream-equality.ts';
+import { targetCompletenessCheck } from '../capture/target-completeness.ts';
 import type { Check } from '../check.ts';
-import { tablesCovered } from '../schemas/tables-covered.ts';
+import { tablesCoveredCheck } from '../schemas/tables-covered.ts';
 import { TraceBuilder } from '../testing.ts';
 import { SharedCheckState } from './shared-state.ts';
 import { KeyIdTable } from './key-table.ts';
@@ -124,7 +124,9 @@ class Walk {
   constructor(seed: number) {
     this.rng = Rng.fromSeed(seed);
     const basis = new SharedCheckState(undefined, false, [], 0, { initial: TABLES, jobs: [] });
-    const checks = [downstreamEquality, targetCompleteness, tablesCovered].map((spec) => spec.create(basis));
+    const checks = [downstreamEqualityCheck, targetCompletenessCheck, tablesCoveredCheck].map((spec) =>
+      spec.create(basis),
+    );
     this.state = { basis, checks, now: 0, twin: { upstream: [], downstream: [], queue: [], dropped: [] } };
     this.trace.queued('cf-2');
     for (const n of [1, 2]) this.trace.subscribed(1, 1, n, [START_KEY, ''], START_TS, `cf-${n}`);

@@ -1,12 +1,12 @@
 import type { TraceRecord } from '../../model/trace.ts';
 import type { PeerColumn, RegionStateTable } from './region-state-table.ts';
-import { TermRuns } from './term-runs.ts';
+import { SameTermRanges } from './term-runs.ts';
 
 /**
  * One peer's Raft log in memory, as reconstructed from the trace. Appends reach the disk in order, so a crash leaves a prefix of this log,
  * or of an earlier one whose end an append has replaced in memory only.
  */
-export class PeerLog extends TermRuns {
+export class PeerLog extends SameTermRanges {
   /** The log's last index before the newest append. */
   formerLast = 0;
   /** The last index that is known to be on disk. Later entries are still being written. */

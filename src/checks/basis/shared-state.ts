@@ -1,4 +1,4 @@
-import { ACCOUNTS_ONLY_HISTORY, initialTables } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE, initialTables } from '../../model/catalogue.ts';
 import type { TableSpec } from '../../model/catalogue.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -14,8 +14,8 @@ import { LostWrites } from './lost-writes.ts';
 import { ReplicatedTables } from './replicated-tables.ts';
 import { PeerLogs } from './peer-log.ts';
 import { RegionStateTable } from './region-state-table.ts';
-import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
-import { TXN } from '../../model/settings/txn.ts';
+import { CAUSAL_TS_SETTINGS } from '../../model/settings/causal-ts.ts';
+import { TXN_SETTINGS } from '../../model/settings/txn.ts';
 
 /** How long a capture may take to resolve an expired lock, for checks that are created without a run's settings, as in their tests. */
 const WATCHDOG_US = 33 * US_PER_S;
@@ -66,7 +66,7 @@ export class SharedCheckState {
   /** The greatest staleness of any read client in the scenario; null if there are no read clients. */
   stalenessUs: number | null = null;
   /** How long a deadlock between transactions may last. Infinity if the lock wait is no longer than two of the longest round trips. */
-  deadlockUs = 2 * TXN.lockWaitUs.real;
+  deadlockUs = 2 * TXN_SETTINGS.lockWaitUs.real;
   /**
    * True if the stores take timestamps from a cache or a hybrid logical clock, and fetch batches at least as large as the defaults of the
    * fast (`watchable`) timers.
@@ -80,7 +80,7 @@ export class SharedCheckState {
     /** Raft's shortest election timeout; 0 if it is not known. */
     readonly electionUs = 0,
     /** The tables that the run begins with. */
-    catalogue = ACCOUNTS_ONLY_HISTORY,
+    catalogue = ACCOUNTS_ONLY_CATALOGUE,
     from?: SharedCheckState,
   ) {
     this.watchdogUs = watchdogUs;
@@ -94,7 +94,7 @@ export class SharedCheckState {
       this.acked = new AckedVersions();
       this.choices = new ForfeitedGuarantees(changefeeds.flatMap(({ sink }) => sink ?? []));
       this.lost = new LostWrites(this);
-      this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY_HISTORY ? [] : changefeeds);
+      this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY_CATALOGUE ? [] : changefeeds);
       return;
     }
     this.stalenessUs = from.stalenessUs;
@@ -123,9 +123,9 @@ export class SharedCheckState {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
     const catalogue =
-      tables === undefined ? ACCOUNTS_ONLY_HISTORY : { initial: initialTables(tables), jobs: [] };
+      tables === undefined ? ACCOUNTS_ONLY_CATALOGUE : { initial: initialTables(tables), jobs: [] };
     const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
-      (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
+      (name) => causalTs[name] >= CAUSAL_TS_SETTINGS[name].watchable,
     );
     const basis = new SharedCheckState(
       watchdogUs,

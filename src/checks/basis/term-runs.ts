@@ -1,7 +1,7 @@
-import { EMPTY } from '../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../base/lists.ts';
 
 /** Consecutive log entries from `start` to `end` inclusive, all of the same `term`. */
-export interface TermRun {
+export interface SameTermRange {
   readonly start: number;
   readonly end: number;
   readonly term: number;
@@ -13,7 +13,7 @@ export interface TermRun {
  *
  *     older: 6 … 39 of term 5, 40 of term 6      start 41, last 90, term 8      before 6: unknown
  */
-export class TermRuns {
+export class SameTermRanges {
   /** The index of the log's last entry; 0 if no entry is known. */
   last = 0;
   /**
@@ -22,7 +22,7 @@ export class TermRuns {
    */
   private start = 0;
   private term = 0;
-  private older: readonly TermRun[] = EMPTY;
+  private older: readonly SameTermRange[] = SHARED_EMPTY_LIST;
 
   /** The first log index whose term is known; 0 if none is. */
   get first(): number {
@@ -66,17 +66,17 @@ export class TermRuns {
   }
 
   /** Returns the ranges of log entries with one term that overlap `[from, to]`, clipped to it, in order. */
-  between(from: number, to: number): readonly TermRun[] {
+  between(from: number, to: number): readonly SameTermRange[] {
     const { start, last, term } = this;
-    if (last === 0 || from > Math.min(to, last)) return EMPTY;
+    if (last === 0 || from > Math.min(to, last)) return SHARED_EMPTY_LIST;
     if (from >= start) return [{ start: from, end: Math.min(to, last), term }];
     return [...this.older, { start, end: last, term }]
       .map((run) => ({ start: Math.max(from, run.start), end: Math.min(to, run.end), term: run.term }))
       .filter((run) => run.start <= run.end);
   }
 
-  clone(): TermRuns {
-    return Object.assign(new TermRuns(), this);
+  clone(): SameTermRanges {
+    return Object.assign(new SameTermRanges(), this);
   }
 
   private extend(index: number, term: number): void {
@@ -86,11 +86,11 @@ export class TermRuns {
     else this.become([...this.between(0, this.last), { start: index, end: index, term }]);
   }
 
-  protected become(runs: readonly TermRun[]): void {
+  protected become(runs: readonly SameTermRange[]): void {
     const newest = runs.at(-1);
     this.start = newest?.start ?? 0;
     this.last = newest?.end ?? 0;
     this.term = newest?.term ?? 0;
-    this.older = runs.length > 1 ? runs.slice(0, -1) : EMPTY;
+    this.older = runs.length > 1 ? runs.slice(0, -1) : SHARED_EMPTY_LIST;
   }
 }

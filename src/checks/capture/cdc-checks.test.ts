@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { EventOf, RegionChange } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { resolvedTsProgress } from './resolved-ts-progress.ts';
-import { resolvedTsQuorum } from './resolved-ts-quorum.ts';
-import { sinkOrder } from './sink-order.ts';
+import { resolvedTsProgressCheck } from './resolved-ts-progress.ts';
+import { resolvedTsQuorumCheck } from './resolved-ts-quorum.ts';
+import { sinkOrderCheck } from './sink-order.ts';
 import { sinkMemoryQuotaCheck } from './sink-memory.ts';
 import { scanStreamBoundaryCheck } from './snapshot-cut.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
@@ -87,7 +87,7 @@ function updated(trace: TraceBuilder, store: number, reason: RegionChange, versi
 describe('resolved timestamps of real leaders', () => {
   it('accepts a leader that two of three stores follow', () => {
     const verdict = runCheck(
-      resolvedTsQuorum,
+      resolvedTsQuorumCheck,
       three().follows(1, 3, 6, 3).granted('store-1', 100, 1).resolved(1, 90, [1, 11]),
     );
     expect(verdict.words).toEqual([]);
@@ -100,7 +100,7 @@ describe('resolved timestamps of real leaders', () => {
       .follows(1, 3, 6, 2)
       .granted('store-1', 100, 1)
       .resolved(1, 90, [1, 11]);
-    expect(runCheck(resolvedTsQuorum, stale).words[0]).toContain('store 1 published resolved ts');
+    expect(runCheck(resolvedTsQuorumCheck, stale).words[0]).toContain('store 1 published resolved ts');
   });
 
   it('accepts what was granted before they left', () => {
@@ -109,12 +109,12 @@ describe('resolved timestamps of real leaders', () => {
       .leader(1, 2, 6)
       .follows(1, 3, 6, 2)
       .resolved(1, 90, [1, 11]);
-    expect(runCheck(resolvedTsQuorum, justInTime).words).toEqual([]);
+    expect(runCheck(resolvedTsQuorumCheck, justInTime).words).toEqual([]);
   });
 
   it('reports a leader that has missed a split', () => {
     const behind = updated(updated(three(), 2, 'split', 2), 3, 'split', 2).granted('store-1', 100, 1);
-    expect(runCheck(resolvedTsQuorum, behind.resolved(1, 90, [1, 11])).words).toHaveLength(1);
+    expect(runCheck(resolvedTsQuorumCheck, behind.resolved(1, 90, [1, 11])).words).toHaveLength(1);
   });
 });
 
@@ -133,11 +133,11 @@ describe('resolved timestamps move on', () => {
   };
 
   it('accepts a resolved ts that rises with the writes', () => {
-    expect(runCheck(resolvedTsProgress, busy(changefeed(), 12, true)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgressCheck, busy(changefeed(), 12, true)).words).toEqual([]);
   });
 
   it('reports one that stands still while the leader commits', () => {
-    const { words } = runCheck(resolvedTsProgress, busy(changefeed(), 7, false));
+    const { words } = runCheck(resolvedTsProgressCheck, busy(changefeed(), 7, false));
     expect(words).toHaveLength(1);
     expect(words[0]).toContain('has not risen for');
   });
@@ -149,12 +149,12 @@ describe('resolved timestamps move on', () => {
       fault: 'cut-link',
       says: ['fault.disk-stalled', 'store-1'],
     });
-    expect(runCheck(resolvedTsProgress, busy(fault, 12, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgressCheck, busy(fault, 12, false)).words).toEqual([]);
     const inFlight = changefeed().proposed({ region: 1, index: 6, key: 'a', ts: 5 });
-    expect(runCheck(resolvedTsProgress, busy(inFlight, 12, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgressCheck, busy(inFlight, 12, false)).words).toEqual([]);
     const silent = changefeed();
     for (let i = 1; i <= 12; i++) silent.wait(900).committed(1, 1, 6 + i, 5);
-    expect(runCheck(resolvedTsProgress, silent).words).toEqual([]);
+    expect(runCheck(resolvedTsProgressCheck, silent).words).toEqual([]);
   });
 
   it.each([
@@ -170,7 +170,7 @@ describe('resolved timestamps move on', () => {
         request: 1,
         error,
       });
-      expect(runCheck(resolvedTsProgress, busy(refused, 3, false)).words).toHaveLength(count);
+      expect(runCheck(resolvedTsProgressCheck, busy(refused, 3, false)).words).toHaveLength(count);
     },
   );
 
@@ -187,12 +187,12 @@ describe('resolved timestamps move on', () => {
           ...{ ttlMs: 3_000, minCommitTs: 6 as Ts, asyncCommit: false },
         })
         .applied(1, 1, 6, '5:1');
-    expect(runCheck(resolvedTsProgress, busy(locked('b'), 12, false)).words).toEqual([]);
-    expect(runCheck(resolvedTsProgress, busy(locked('x'), 12, false)).words).toHaveLength(2);
+    expect(runCheck(resolvedTsProgressCheck, busy(locked('b'), 12, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgressCheck, busy(locked('x'), 12, false)).words).toHaveLength(2);
     const released = busy(locked('b'), 7, false)
       .add({ kind: 'txn.rollback-proposed', ...lock, index: 7, key: 'b' })
       .applied(1, 1, 7, '5:2');
-    expect(runCheck(resolvedTsProgress, busy(released, 7, false)).words).toHaveLength(1);
+    expect(runCheck(resolvedTsProgressCheck, busy(released, 7, false)).words).toHaveLength(1);
   });
 
   it('reports a lock whose time was over long ago, once, and not while its client may come back', () => {
@@ -206,14 +206,16 @@ describe('resolved timestamps move on', () => {
           ...{ ttlMs, minCommitTs: 6 as Ts, asyncCommit: false },
         })
         .applied(1, 1, 6, '5:1');
-    const words = runCheck(resolvedTsProgress, busy(locked(3_000), 45, false)).words;
+    const words = runCheck(resolvedTsProgressCheck, busy(locked(3_000), 45, false)).words;
     expect(words).toHaveLength(1);
     expect(words[0]).toContain('on b holds its resolved ts on store 1, though it expired 33');
-    expect(runCheck(resolvedTsProgress, busy(locked(20_000), 45, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgressCheck, busy(locked(20_000), 45, false)).words).toEqual([]);
     // A capture restarts its wait for a lock when the resolved ts rises, as happens when an older lock is released.
     expect(
-      runCheck(resolvedTsProgress, busy(busy(locked(3_000), 20, false).resolved(1, 4, [1, 11]), 25, false))
-        .words,
+      runCheck(
+        resolvedTsProgressCheck,
+        busy(busy(locked(3_000), 20, false).resolved(1, 4, [1, 11]), 25, false),
+      ).words,
     ).toEqual([]);
   });
 
@@ -252,8 +254,8 @@ describe('resolved timestamps move on', () => {
       }
       return history;
     };
-    expect(runCheck(resolvedTsProgress, alive(25)).words).toEqual([]);
-    expect(runCheck(resolvedTsProgress, busy(alive(5), 45, false)).words).toHaveLength(1);
+    expect(runCheck(resolvedTsProgressCheck, alive(25)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgressCheck, busy(alive(5), 45, false)).words).toHaveLength(1);
   });
 
   it('reports a subscriber that is never told that its Region is gone', () => {
@@ -263,7 +265,7 @@ describe('resolved timestamps move on', () => {
       store: 1,
       reason: ['gone.merged', 2],
     });
-    expect(runCheck(resolvedTsProgress, gone.wait(6_000).resolved(1, 100, [2, 12])).words[0]).toContain(
+    expect(runCheck(resolvedTsProgressCheck, gone.wait(6_000).resolved(1, 100, [2, 12])).words[0]).toContain(
       'was never told',
     );
   });
@@ -274,7 +276,7 @@ describe('resolved timestamps move on', () => {
       const gone = changefeed()
         .add({ kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] })
         .add({ kind: 'process.crashed', process });
-      expect(runCheck(resolvedTsProgress, gone.wait(6_000).resolved(2, 100, [2, 12])).words).toEqual([]);
+      expect(runCheck(resolvedTsProgressCheck, gone.wait(6_000).resolved(2, 100, [2, 12])).words).toEqual([]);
     },
   );
 });
@@ -308,14 +310,14 @@ describe('order of the sink', () => {
 
   it('accepts order, repeats, and a pipeline that begins again', () => {
     const history = wrote(wrote(wrote(passed(begin(), 50), 10), 10), 20);
-    expect(runCheck(sinkOrder, wrote(passed(begin(history), 50), 10)).words).toEqual([]);
+    expect(runCheck(sinkOrderCheck, wrote(passed(begin(history), 50), 10)).words).toEqual([]);
   });
 
   it('reports an older change behind a newer one, and one beyond the resolved ts', () => {
-    expect(runCheck(sinkOrder, wrote(wrote(passed(begin(), 50), 20), 10)).words[0]).toContain(
+    expect(runCheck(sinkOrderCheck, wrote(wrote(passed(begin(), 50), 20), 10)).words[0]).toContain(
       'after the one at',
     );
-    expect(runCheck(sinkOrder, wrote(passed(begin(), 50), 60)).words[0]).toContain(
+    expect(runCheck(sinkOrderCheck, wrote(passed(begin(), 50), 60)).words[0]).toContain(
       'while its resolved ts was',
     );
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { checkpointSoundness } from './checkpoint-soundness.ts';
+import { checkpointSoundnessCheck } from './checkpoint-soundness.ts';
 import type { KeyComparison } from '../check.ts';
-import { DownstreamEquality, downstreamEquality } from './downstream-equality.ts';
+import { DownstreamEquality, downstreamEqualityCheck } from './downstream-equality.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const changefeed = (range: readonly [string, string] = ['', ''], startTs = 0) =>
@@ -10,7 +10,7 @@ const changefeed = (range: readonly [string, string] = ['', ''], startTs = 0) =>
 describe('checkpoint soundness', () => {
   it('accepts a checkpoint behind which everything has arrived', () => {
     const verdict = runCheck(
-      checkpointSoundness,
+      checkpointSoundnessCheck,
       changefeed()
         .write('a', 10)
         .write('b', 20)
@@ -25,7 +25,7 @@ describe('checkpoint soundness', () => {
 
   it('reports a checkpoint that runs ahead of the downstream cluster', () => {
     const verdict = runCheck(
-      checkpointSoundness,
+      checkpointSoundnessCheck,
       changefeed()
         .write('a', 10)
         .write('b', 20)
@@ -42,7 +42,7 @@ describe('checkpoint soundness', () => {
 
   it('accepts a later version in the place of an earlier one, and repeats', () => {
     const verdict = runCheck(
-      checkpointSoundness,
+      checkpointSoundnessCheck,
       changefeed().write('a', 10).write('a', 20).mirrored('a', 5, 20).mirrored('a', 6, 20).checkpoint(20),
     );
     expect(verdict.words).toEqual([]);
@@ -50,8 +50,8 @@ describe('checkpoint soundness', () => {
 
   it('owes no more what an incremental scan skipped, but owes what it sent instead', () => {
     const skipped = changefeed().write('a', 10).write('a', 20).sent(1, 1, 11, 'a', 20, 'scan');
-    expect(runCheck(checkpointSoundness, skipped.checkpoint(15)).words).toEqual([]);
-    expect(runCheck(checkpointSoundness, skipped.checkpoint(25)).words).toHaveLength(1);
+    expect(runCheck(checkpointSoundnessCheck, skipped.checkpoint(15)).words).toEqual([]);
+    expect(runCheck(checkpointSoundnessCheck, skipped.checkpoint(25)).words).toHaveLength(1);
   });
 
   it('reports an older version that overwrote a newer one', () => {
@@ -61,7 +61,9 @@ describe('checkpoint soundness', () => {
       .mirrored('a', 5, 20)
       .mirrored('a', 6, 10)
       .checkpoint(20);
-    expect(runCheck(checkpointSoundness, history).words[0]).toContain('it shows its version of 0 ms · 10');
+    expect(runCheck(checkpointSoundnessCheck, history).words[0]).toContain(
+      'it shows its version of 0 ms · 10',
+    );
   });
 
   it('accepts a rewind that is made good before the checkpoint passes', () => {
@@ -74,7 +76,7 @@ describe('checkpoint soundness', () => {
       .checkpoint(10)
       .mirrored('a', 7, 20)
       .checkpoint(20);
-    expect(runCheck(checkpointSoundness, history).words).toEqual([]);
+    expect(runCheck(checkpointSoundnessCheck, history).words).toEqual([]);
   });
 
   it('does not count a downstream write that was proposed and lost', () => {
@@ -90,7 +92,7 @@ describe('checkpoint soundness', () => {
         sourceTs: 10 as never,
       })
       .checkpoint(10);
-    expect(runCheck(checkpointSoundness, history).words).toHaveLength(1);
+    expect(runCheck(checkpointSoundnessCheck, history).words).toHaveLength(1);
   });
 
   it('asks only for the keys and the time that the changefeed carries', () => {
@@ -100,32 +102,32 @@ describe('checkpoint soundness', () => {
       .write('e', 20)
       .mirrored('e', 5, 20)
       .checkpoint(30);
-    const verdict = runCheck(checkpointSoundness, history);
+    const verdict = runCheck(checkpointSoundnessCheck, history);
     expect(verdict.words).toEqual([]);
     expect(verdict.evaluations).toBe(1);
   });
 
   it('counts a hole between two subscriptions as carried', () => {
     const history = changefeed(['a', 'c']).subscribed(2, 1, 12, ['f', 'k']).write('d', 20).checkpoint(30);
-    expect(runCheck(checkpointSoundness, history).words).toHaveLength(1);
+    expect(runCheck(checkpointSoundnessCheck, history).words).toHaveLength(1);
   });
 
   it('asks a late changefeed for the newest version of what was there before', () => {
     const late = () => new TraceBuilder().write('a', 10).write('a', 20).write('b', 30).subscribed(1, 1, 11);
-    expect(runCheck(checkpointSoundness, late().mirrored('a', 5, 20).checkpoint(25)).words).toEqual([]);
-    expect(runCheck(checkpointSoundness, late().checkpoint(25)).words[0]).toContain('lacks key a');
+    expect(runCheck(checkpointSoundnessCheck, late().mirrored('a', 5, 20).checkpoint(25)).words).toEqual([]);
+    expect(runCheck(checkpointSoundnessCheck, late().checkpoint(25)).words[0]).toContain('lacks key a');
   });
 
   it('takes the first checkpoint of a changefeed that has not subscribed for its start', () => {
     const history = new TraceBuilder().write('a', 10).checkpoint(15).write('b', 20);
-    expect(runCheck(checkpointSoundness, history).words).toEqual([]);
-    expect(runCheck(checkpointSoundness, history.checkpoint(20)).words).toHaveLength(1);
+    expect(runCheck(checkpointSoundnessCheck, history).words).toEqual([]);
+    expect(runCheck(checkpointSoundnessCheck, history.checkpoint(20)).words).toHaveLength(1);
   });
 });
 
 describe('downstream equality', () => {
   const comparisonOf = (trace: TraceBuilder): KeyComparison | null => {
-    const { check } = runCheck(downstreamEquality, trace);
+    const { check } = runCheck(downstreamEqualityCheck, trace);
     if (!(check instanceof DownstreamEquality)) throw new Error('not the check that was asked for');
     return check.comparison();
   };
@@ -158,7 +160,7 @@ describe('downstream equality', () => {
 
   it('is satisfied when everything is equal at the end', () => {
     const verdict = runCheck(
-      downstreamEquality,
+      downstreamEqualityCheck,
       changefeed().write('a', 10, '1').write('b', 11, null).mirrored('a', 5, 10, '1').drained(),
     );
     expect(verdict.words).toEqual([]);
@@ -166,7 +168,9 @@ describe('downstream equality', () => {
   });
 
   it('judges only at the end', () => {
-    expect(runCheck(downstreamEquality, changefeed().write('a', 10, '1').checkpoint(20)).words).toEqual([]);
+    expect(runCheck(downstreamEqualityCheck, changefeed().write('a', 10, '1').checkpoint(20)).words).toEqual(
+      [],
+    );
   });
 
   it('says how many keys are missing, stale and extra, and shows one', () => {
@@ -179,7 +183,7 @@ describe('downstream equality', () => {
       .mirrored('b', 6, 10, '1')
       .mirrored('e', 7, 8, 'x')
       .drained();
-    const verdict = runCheck(downstreamEquality, history);
+    const verdict = runCheck(downstreamEqualityCheck, history);
     expect(verdict.words).toEqual([
       'The downstream cluster differs in 3 of 4 keys with nothing left in flight: 1 missing, 1 stale, 1 extra; ' +
         'key a, written upstream at 0 ms · 12, shows the version of 0 ms · 9',
@@ -191,7 +195,7 @@ describe('downstream equality', () => {
     const history = changefeed()
       .write('a', 10, '1')
       .atOnce((at) => at.mirrored('a', 5, 10, '1').drained());
-    expect(runCheck(downstreamEquality, history).words).toEqual([]);
+    expect(runCheck(downstreamEqualityCheck, history).words).toEqual([]);
   });
 
   it('leaves out what no changefeed carries', () => {
@@ -201,9 +205,9 @@ describe('downstream equality', () => {
       .write('e', 20, '1')
       .mirrored('e', 5, 20, '1');
     expect(comparisonOf(history)).toEqual({ keys: 1, equal: 1, missing: 0, stale: 0, extra: 0 });
-    expect(runCheck(downstreamEquality, history.drained()).words).toEqual([]);
+    expect(runCheck(downstreamEqualityCheck, history.drained()).words).toEqual([]);
     expect(
-      runCheck(downstreamEquality, changefeed(['c', 'm']).write('d', 10, '1').drained()).words[0],
+      runCheck(downstreamEqualityCheck, changefeed(['c', 'm']).write('d', 10, '1').drained()).words[0],
     ).toContain('1 missing');
   });
 
@@ -212,7 +216,7 @@ describe('downstream equality', () => {
       const history = changefeed().write('a', 10, '1', { expireS }).mirrored('a', 5, 10, null);
       // Pass the time with further writes and their downstream copies, at a thousand events a second.
       for (let i = 0; i < waits; i++) history.write('b', 11 + i, '1').mirrored('b', 6 + i, 11 + i, '1');
-      return runCheck(downstreamEquality, history.drained()).words;
+      return runCheck(downstreamEqualityCheck, history.drained()).words;
     };
     expect(copied(1)).toEqual([]);
     expect(copied(60)[0]).toContain('1 missing');

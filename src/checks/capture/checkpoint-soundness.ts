@@ -208,7 +208,7 @@ function add(due: Due, ts: number, key: number): void {
   due.set(ts, others === undefined ? [key] : [...others, key]);
 }
 
-export const checkpointSoundness: CheckSpec = {
+export const checkpointSoundnessCheck: CheckSpec = {
   ...INFO,
   create: (basis) =>
     basis.bdrMode

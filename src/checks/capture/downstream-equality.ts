@@ -506,4 +506,7 @@ export class DownstreamEquality extends CheckBase {
   }
 }
 
-export const downstreamEquality: CheckSpec = { ...INFO, create: (basis) => new DownstreamEquality(basis) };
+export const downstreamEqualityCheck: CheckSpec = {
+  ...INFO,
+  create: (basis) => new DownstreamEquality(basis),
+};

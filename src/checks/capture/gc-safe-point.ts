@@ -1,4 +1,4 @@
-import { isDdlFeedId } from '../../model/catalogue.ts';
+import { isDdlSubscriptionId } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -115,7 +115,7 @@ class GcSafePoint extends CheckBase {
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: ReportViolation): void {
     const safePoint = this.safePoints[clusterOf(record.by)];
     // A DDL job's row has only one version, which GC never collects.
-    if (safePoint === TS_ZERO || isDdlFeedId(event.changefeed)) return;
+    if (safePoint === TS_ZERO || isDdlSubscriptionId(event.changefeed)) return;
     this.evaluations++;
     const { store, region, changefeed, checkpointTs } = event;
     if (maxTs(checkpointTs, this.delivered.get(changefeed) ?? TS_ZERO) >= safePoint) return;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SharedCheckState } from '../basis/shared-state.ts';
-import { noReplicationLoop } from './no-loop.ts';
+import { noReplicationLoopCheck } from './no-loop.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const changefeed = { id: 'cf-1', startKey: '', endKey: '', bdrMode: true };
@@ -15,12 +15,12 @@ const bringing = (key: string) =>
     .commitKey(key, 25, 30, 'v', { sourceTs: 20 });
 
 it('reports a copy that is carried back', () => {
-  const { violations } = runCheck(noReplicationLoop, bringing('a'), inBothDirections);
+  const { violations } = runCheck(noReplicationLoopCheck, bringing('a'), inBothDirections);
   expect(violations.map(({ says }) => says)).toEqual([['no-loop.came-back', 'a', 20, 30]]);
 });
 
 it('accepts an async commit of another key that shares its ts with a copy', () => {
-  expect(runCheck(noReplicationLoop, bringing('b'), inBothDirections)).toMatchObject({
+  expect(runCheck(noReplicationLoopCheck, bringing('b'), inBothDirections)).toMatchObject({
     words: [],
     evaluations: 2,
   });

@@ -47,7 +47,7 @@ class NoLoop extends CheckBase {
   }
 }
 
-export const noReplicationLoop: CheckSpec = {
+export const noReplicationLoopCheck: CheckSpec = {
   ...INFO,
   create: ({ bdrMode, writes }) => (bdrMode ? new NoLoop(writes) : new NoopCheck(INFO)),
 };

@@ -273,7 +273,7 @@ class PointInTime extends CheckBase {
   }
 }
 
-export const pointInTimeConsistency: CheckSpec = {
+export const pointInTimeConsistencyCheck: CheckSpec = {
   ...INFO,
   create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.changefeeds) : new NoopCheck(INFO)),
 };

@@ -5,12 +5,12 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckSpec } from '../check.ts';
-import { checkpointSoundness } from './checkpoint-soundness.ts';
-import { downstreamEquality } from './downstream-equality.ts';
-import { pointInTimeConsistency } from './point-in-time.ts';
-import { redoCoverage } from './redo-coverage.ts';
+import { checkpointSoundnessCheck } from './checkpoint-soundness.ts';
+import { downstreamEqualityCheck } from './downstream-equality.ts';
+import { pointInTimeConsistencyCheck } from './point-in-time.ts';
+import { redoCoverageCheck } from './redo-coverage.ts';
 import { TraceBuilder } from '../testing.ts';
-import { watermarkOrder } from './watermark-order.ts';
+import { watermarkOrderCheck } from './watermark-order.ts';
 
 const CHANGEFEED = { id: 'cf-1', startKey: '', endKey: '', syncpointIntervalUs: 1, redo: REDO_DEFAULTS };
 const changefeed = CHANGEFEED.id;
@@ -67,7 +67,7 @@ describe('point-in-time', () => {
     ['half a transaction left over', 1, torn().add(ended)],
     ['a lock that commits after the recovery', 1, copied().add(ended).mirrored('t1_r1', 40, 30, '2')],
   ])('%s', (_, wrong, history) =>
-    expect(said(pointInTimeConsistency, history.drained())).toHaveLength(wrong),
+    expect(said(pointInTimeConsistencyCheck, history.drained())).toHaveLength(wrong),
   );
 });
 
@@ -90,7 +90,7 @@ describe('redo-coverage', () => {
     [['redo-coverage.outrun'], logged().add(durable(1, 9)).mirrored('t1_r1', 20, 10, '1')],
     [['redo-coverage.lacks'], written().add(durable(1, 10))],
     [['redo-coverage.deleted'], logged().add(durable(9, 12)).add(deleted)],
-  ])('%j', (says, history) => expect(said(redoCoverage, history.drained())).toEqual(says));
+  ])('%j', (says, history) => expect(said(redoCoverageCheck, history.drained())).toEqual(says));
 });
 
 describe('a table that is dropped at 10, and a row that is committed to it at 11', () => {
@@ -118,13 +118,15 @@ describe('a table that is dropped at 10, and a row that is committed to it at 11
     [[], logged().add(durable(1, 12)).add(durable(10, 12)).add(sent)],
     [['redo-coverage.lacks'], dropped().add(durable(1, 12))],
     [['redo-coverage.ddl-early'], logged().add(durable(9, 12)).add(sent)],
-  ])('in the redo log: %j', (says, history) => expect(said(redoCoverage, history.drained())).toEqual(says));
+  ])('in the redo log: %j', (says, history) =>
+    expect(said(redoCoverageCheck, history.drained())).toEqual(says),
+  );
 
   test.each([
     ['redo that has executed it', [], recovered(executed(), 'redo', 12)],
     ['redo that has not', ['point-in-time.schema'], recovered(dropped(), 'redo', 12)],
     ['undo that has left it', ['point-in-time.schema'], recovered(executed(), 'undo', 9)],
-  ])('%s', (_, says, history) => expect(said(pointInTimeConsistency, history.drained())).toEqual(says));
+  ])('%s', (_, says, history) => expect(said(pointInTimeConsistencyCheck, history.drained())).toEqual(says));
 });
 
 describe('watermark-order', () => {
@@ -167,7 +169,7 @@ describe('watermark-order', () => {
   ])('%j', (says, events) =>
     expect(
       said(
-        watermarkOrder,
+        watermarkOrderCheck,
         events.reduce((history, event) => history.add(event), new TraceBuilder()),
       ),
     ).toEqual(says),
@@ -184,8 +186,8 @@ test('a restore owes what is older than its backup ts', () => {
       startKey: '',
       endKey: '',
     });
-  expect(said(downstreamEquality, restored(9))).toEqual([]);
-  expect(said(downstreamEquality, restored(10))).toEqual(['downstream-equality.not-restored']);
+  expect(said(downstreamEqualityCheck, restored(9))).toEqual([]);
+  expect(said(downstreamEqualityCheck, restored(10))).toEqual(['downstream-equality.not-restored']);
 });
 
 test('an overwritten checkpoint excuses the gap and nothing after it', () => {
@@ -195,8 +197,8 @@ test('an overwritten checkpoint excuses the gap and nothing after it', () => {
       .write('a', 10)
       .add({ kind: 'changefeed.overwritten', changefeed, checkpoint: ts(to) })
       .checkpoint(20);
-  expect(said(checkpointSoundness, skipped(10))).toEqual([]);
-  expect(said(checkpointSoundness, skipped(9))).toEqual(['checkpoint-soundness.lacks']);
+  expect(said(checkpointSoundnessCheck, skipped(10))).toEqual([]);
+  expect(said(checkpointSoundnessCheck, skipped(9))).toEqual(['checkpoint-soundness.lacks']);
 });
 
 test('after a switchover the first cluster is owed the changes of the second', () => {
@@ -206,6 +208,6 @@ test('after a switchover the first cluster is owed the changes of the second', (
     .mirrored('t1_r1', 10, 0, '1')
     .checkpoint(20)
     .drained();
-  expect(said(checkpointSoundness, history)).toEqual(['checkpoint-soundness.lacks']);
-  expect(said(downstreamEquality, history)).toEqual(['downstream-equality.differs']);
+  expect(said(checkpointSoundnessCheck, history)).toEqual(['checkpoint-soundness.lacks']);
+  expect(said(downstreamEqualityCheck, history)).toEqual(['downstream-equality.differs']);
 });

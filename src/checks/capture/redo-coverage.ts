@@ -190,7 +190,7 @@ class RedoCoverage extends CheckBase {
   }
 }
 
-export const redoCoverage: CheckSpec = {
+export const redoCoverageCheck: CheckSpec = {
   ...INFO,
   create: (basis) => {
     const logs = basis.changefeeds

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../model/trace.ts';
-import { checkpointSoundness } from './checkpoint-soundness.ts';
-import { targetCompleteness } from './target-completeness.ts';
+import { checkpointSoundnessCheck } from './checkpoint-soundness.ts';
+import { targetCompletenessCheck } from './target-completeness.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const CHANGEFEED = { kind: 'changefeed.state-changed', changefeed: 'cf-1' } as const;
@@ -12,9 +12,9 @@ const toCluster = (history: TraceBuilder) => history;
 const toQueue = (history: TraceBuilder) => history.queued('cf-1');
 
 test.each([
-  ['cluster, then cluster', checkpointSoundness, toCluster, toCluster, ['early', 'late']],
-  ['queue, then queue', targetCompleteness, toQueue, toQueue, ['early', 'late']],
-  ['queue, then cluster', checkpointSoundness, toQueue, toCluster, ['late']],
+  ['cluster, then cluster', checkpointSoundnessCheck, toCluster, toCluster, ['early', 'late']],
+  ['queue, then queue', targetCompletenessCheck, toQueue, toQueue, ['early', 'late']],
+  ['queue, then cluster', checkpointSoundnessCheck, toQueue, toCluster, ['late']],
 ])(
   '%s: each changefeed of a name owes its own time, and neither owes the gap',
   (_, check, first, second, lost) => {

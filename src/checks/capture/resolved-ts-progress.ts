@@ -416,4 +416,7 @@ function storeOf(process: string): StoreId | null {
   return name.startsWith('store-') ? Number(name.slice('store-'.length)) : null;
 }
 
-export const resolvedTsProgress: CheckSpec = { ...INFO, create: (basis) => new ResolvedTsProgress(basis) };
+export const resolvedTsProgressCheck: CheckSpec = {
+  ...INFO,
+  create: (basis) => new ResolvedTsProgress(basis),
+};

@@ -160,4 +160,4 @@ function append(grants: readonly Grant[], grant: Grant): readonly Grant[] {
   return grants.length < 4_096 ? [...grants, grant] : [...grants.slice(2_048), grant];
 }
 
-export const resolvedTsQuorum: CheckSpec = { ...INFO, create: () => new ResolvedTsQuorum() };
+export const resolvedTsQuorumCheck: CheckSpec = { ...INFO, create: () => new ResolvedTsQuorum() };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { resolvedTsSafety } from './resolved-ts-safety.ts';
+import { resolvedTsSafetyCheck } from './resolved-ts-safety.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 /** Store 1 captures Region 1 ['', m) by request 11 and Region 2 [m, '') by request 12; both scans are complete. */
@@ -17,7 +17,7 @@ function captured(): TraceBuilder {
 describe('resolved ts safety', () => {
   it('accepts writes above the published ts and writes in effect before it was published', () => {
     const verdict = runCheck(
-      resolvedTsSafety,
+      resolvedTsSafetyCheck,
       captured().write('a', 90).resolved(1, 100, [1, 11]).write('a', 101).write('p', 50, 'v', { region: 2 }),
     );
     expect(verdict.words).toEqual([]);
@@ -27,7 +27,7 @@ describe('resolved ts safety', () => {
 
   it('reports a write that takes effect after a larger or equal resolved ts', () => {
     const verdict = runCheck(
-      resolvedTsSafety,
+      resolvedTsSafetyCheck,
       captured().resolved(1, 100, [1, 11]).write('a', 100).write('b', 60),
     );
     expect(verdict.words).toEqual([
@@ -39,7 +39,7 @@ describe('resolved ts safety', () => {
 
   it('holds a deposed leader to what a new leader of the Region writes', () => {
     const history = captured().resolved(1, 100, [1, 11]).write('a', 70, 'v', { store: 2, term: 6 });
-    expect(runCheck(resolvedTsSafety, history).words[0]).toContain(
+    expect(runCheck(resolvedTsSafetyCheck, history).words[0]).toContain(
       'took effect on store 2 after store 1 had published',
     );
   });
@@ -49,7 +49,7 @@ describe('resolved ts safety', () => {
       .resolved(1, 100, [1, 11])
       .region(3, 2, 'split-new', ['', 'g'], 2)
       .write('c', 80, 'v', { region: 3, store: 2, version: 2 });
-    expect(runCheck(resolvedTsSafety, history).words[0]).toContain('Region 3: the write of key c');
+    expect(runCheck(resolvedTsSafetyCheck, history).words[0]).toContain('Region 3: the write of key c');
   });
 
   it('takes the smaller of the subscribed and the store’s range', () => {
@@ -59,8 +59,8 @@ describe('resolved ts safety', () => {
       .resolved(1, 100, [1, 13])
       .write('b', 80)
       .write('x', 80, 'v', { region: 2 });
-    expect(runCheck(resolvedTsSafety, history).words).toEqual([]);
-    expect(runCheck(resolvedTsSafety, history.write('d', 80)).words).toHaveLength(1);
+    expect(runCheck(resolvedTsSafetyCheck, history).words).toEqual([]);
+    expect(runCheck(resolvedTsSafetyCheck, history.write('d', 80)).words).toHaveLength(1);
   });
 
   it('does not count a proposal that another leader’s entry replaced', () => {
@@ -68,16 +68,19 @@ describe('resolved ts safety', () => {
       .proposed({ region: 1, index: 6, term: 5, key: 'a', ts: 80 })
       .resolved(1, 100, [1, 11])
       .applied(1, 2, 6, '6:1');
-    expect(runCheck(resolvedTsSafety, history).words).toEqual([]);
+    expect(runCheck(resolvedTsSafetyCheck, history).words).toEqual([]);
   });
 
   it('reports a leader that publishes before it applies, even when a follower was faster', () => {
     const history = () =>
       captured().proposed({ region: 1, index: 6, key: 'a', ts: 80 }).applied(1, 2, 6, '5:1');
     expect(
-      runCheck(resolvedTsSafety, history().applied(1, 1, 6, '5:1').resolved(1, 100, [1, 11])).words,
+      runCheck(resolvedTsSafetyCheck, history().applied(1, 1, 6, '5:1').resolved(1, 100, [1, 11])).words,
     ).toEqual([]);
-    const verdict = runCheck(resolvedTsSafety, history().resolved(1, 100, [1, 11]).applied(1, 1, 6, '5:1'));
+    const verdict = runCheck(
+      resolvedTsSafetyCheck,
+      history().resolved(1, 100, [1, 11]).applied(1, 1, 6, '5:1'),
+    );
     expect(verdict.words).toHaveLength(1);
     expect(verdict.words[0]).toContain('took effect on store 1 after store 1 had published');
   });
@@ -88,18 +91,18 @@ describe('resolved ts safety', () => {
       .resolved(1, 100, [1, 11])
       .recovered(1, 1, { term: 5, commit: 6, applied: 5, last: 6 })
       .applied(1, 1, 6, '5:6');
-    expect(runCheck(resolvedTsSafety, history).words).toEqual([]);
+    expect(runCheck(resolvedTsSafetyCheck, history).words).toEqual([]);
   });
 
   it('reports a resolved ts that goes back, one before INITIALIZED, and one after the error', () => {
     expect(
-      runCheck(resolvedTsSafety, captured().resolved(1, 100, [1, 11]).resolved(1, 90, [1, 11], [2, 12]))
+      runCheck(resolvedTsSafetyCheck, captured().resolved(1, 100, [1, 11]).resolved(1, 90, [1, 11], [2, 12]))
         .words,
     ).toEqual([
       'Region 1: store 1 published resolved ts 0 ms · 90 for request 11 after resolved ts 0 ms · 100',
     ]);
     expect(
-      runCheck(resolvedTsSafety, captured().subscribed(1, 1, 20).resolved(1, 90, [1, 20])).words,
+      runCheck(resolvedTsSafetyCheck, captured().subscribed(1, 1, 20).resolved(1, 90, [1, 20])).words,
     ).toEqual([
       'Region 1: store 1 published resolved ts 0 ms · 90 for request 20 before its scan was complete',
     ]);
@@ -110,10 +113,10 @@ describe('resolved ts safety', () => {
       requestId: 11,
       error: 'NotLeader',
     });
-    expect(runCheck(resolvedTsSafety, ended.resolved(1, 90, [1, 11])).words).toEqual([
+    expect(runCheck(resolvedTsSafetyCheck, ended.resolved(1, 90, [1, 11])).words).toEqual([
       'Region 1: store 1 published resolved ts 0 ms · 90 for request 11 after it had ended',
     ]);
-    expect(runCheck(resolvedTsSafety, captured().resolved(1, 90, [1, 99])).words).toEqual([
+    expect(runCheck(resolvedTsSafetyCheck, captured().resolved(1, 90, [1, 99])).words).toEqual([
       'Region 1: store 1 published resolved ts 0 ms · 90 for request 99 that never subscribed',
     ]);
   });
@@ -125,21 +128,21 @@ describe('resolved ts safety', () => {
       .subscribed(1, 1, 21)
       .initialized(1, 1, 21)
       .resolved(1, 95, [1, 21]);
-    expect(runCheck(resolvedTsSafety, history).words).toEqual([]);
+    expect(runCheck(resolvedTsSafetyCheck, history).words).toEqual([]);
   });
 
   it('reports INITIALIZED twice', () => {
-    expect(runCheck(resolvedTsSafety, captured().initialized(1, 1, 11)).words).toEqual([
+    expect(runCheck(resolvedTsSafetyCheck, captured().initialized(1, 1, 11)).words).toEqual([
       'Region 1: store 1 said INITIALIZED for request 11 a second time',
     ]);
   });
 
   it('reports a row that is overtaken by a resolved ts, and one after the error', () => {
     expect(
-      runCheck(resolvedTsSafety, captured().sent(1, 1, 11, 'a', 90).resolved(1, 100, [1, 11])).words,
+      runCheck(resolvedTsSafetyCheck, captured().sent(1, 1, 11, 'a', 90).resolved(1, 100, [1, 11])).words,
     ).toEqual([]);
     expect(
-      runCheck(resolvedTsSafety, captured().resolved(1, 100, [1, 11]).sent(1, 1, 11, 'a', 90)).words,
+      runCheck(resolvedTsSafetyCheck, captured().resolved(1, 100, [1, 11]).sent(1, 1, 11, 'a', 90)).words,
     ).toEqual(['Region 1: store 1 sent key a at 0 ms · 90 for request 11 after resolved ts 0 ms · 100']);
     const ended = captured().add({
       kind: 'cdc.error',
@@ -148,14 +151,14 @@ describe('resolved ts safety', () => {
       requestId: 11,
       error: 'NotLeader',
     });
-    expect(runCheck(resolvedTsSafety, ended.sent(1, 1, 11, 'a', 190)).words[0]).toContain(
+    expect(runCheck(resolvedTsSafetyCheck, ended.sent(1, 1, 11, 'a', 190)).words[0]).toContain(
       'after it had ended',
     );
   });
 
   it('leaves the second cluster out, whose keys are the same', () => {
     expect(
-      runCheck(resolvedTsSafety, captured().resolved(1, 100, [1, 11]).mirrored('a', 20, 90)).words,
+      runCheck(resolvedTsSafetyCheck, captured().resolved(1, 100, [1, 11]).mirrored('a', 20, 90)).words,
     ).toEqual([]);
   });
 
@@ -164,7 +167,7 @@ describe('resolved ts safety', () => {
     let wrong = 0;
     for (let round = 0; round < 120; round++) {
       const { history, expected } = randomHistory(rng);
-      expect(runCheck(resolvedTsSafety, history).violations).toHaveLength(expected);
+      expect(runCheck(resolvedTsSafetyCheck, history).violations).toHaveLength(expected);
       if (expected > 0) wrong++;
     }
     expect(wrong).toBeGreaterThan(20);

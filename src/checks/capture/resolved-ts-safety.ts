@@ -293,4 +293,4 @@ function nested<K, L, V>(map: Map<K, Map<L, V>>, key: K): Map<L, V> {
   return inner;
 }
 
-export const resolvedTsSafety: CheckSpec = { ...INFO, create: (basis) => new ResolvedTsSafety(basis) };
+export const resolvedTsSafetyCheck: CheckSpec = { ...INFO, create: (basis) => new ResolvedTsSafety(basis) };

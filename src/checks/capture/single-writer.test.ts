@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import { singleWriter } from './single-writer.ts';
+import { singleWriterCheck } from './single-writer.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const changefeed = 'cf-1';
@@ -39,7 +39,7 @@ test('accepts a holder’s own writes, and those of the former one that landed b
     .holds('capture-2')
     .sends('capture-2', 2)
     .lands(2, 20);
-  expect(runCheck(singleWriter, history).violations).toEqual([]);
+  expect(runCheck(singleWriterCheck, history).violations).toEqual([]);
 });
 
 test('accepts a write of the former holder that was on the way and lands before any of the new one', () => {
@@ -53,7 +53,7 @@ test('accepts a write of the former holder that was on the way and lands before 
     .holds('capture-1')
     .sends('capture-1', 3)
     .lands(3, 30);
-  const { violations, evaluations } = runCheck(singleWriter, history);
+  const { violations, evaluations } = runCheck(singleWriterCheck, history);
   expect(violations).toEqual([]);
   expect(evaluations).toBe(0);
 });
@@ -66,7 +66,7 @@ test('reports a write of the former holder that lands behind the new one', () =>
     .sends('capture-2', 2)
     .lands(2, 20)
     .lands(1, 10);
-  const { words } = runCheck(singleWriter, history);
+  const { words } = runCheck(singleWriterCheck, history);
   expect(words).toHaveLength(1);
   expect(words[0]).toMatch(/^capture-1 wrote key a, .* in cf-1 all, which capture-2 has been writing since/);
 });

@@ -103,4 +103,4 @@ class SingleWriter extends CheckBase {
   }
 }
 
-export const singleWriter: CheckSpec = { ...INFO, create: (basis) => new SingleWriter(basis) };
+export const singleWriterCheck: CheckSpec = { ...INFO, create: (basis) => new SingleWriter(basis) };

@@ -85,4 +85,4 @@ function nameOf(event: {
   return `${event.capture}/${event.changefeed}/${event.span}`;
 }
 
-export const sinkOrder: CheckSpec = { ...INFO, create: () => new SinkOrder() };
+export const sinkOrderCheck: CheckSpec = { ...INFO, create: () => new SinkOrder() };

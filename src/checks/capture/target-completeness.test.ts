@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { targetCompleteness } from './target-completeness.ts';
+import { targetCompletenessCheck } from './target-completeness.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const changefeed = (sink?: string) =>
@@ -7,7 +7,7 @@ const changefeed = (sink?: string) =>
 
 test('accepts a checkpoint behind which every change is in the queue, whatever its order and however often', () => {
   const verdict = runCheck(
-    targetCompleteness,
+    targetCompletenessCheck,
     changefeed()
       .write('a', 10)
       .write('a', 20)
@@ -21,7 +21,7 @@ test('accepts a checkpoint behind which every change is in the queue, whatever i
 
 test('reports each change that a checkpoint passed over', () => {
   const verdict = runCheck(
-    targetCompleteness,
+    targetCompletenessCheck,
     changefeed()
       .write('a', 10)
       .write('b', 20)
@@ -37,9 +37,11 @@ test('reports each change that a checkpoint passed over', () => {
 });
 
 test('owes nothing from before the start, nor raw keys to a target of tables, nor anything to a black hole', () => {
-  expect(runCheck(targetCompleteness, changefeed().write('a', 5).checkpoint(30, 'cf-2')).words).toEqual([]);
+  expect(runCheck(targetCompletenessCheck, changefeed().write('a', 5).checkpoint(30, 'cf-2')).words).toEqual(
+    [],
+  );
   for (const sink of ['s3://b/p?protocol=csv', 'blackhole://'])
     expect(
-      runCheck(targetCompleteness, changefeed(sink).write('a', 10).checkpoint(30, 'cf-2')).words,
+      runCheck(targetCompletenessCheck, changefeed(sink).write('a', 10).checkpoint(30, 'cf-2')).words,
     ).toEqual([]);
 });

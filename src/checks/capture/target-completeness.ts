@@ -394,4 +394,7 @@ class TargetCompleteness extends CheckBase {
   }
 }
 
-export const targetCompleteness: CheckSpec = { ...INFO, create: (basis) => new TargetCompleteness(basis) };
+export const targetCompletenessCheck: CheckSpec = {
+  ...INFO,
+  create: (basis) => new TargetCompleteness(basis),
+};

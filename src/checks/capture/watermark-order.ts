@@ -99,7 +99,7 @@ class WatermarkOrder extends CheckBase {
   }
 }
 
-export const watermarkOrder: CheckSpec = {
+export const watermarkOrderCheck: CheckSpec = {
   ...INFO,
   create: ({ changefeeds }) =>
     new WatermarkOrder(changefeeds.filter(hasSyncpointsOrRedo).map(({ id }) => id)),

@@ -113,4 +113,4 @@ function complaintAbout(
     : null;
 }
 
-export const commitOrder: CheckSpec = { ...INFO, create: (basis) => new CommitOrder(basis) };
+export const commitOrderCheck: CheckSpec = { ...INFO, create: (basis) => new CommitOrder(basis) };

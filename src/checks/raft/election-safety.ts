@@ -75,4 +75,4 @@ class ElectionSafety extends CheckBase {
   }
 }
 
-export const electionSafety: CheckSpec = { ...INFO, create: () => new ElectionSafety() };
+export const electionSafetyCheck: CheckSpec = { ...INFO, create: () => new ElectionSafety() };

@@ -5,7 +5,7 @@ import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../ch
 import { CheckBase } from '../check.ts';
 import { PeerLogs } from '../basis/peer-log.ts';
 import type { PeerColumn, RegionColumn } from '../basis/region-state-table.ts';
-import type { TermRun, TermRuns } from '../basis/term-runs.ts';
+import type { SameTermRange, SameTermRanges } from '../basis/term-runs.ts';
 
 const INFO = {
   id: 'leader-completeness',
@@ -178,7 +178,7 @@ class LeaderCompleteness extends CheckBase {
    */
   private firstDifference(
     region: RegionState,
-    log: TermRuns,
+    log: SameTermRanges,
     from: number,
     to: number,
   ): { readonly index: number; readonly term: number } | null {
@@ -207,7 +207,7 @@ class LeaderCompleteness extends CheckBase {
  * Returns the first index in the entry range `run` that `log` lacks, or 0 if it has them all. A log with neither entries nor a snapshot
  * lacks everything.
  */
-function firstMissing(log: TermRuns, run: TermRun): number {
+function firstMissing(log: SameTermRanges, run: SameTermRange): number {
   return log.last === 0 ? run.start : log.firstOther(run.start, run.end, run.term);
 }
 
@@ -217,10 +217,13 @@ function ascending(newest: Committed | null): Committed[] {
   return runs.toReversed();
 }
 
-function extend(region: RegionState, { start, end, term }: TermRun, committedIn: number): void {
+function extend(region: RegionState, { start, end, term }: SameTermRange, committedIn: number): void {
   const tail = region.committed;
   if (tail?.term === term && tail.committedIn === committedIn && tail.end + 1 === start) tail.end = end;
   else region.committed = { start, end, term, committedIn, before: tail };
 }
 
-export const leaderCompleteness: CheckSpec = { ...INFO, create: (basis) => new LeaderCompleteness(basis) };
+export const leaderCompletenessCheck: CheckSpec = {
+  ...INFO,
+  create: (basis) => new LeaderCompleteness(basis),
+};

@@ -95,4 +95,4 @@ class LeaseDisjoint extends CheckBase {
 }
 
 /** Checks each lease read against what other stores have applied by then. */
-export const leaseDisjoint: CheckSpec = { ...INFO, create: (basis) => new LeaseDisjoint(basis) };
+export const leaseDisjointCheck: CheckSpec = { ...INFO, create: (basis) => new LeaseDisjoint(basis) };

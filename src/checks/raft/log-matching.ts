@@ -154,4 +154,4 @@ class LogMatching extends CheckBase {
   }
 }
 
-export const logMatching: CheckSpec = { ...INFO, create: (basis) => new LogMatching(basis) };
+export const logMatchingCheck: CheckSpec = { ...INFO, create: (basis) => new LogMatching(basis) };

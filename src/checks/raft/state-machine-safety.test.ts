@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { stateMachineSafety } from './state-machine-safety.ts';
+import { stateMachineSafetyCheck } from './state-machine-safety.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const trace = () => new TraceBuilder();
@@ -8,7 +8,7 @@ const trace = () => new TraceBuilder();
 describe('state machine safety', () => {
   it('accepts the same entries on all stores, in any batches', () => {
     const verdict = runCheck(
-      stateMachineSafety,
+      stateMachineSafetyCheck,
       trace()
         .applied(1, 1, 6, '5:1 5:2 6:3')
         .applied(1, 2, 6, '5:1')
@@ -21,7 +21,7 @@ describe('state machine safety', () => {
 
   it('reports two commands at one index, naming both stores', () => {
     const verdict = runCheck(
-      stateMachineSafety,
+      stateMachineSafetyCheck,
       trace().applied(3, 1, 6, '5:1 5:2').applied(3, 2, 6, '5:1 6:8'),
     );
     expect(verdict.words).toEqual([
@@ -32,31 +32,31 @@ describe('state machine safety', () => {
 
   it('tells equal indexes of different Regions apart', () => {
     expect(
-      runCheck(stateMachineSafety, trace().applied(3, 1, 6, '5:1').applied(4, 1, 6, '5:2')).words,
+      runCheck(stateMachineSafetyCheck, trace().applied(3, 1, 6, '5:1').applied(4, 1, 6, '5:2')).words,
     ).toEqual([]);
   });
 
   it('reports a skipped entry and one applied twice', () => {
     expect(
-      runCheck(stateMachineSafety, trace().applied(1, 1, 6, '5:1').applied(1, 1, 9, '5:4')).words,
+      runCheck(stateMachineSafetyCheck, trace().applied(1, 1, 6, '5:1').applied(1, 1, 9, '5:4')).words,
     ).toEqual(['Region 1: store 1 skipped entries 7 to 8: it applied entry 9 next']);
     expect(
-      runCheck(stateMachineSafety, trace().applied(1, 1, 6, '5:1 5:2').applied(1, 1, 7, '5:2')).words,
+      runCheck(stateMachineSafetyCheck, trace().applied(1, 1, 6, '5:1 5:2').applied(1, 1, 7, '5:2')).words,
     ).toEqual(['Region 1: store 1 applied entry 7 again or out of order, entry 8 was next']);
   });
 
   it('lets a snapshot jump ahead, not back, and not onto another entry', () => {
     const start = () => trace().applied(1, 1, 6, '5:1 5:2 6:3 6:4');
-    expect(runCheck(stateMachineSafety, start().snapshot(1, 2, 8, 6).applied(1, 2, 9, '6:4')).words).toEqual(
-      [],
-    );
-    expect(runCheck(stateMachineSafety, start().snapshot(1, 1, 7, 5)).words).toEqual([
+    expect(
+      runCheck(stateMachineSafetyCheck, start().snapshot(1, 2, 8, 6).applied(1, 2, 9, '6:4')).words,
+    ).toEqual([]);
+    expect(runCheck(stateMachineSafetyCheck, start().snapshot(1, 1, 7, 5)).words).toEqual([
       'Region 1: a snapshot took store 1 back from entry 9 to entry 7',
     ]);
-    expect(runCheck(stateMachineSafety, start().snapshot(1, 2, 8, 5)).words).toEqual([
+    expect(runCheck(stateMachineSafetyCheck, start().snapshot(1, 2, 8, 5)).words).toEqual([
       'Region 1: store 2 took a snapshot that ends with entry 8 of term 5, where the entry of term 6 was applied',
     ]);
-    expect(runCheck(stateMachineSafety, start().applied(1, 2, 8, '6:3')).words).toEqual([
+    expect(runCheck(stateMachineSafetyCheck, start().applied(1, 2, 8, '6:3')).words).toEqual([
       'Region 1: store 2 skipped entries 6 to 7: it applied entry 8 next',
     ]);
   });
@@ -64,16 +64,16 @@ describe('state machine safety', () => {
   it('lets a restarted store apply again what it had not flushed, if it is the same', () => {
     const start = () =>
       trace().applied(1, 1, 6, '5:1 5:2').recovered(1, 1, { term: 5, commit: 7, applied: 6, last: 7 });
-    expect(runCheck(stateMachineSafety, start().applied(1, 1, 7, '5:2 5:3')).words).toEqual([]);
-    expect(runCheck(stateMachineSafety, start().applied(1, 1, 8, '5:3')).words).toHaveLength(1);
-    expect(runCheck(stateMachineSafety, start().applied(1, 1, 7, '5:9')).words).toEqual([
+    expect(runCheck(stateMachineSafetyCheck, start().applied(1, 1, 7, '5:2 5:3')).words).toEqual([]);
+    expect(runCheck(stateMachineSafetyCheck, start().applied(1, 1, 8, '5:3')).words).toHaveLength(1);
+    expect(runCheck(stateMachineSafetyCheck, start().applied(1, 1, 7, '5:9')).words).toEqual([
       'Region 1: store 1 applied another command at entry 7 than before its restart',
     ]);
   });
 
   it('reports a store that restarts with more applied than it ever did', () => {
     const verdict = runCheck(
-      stateMachineSafety,
+      stateMachineSafetyCheck,
       trace().applied(1, 1, 6, '5:1').recovered(1, 1, { term: 5, commit: 9, applied: 8, last: 9 }),
     );
     expect(verdict.words[0]).toContain(
@@ -111,7 +111,7 @@ describe('state machine safety', () => {
         last.set(name, from + entries.length - 1);
         history.applied(region, store, from, entries.join(' '));
       }
-      expect(runCheck(stateMachineSafety, history).violations).toHaveLength(expected);
+      expect(runCheck(stateMachineSafetyCheck, history).violations).toHaveLength(expected);
       if (expected > 0) wrong++;
     }
     // The random histories must include both correct and wrong ones.

@@ -143,4 +143,7 @@ class StateMachineSafety extends CheckBase {
   }
 }
 
-export const stateMachineSafety: CheckSpec = { ...INFO, create: (basis) => new StateMachineSafety(basis) };
+export const stateMachineSafetyCheck: CheckSpec = {
+  ...INFO,
+  create: (basis) => new StateMachineSafety(basis),
+};

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { linearizability } from './linearizability.ts';
+import { linearizabilityCheck } from './linearizability.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
 
@@ -21,33 +21,33 @@ describe('linearizability', () => {
       .ack(2, 'put', 'a', '2', 20)
       .ack(4, 'get', 'a', '2', 20)
       .got(5, 'a', '2', 20);
-    expect(runCheck(linearizability, history)).toMatchObject({ words: [], evaluations: 5 });
+    expect(runCheck(linearizabilityCheck, history)).toMatchObject({ words: [], evaluations: 5 });
   });
 
   it('a read that began before a write was acknowledged may still return what was there before', () => {
     const history = one().invoke(3, 'get', 'a').put(2, 'a', '2', 20).ack(3, 'get', 'a', '1', 10);
-    expect(runCheck(linearizability, history).words).toEqual([]);
+    expect(runCheck(linearizabilityCheck, history).words).toEqual([]);
   });
 
   it('reports a stale read', () => {
     const history = one().put(2, 'a', '2', 20).got(3, 'a', '1', 10);
-    expect(runCheck(linearizability, history).words).toEqual([
+    expect(runCheck(linearizabilityCheck, history).words).toEqual([
       'Key a: client-1 read “1”, and no order of this and of 0 other open operations explains it',
     ]);
   });
 
   it('reports reads that go back from a new value to an old one while its write is under way', () => {
     const history = one().invoke(2, 'put', 'a', '2').got(3, 'a', '2', 20).got(4, 'a', '1', 10);
-    expect(runCheck(linearizability, history).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, history).words).toHaveLength(1);
   });
 
   it('an operation without an answer may happen later, or never, but only once', () => {
     const lost = () => one().invoke(2, 'put', 'a', '2').lost(2, 'put', 'a');
     const read = (history: TraceBuilder, request: number, value: string) =>
       history.got(request, 'a', value, 0);
-    expect(runCheck(linearizability, read(read(lost(), 3, '1'), 4, '1')).words).toEqual([]);
-    expect(runCheck(linearizability, read(read(lost(), 3, '1'), 4, '2')).words).toEqual([]);
-    expect(runCheck(linearizability, read(read(lost(), 3, '2'), 4, '1')).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, read(read(lost(), 3, '1'), 4, '1')).words).toEqual([]);
+    expect(runCheck(linearizabilityCheck, read(read(lost(), 3, '1'), 4, '2')).words).toEqual([]);
+    expect(runCheck(linearizabilityCheck, read(read(lost(), 3, '2'), 4, '1')).words).toHaveLength(1);
   });
 
   it('an attempt whose answer was lost may be carried out besides the one that was answered', () => {
@@ -58,15 +58,17 @@ describe('linearizability', () => {
         .ack(1, 'put', 'a', '1', 10)
         .put(2, 'a', '2', 20)
         .got(3, 'a', '1', 30);
-    expect(runCheck(linearizability, history(['failure.timed-out'])).words).toEqual([]);
-    expect(runCheck(linearizability, history(['failure.undetermined', 'StaleCommand'])).words).toEqual([]);
-    expect(runCheck(linearizability, history(['failure.error', 'NotLeader'])).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, history(['failure.timed-out'])).words).toEqual([]);
+    expect(runCheck(linearizabilityCheck, history(['failure.undetermined', 'StaleCommand'])).words).toEqual(
+      [],
+    );
+    expect(runCheck(linearizabilityCheck, history(['failure.error', 'NotLeader'])).words).toHaveLength(1);
   });
 
   it('a compare-and-swap that is sent again must not find the value of its own lost attempt', () => {
     const again = () => trace().swap(1, 'a', null, 'x').retried(1, ['failure.timed-out']);
-    expect(runCheck(linearizability, again().swapped(1, 'a', null, 10)).words).toEqual([]);
-    expect(runCheck(linearizability, again().swapped(1, 'a', 'x', 0)).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, again().swapped(1, 'a', null, 10)).words).toEqual([]);
+    expect(runCheck(linearizabilityCheck, again().swapped(1, 'a', 'x', 0)).words).toHaveLength(1);
   });
 
   it('any number of lost attempts keep a key judged, and one takes effect only once', () => {
@@ -76,9 +78,9 @@ describe('linearizability', () => {
       built.ack(1, 'put', 'a', '1', 10).put(2, 'a', '2', 20).got(3, 'a', '1', 30);
       return built.put(4, 'a', '3', 40).got(5, 'a', '1', 50);
     };
-    expect(runCheck(linearizability, history(1)).words).toHaveLength(1);
-    expect(runCheck(linearizability, history(30)).words).toEqual([]);
-    expect(runCheck(linearizability, history(30).got(6, 'a', '2', 20)).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, history(1)).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, history(30)).words).toEqual([]);
+    expect(runCheck(linearizabilityCheck, history(30).got(6, 'a', '2', 20)).words).toHaveLength(1);
   });
 
   it('compare-and-swaps: one of two with the same expectation loses, and is told the truth', () => {
@@ -88,16 +90,16 @@ describe('linearizability', () => {
         .swap(2, 'a', null, 'y')
         .swapped(1, 'a', null, 10)
         .swapped(2, 'a', held, 0);
-    expect(runCheck(linearizability, race('x')).words).toEqual([]);
-    expect(runCheck(linearizability, race('z')).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, race('x')).words).toEqual([]);
+    expect(runCheck(linearizabilityCheck, race('z')).words).toHaveLength(1);
     // A compare-and-swap that found null would have succeeded, so its failure is a violation.
-    expect(runCheck(linearizability, race(null)).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, race(null)).words).toHaveLength(1);
     const both = trace()
       .swap(1, 'a', null, 'x')
       .swap(2, 'a', null, 'y')
       .swapped(1, 'a', null, 10)
       .swapped(2, 'a', null, 20);
-    expect(runCheck(linearizability, both).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, both).words).toHaveLength(1);
   });
 
   it('a failed operation never happened', () => {
@@ -112,19 +114,19 @@ describe('linearizability', () => {
         error: ['failure.error', 'NotLeader'],
       })
       .got(3, 'a', '2');
-    expect(runCheck(linearizability, history).words).toHaveLength(1);
+    expect(runCheck(linearizabilityCheck, history).words).toHaveLength(1);
   });
 
   it('never reports what a real register answers, whatever the order of four clients', () => {
     for (let seed = 1; seed <= 60; seed++)
-      expect([seed, runCheck(linearizability, random(seed)).words]).toEqual([seed, []]);
+      expect([seed, runCheck(linearizabilityCheck, random(seed)).words]).toEqual([seed, []]);
   });
 
   it('gives a key up when too much is open, and says nothing of it any more', () => {
     const history = one();
     for (let i = 2; i < 20; i++) history.invoke(i, 'put', 'a', `${i}`).lost(i, 'put', 'a');
     history.got(30, 'a', 'never written');
-    expect(runCheck(linearizability, history)).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(linearizabilityCheck, history)).toMatchObject({ words: [], evaluations: 1 });
   });
 });
 

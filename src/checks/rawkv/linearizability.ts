@@ -16,9 +16,9 @@ import {
   ABSENT_VALUE,
   completeOperation,
   beginOperation,
-  resetToAnswer,
+  resetRegisterAfterViolation,
   cancelOperation,
-  addLostAttempt,
+  addLostWriteAttempt,
   EMPTY_REGISTER,
 } from './register.ts';
 
@@ -158,7 +158,7 @@ class Linearizability extends CheckBase {
       this.begun.set(operation.id, { ...begun, ghost });
       this.registers.set(
         key,
-        addLostAttempt(this.registers.get(key) ?? EMPTY_REGISTER, { ...operation, id: ghost }),
+        addLostWriteAttempt(this.registers.get(key) ?? EMPTY_REGISTER, { ...operation, id: ghost }),
       );
     }
   }
@@ -197,7 +197,7 @@ class Linearizability extends CheckBase {
     if (!register.open.some((other) => other.id === event.request)) {
       // The operation began before a violation reset the register, so its answer is accepted unchecked.
       if (event.op !== 'get')
-        this.registers.set(begun.key, resetToAnswer(register, begun.operation, outcome));
+        this.registers.set(begun.key, resetRegisterAfterViolation(register, begun.operation, outcome));
       return;
     }
     const next = completeOperation(register, begun.operation, outcome);
@@ -206,7 +206,7 @@ class Linearizability extends CheckBase {
     else this.evaluations++;
     if (!next.givenUp && next.states.length === 0) {
       // Report the violation once, and continue as if the answer had been right.
-      this.registers.set(begun.key, resetToAnswer(register, begun.operation, outcome));
+      this.registers.set(begun.key, resetRegisterAfterViolation(register, begun.operation, outcome));
       report(this.violation(record, 0, 0, sayingOf(event, begun, register.open.length - 1)));
     }
   }
@@ -241,4 +241,4 @@ function sayingOf(event: EventOf<'client.acked'>, begun: Begun, others: number):
     : ['linearizability.swapped', key, shortValue(begun.shown), others];
 }
 
-export const linearizability: CheckSpec = { ...INFO, create: ({ keys }) => new Linearizability(keys) };
+export const linearizabilityCheck: CheckSpec = { ...INFO, create: ({ keys }) => new Linearizability(keys) };

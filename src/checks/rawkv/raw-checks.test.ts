@@ -3,19 +3,19 @@ import type { Ts } from '../../model/ts.ts';
 import { casChainCheck } from './cas-chain.ts';
 import { memoryLockCheck } from './key-guard.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
-import { versionUniqueness } from './version-uniqueness.ts';
+import { versionUniquenessCheck } from './version-uniqueness.ts';
 
 const trace = () => new TraceBuilder();
 
 describe('version uniqueness', () => {
   it('accepts versions with timestamps of their own, and one timestamp for the keys of a batch', () => {
     const history = trace().write('a', 10, '1').write('b', 10, '1').write('a', 11, '1');
-    expect(runCheck(versionUniqueness, history)).toMatchObject({ words: [], evaluations: 3 });
+    expect(runCheck(versionUniquenessCheck, history)).toMatchObject({ words: [], evaluations: 3 });
   });
 
   it('reports two proposals of one key at one timestamp', () => {
     const history = trace().write('a', 10, '1').write('a', 11, '2').write('a', 10, '3');
-    expect(runCheck(versionUniqueness, history).words).toEqual([
+    expect(runCheck(versionUniquenessCheck, history).words).toEqual([
       'Key a: two proposals took effect at 0 ms · 10, entry 6 of Region 1 and entry 8 of Region 1: which value it holds depends on the replica',
     ]);
   });
@@ -25,7 +25,7 @@ describe('version uniqueness', () => {
       .proposed({ region: 1, index: 6, key: 'a', ts: 10, value: '1' })
       .proposed({ region: 1, index: 6, key: 'a', ts: 10, value: '2' })
       .applied(1, 1, 6, '5:6');
-    expect(runCheck(versionUniqueness, history).words).toEqual([]);
+    expect(runCheck(versionUniquenessCheck, history).words).toEqual([]);
   });
 });
 

@@ -119,4 +119,4 @@ class ReadYourWrites extends CheckBase {
   }
 }
 
-export const readYourWrites: CheckSpec = { ...INFO, create: (basis) => new ReadYourWrites(basis) };
+export const readYourWritesCheck: CheckSpec = { ...INFO, create: (basis) => new ReadYourWrites(basis) };

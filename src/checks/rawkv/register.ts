@@ -1,4 +1,4 @@
-import { EMPTY } from '../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../base/lists.ts';
 
 /**
  * The state of an online linearizability check (just-in-time linearization) of one register that several clients use at once. It keeps
@@ -82,7 +82,7 @@ export function beginOperation(register: RegisterState, operation: RegisterOpera
  * Records a write attempt that was lost and will never be answered. All lost attempts of one write share one pending operation: during an
  * outage a client makes dozens, and there would be too many orders of them to track.
  */
-export function addLostAttempt(register: RegisterState, attempt: RegisterOperation): RegisterState {
+export function addLostWriteAttempt(register: RegisterState, attempt: RegisterOperation): RegisterState {
   const at = register.open.findIndex(({ id }) => id === attempt.id);
   if (at < 0) return beginOperation(register, attempt);
   return { ...register, open: register.open.with(at, { ...attempt, repeats: true }) };
@@ -135,7 +135,11 @@ function hasWritten({ op }: RegisterOperation, { swapped }: RegisterAnswer): boo
 }
 
 function holding(value: number): RegisterState {
-  return { open: EMPTY, states: [{ value, done: EMPTY, readings: EMPTY }], givenUp: false };
+  return {
+    open: SHARED_EMPTY_LIST,
+    states: [{ value, done: SHARED_EMPTY_LIST, readings: SHARED_EMPTY_LIST }],
+    givenUp: false,
+  };
 }
 
 /** Removes an operation that certainly never took effect. */
@@ -153,7 +157,7 @@ export function cancelOperation(register: RegisterState, id: number): RegisterSt
  * Resets a key's linearizability model after a violation, as if the wrong answer had been right. Pending puts stay pending. Other pending
  * operations are dropped, since the history to check them against is gone.
  */
-export function resetToAnswer(
+export function resetRegisterAfterViolation(
   register: RegisterState,
   operation: RegisterOperation,
   outcome: RegisterAnswer,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scanSeesWrites } from './scan-sees-writes.ts';
+import { scanSeesWritesCheck } from './scan-sees-writes.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 class Trace extends TraceBuilder {
@@ -45,14 +45,14 @@ describe('a scan', () => {
       three().scan().write('b', 80, null, { request: 4 }).found('a=1 c=3'),
     ],
   ])('may return %s', (_, history) => {
-    const { words, evaluations } = runCheck(scanSeesWrites, history);
+    const { words, evaluations } = runCheck(scanSeesWritesCheck, history);
     expect(words).toEqual([]);
     expect(evaluations).toBe(1);
   });
 
   it('may leave out what outlives its time', () => {
     const mortal = new Trace().put(1, 'a', '1', 50, { expireS: 5 });
-    expect(runCheck(scanSeesWrites, mortal.scan().found('')).words).toEqual([]);
+    expect(runCheck(scanSeesWritesCheck, mortal.scan().found('')).words).toEqual([]);
   });
 
   it.each([
@@ -69,7 +69,7 @@ describe('a scan', () => {
     ['returned key b out of order, or twice', three().scan().found('a=1 b=2 b=2 c=3')],
     ['returned 3 keys, though at most 2', three().scan({ limit: 2 }).found('a=1 b=2 c=3')],
   ])('is reported when it %s', (words, history) => {
-    const verdict = runCheck(scanSeesWrites, history);
+    const verdict = runCheck(scanSeesWritesCheck, history);
     expect(verdict.words).toHaveLength(1);
     expect(verdict.words[0]).toContain(`A scan of client-1 ${words}`);
   });
@@ -78,6 +78,6 @@ describe('a scan', () => {
     const failed = three()
       .scan()
       .add({ kind: 'client.scan-failed', client: 'client-1', request: 99, error: ['failure.no-route'] });
-    expect(runCheck(scanSeesWrites, failed.found('')).evaluations).toBe(0);
+    expect(runCheck(scanSeesWritesCheck, failed.found('')).evaluations).toBe(0);
   });
 });

@@ -156,4 +156,4 @@ class ScanSeesWrites extends CheckBase {
   }
 }
 
-export const scanSeesWrites: CheckSpec = { ...INFO, create: (basis) => new ScanSeesWrites(basis) };
+export const scanSeesWritesCheck: CheckSpec = { ...INFO, create: (basis) => new ScanSeesWrites(basis) };

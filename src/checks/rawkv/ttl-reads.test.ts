@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import { linearizability } from './linearizability.ts';
-import { readYourWrites } from './read-your-writes.ts';
+import { linearizabilityCheck } from './linearizability.ts';
+import { readYourWritesCheck } from './read-your-writes.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 /**
@@ -28,7 +28,7 @@ function expired(history: TraceBuilder, wallMs: number): TraceBuilder {
     .ack(2, 'get', 'a', null, 10);
 }
 
-describe.each([linearizability, readYourWrites])('$id', (check) => {
+describe.each([linearizabilityCheck, readYourWritesCheck])('$id', (check) => {
   it('accepts that nothing is read when the time is over', () => {
     expect(runCheck(check, expired(written(), EXPIRE_S * 1_000)).words).toEqual([]);
   });
@@ -42,10 +42,10 @@ describe.each([linearizability, readYourWrites])('$id', (check) => {
 
 it('a value does not come back', () => {
   const history = expired(written(), EXPIRE_S * 1_000).got(3, 'a', '1', 10);
-  expect(runCheck(linearizability, history).words).toHaveLength(1);
+  expect(runCheck(linearizabilityCheck, history).words).toHaveLength(1);
 });
 
 it('a read does not meet an expired version when a newer one was acknowledged', () => {
   const history = expired(written().put(4, 'a', '2', 20), 2 * EXPIRE_S * 1_000);
-  expect(runCheck(readYourWrites, history).words).toHaveLength(1);
+  expect(runCheck(readYourWritesCheck, history).words).toHaveLength(1);
 });

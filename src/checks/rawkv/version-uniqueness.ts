@@ -80,4 +80,4 @@ function placeOf(versions: Versions, ts: number): number {
   return -1;
 }
 
-export const versionUniqueness: CheckSpec = { ...INFO, create: (basis) => new VersionUniqueness(basis) };
+export const versionUniquenessCheck: CheckSpec = { ...INFO, create: (basis) => new VersionUniqueness(basis) };

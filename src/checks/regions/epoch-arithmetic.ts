@@ -112,4 +112,4 @@ function shown({ version, confVer }: Pick<Epoch, 'version' | 'confVer'>): string
   return `${version}/${confVer}`;
 }
 
-export const epochArithmetic: CheckSpec = { ...INFO, create: () => new EpochArithmetic() };
+export const epochArithmeticCheck: CheckSpec = { ...INFO, create: () => new EpochArithmetic() };

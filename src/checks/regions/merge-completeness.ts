@@ -140,4 +140,4 @@ class MergeCompleteness extends CheckBase {
   }
 }
 
-export const mergeCompleteness: CheckSpec = { ...INFO, create: (basis) => new MergeCompleteness(basis) };
+export const mergeCompletenessCheck: CheckSpec = { ...INFO, create: (basis) => new MergeCompleteness(basis) };

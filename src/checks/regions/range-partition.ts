@@ -319,4 +319,4 @@ function compareEpochs(
   return a.version !== b.version ? a.version - b.version : a.confVer - b.confVer;
 }
 
-export const rangePartition: CheckSpec = { ...INFO, create: () => new RangePartition() };
+export const rangePartitionCheck: CheckSpec = { ...INFO, create: () => new RangePartition() };

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { encodeRawKey, encodeTsSuffix } from '../../model/key.ts';
 import type { RaftRole } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { commitOrder } from '../raft/commit-order.ts';
-import { epochArithmetic } from './epoch-arithmetic.ts';
+import { commitOrderCheck } from '../raft/commit-order.ts';
+import { epochArithmeticCheck } from './epoch-arithmetic.ts';
 import { SharedCheckState } from '../basis/shared-state.ts';
 import { leaderStabilityCheck } from '../raft/leader-calm.ts';
-import { mergeCompleteness } from './merge-completeness.ts';
+import { mergeCompletenessCheck } from './merge-completeness.ts';
 import { mergeRollbackCheck } from './merge-rollback.ts';
 import { splitKeysCheck } from './split-keys.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
@@ -58,7 +58,7 @@ describe('commit order', () => {
       .recovered(1, 1, { term: 5, commit: 7, applied: 6, last: 7 })
       .committed(1, 1, 7, 5)
       .applied(1, 1, 7, '5:2');
-    expect(runCheck(commitOrder, history).words).toEqual([]);
+    expect(runCheck(commitOrderCheck, history).words).toEqual([]);
   });
 
   it('lets a leader apply what its own disk lacks, also just after it stepped down', () => {
@@ -69,7 +69,7 @@ describe('commit order', () => {
       .applied(1, 1, 6, '6:1')
       .role(1, 1, 7, 'follower')
       .applied(1, 1, 7, '6:2');
-    expect(runCheck(commitOrder, history).words).toEqual([]);
+    expect(runCheck(commitOrderCheck, history).words).toEqual([]);
   });
 
   it('knows that entries came and were committed while a snapshot was on its way to the disk', () => {
@@ -78,7 +78,7 @@ describe('commit order', () => {
       .snapshot(1, 1, 6, 5)
       .persisted(1, 1, 8, 5)
       .applied(1, 1, 7, '5:1 5:2');
-    expect(runCheck(commitOrder, history).words).toEqual([]);
+    expect(runCheck(commitOrderCheck, history).words).toEqual([]);
   });
 
   it.each([
@@ -104,7 +104,7 @@ describe('commit order', () => {
       'on disk only up to 5',
     ],
   ])('reports %s', (_, history, words) => {
-    const verdict = runCheck(commitOrder, history);
+    const verdict = runCheck(commitOrderCheck, history);
     expect(verdict.words).toHaveLength(1);
     expect(verdict.words[0]).toContain(words);
   });
@@ -123,7 +123,7 @@ describe('epoch arithmetic', () => {
       .region(2, 1, 'prepare-merge', ['m', ''], 4, { confVer: 3, index: 32 })
       .merged(1, 1, 2, 32)
       .region(1, 1, 'commit-merge', ['c', ''], 5, { confVer: 2, index: 10 });
-    expect(runCheck(epochArithmetic, history).words).toEqual([]);
+    expect(runCheck(epochArithmeticCheck, history).words).toEqual([]);
   });
 
   it.each([
@@ -153,7 +153,7 @@ describe('epoch arithmetic', () => {
         .region(1, 2, 'split', ['c', 'm'], 3, { index: 8 }),
     ],
   ])('reports %s', (_, history) => {
-    expect(runCheck(epochArithmetic, history).words).toHaveLength(1);
+    expect(runCheck(epochArithmeticCheck, history).words).toHaveLength(1);
   });
 });
 
@@ -190,14 +190,14 @@ describe('merge completeness', () => {
       .proposed({ region: 2, index: 9, key: 'x', ts: 9, version: 1 })
       .applied(2, 1, 9, '5:9')
       .merged(1, 1, 2, 7);
-    expect(runCheck(mergeCompleteness, history).words).toEqual([]);
+    expect(runCheck(mergeCompletenessCheck, history).words).toEqual([]);
   });
 
   it('reports a source that is behind, and one that is gone', () => {
-    expect(runCheck(mergeCompleteness, source().merged(1, 1, 2, 12)).words[0]).toContain(
+    expect(runCheck(mergeCompletenessCheck, source().merged(1, 1, 2, 12)).words[0]).toContain(
       'applied only up to 8',
     );
-    expect(runCheck(mergeCompleteness, source().gone(2, 1).merged(1, 1, 2, 7)).words[0]).toContain(
+    expect(runCheck(mergeCompletenessCheck, source().gone(2, 1).merged(1, 1, 2, 7)).words[0]).toContain(
       'was gone',
     );
   });
@@ -206,7 +206,7 @@ describe('merge completeness', () => {
     const history = source()
       .proposed({ region: 2, index: 9, key: 'x', ts: 9, version: 2 })
       .applied(2, 1, 9, '5:9');
-    expect(runCheck(mergeCompleteness, history).words).toEqual([
+    expect(runCheck(mergeCompletenessCheck, history).words).toEqual([
       'Region 2: the write of key x through store 1 took effect at entry 9, after the PrepareMerge at 7',
     ]);
   });

@@ -80,4 +80,4 @@ class DdlComplete extends SchemaCheck {
   }
 }
 
-export const ddlComplete: CheckSpec = { ...INFO, create: (basis) => new DdlComplete(INFO, basis) };
+export const ddlCompleteCheck: CheckSpec = { ...INFO, create: (basis) => new DdlComplete(INFO, basis) };

@@ -60,4 +60,4 @@ class DdlOnce extends SchemaCheck {
   }
 }
 
-export const ddlOnce: CheckSpec = { ...INFO, create: (basis) => new DdlOnce(INFO, basis) };
+export const ddlOnceCheck: CheckSpec = { ...INFO, create: (basis) => new DdlOnce(INFO, basis) };

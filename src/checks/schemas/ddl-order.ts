@@ -67,4 +67,4 @@ class DdlOrder extends SchemaCheck {
   }
 }
 
-export const ddlOrder: CheckSpec = { ...INFO, create: (basis) => new DdlOrder(INFO, basis) };
+export const ddlOrderCheck: CheckSpec = { ...INFO, create: (basis) => new DdlOrder(INFO, basis) };

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { SharedCheckState } from '../basis/shared-state.ts';
 import { TraceBuilder } from '../testing.ts';
-import { tablesCovered } from './tables-covered.ts';
+import { tablesCoveredCheck } from './tables-covered.ts';
 
 const changefeed = 'cf-1';
 const CATALOGUE = { initial: initialTables([{ name: 'a' }, { name: 'b' }]), jobs: [] };
@@ -34,7 +34,7 @@ const sent = (table: string): TraceEvent => ({
 
 function violations(...events: readonly TraceEvent[]) {
   const basis = new SharedCheckState(undefined, false, [], 0, CATALOGUE);
-  const check = tablesCovered.create(basis);
+  const check = tablesCoveredCheck.create(basis);
   const found: unknown[] = [];
   for (const record of events.reduce((trace, event) => trace.add(event), new TraceBuilder()).records) {
     basis.owed.observe(record.event);

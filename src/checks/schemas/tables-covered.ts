@@ -161,4 +161,4 @@ class TablesCovered extends SchemaCheck {
   }
 }
 
-export const tablesCovered: CheckSpec = { ...INFO, create: (basis) => new TablesCovered(INFO, basis) };
+export const tablesCoveredCheck: CheckSpec = { ...INFO, create: (basis) => new TablesCovered(INFO, basis) };

@@ -35,7 +35,7 @@ class EpochOrder {
   }
 }
 
-export const streamEpochOrder = defineStreamCheck(KINDS, EpochOrder, {
+export const streamEpochOrderCheck = defineStreamCheck(KINDS, EpochOrder, {
   id: 'stream-epoch-order',
   title: 'Epochs commit in order',
   words:

@@ -3,16 +3,16 @@ import { barrierAlignmentCheck } from './alignment.ts';
 import { viewQueryResultCheck } from './answer.ts';
 import { viewContentCheck } from './content.ts';
 import { newViewReadsCommittedCheck } from './created-below.ts';
-import { streamEpochOrder } from './epoch-order.ts';
+import { streamEpochOrderCheck } from './epoch-order.ts';
 import { failureIsolationCheck } from './isolation.ts';
 import { viewLogKeptCheck } from './log-kept.ts';
 import { restoreFromOneEpochCheck } from './one-epoch.ts';
-import { upstreamViewCommitsFirst } from './upstream-first.ts';
+import { upstreamViewCommitsFirstCheck } from './upstream-first.ts';
 
 export const STREAM_CHECKS: readonly CheckSpec[] = [
   viewContentCheck,
-  streamEpochOrder,
-  upstreamViewCommitsFirst,
+  streamEpochOrderCheck,
+  upstreamViewCommitsFirstCheck,
   barrierAlignmentCheck,
   restoreFromOneEpochCheck,
   viewLogKeptCheck,

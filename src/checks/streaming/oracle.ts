@@ -1,5 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
-import { ACCOUNTS_ONLY_HISTORY, tableAt } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE, tableAt } from '../../model/catalogue.ts';
 import { upstreamTableNamed } from '../../model/streaming/plan.ts';
 import type { FeedPosition, Row } from '../../model/streaming/spec.ts';
 import type { Comparison, Select } from '../../model/streaming/sql.ts';
@@ -10,7 +10,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { WriteProposal } from '../basis/effective-writes.ts';
 import type { ViewTree } from './catalogue.ts';
 
-export interface Relation {
+export interface SqlRelation {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
 }
@@ -24,7 +24,7 @@ interface Version {
 
 /** Every version of every upstream row. All are kept because a streaming table that is created late reads the changefeed from its beginning. */
 export class UpstreamRowHistory {
-  catalogue = ACCOUNTS_ONLY_HISTORY;
+  catalogue = ACCOUNTS_ONLY_CATALOGUE;
   private readonly newest = new Map<string, Version>();
 
   /** Records an upstream commit. Locks ensure that the commits of a key arrive in timestamp order. */
@@ -35,7 +35,7 @@ export class UpstreamRowHistory {
   }
 
   /** Returns the rows that a view must hold at a position in the changefeed. */
-  viewAt({ select, inputs }: ViewTree, position: FeedPosition[number] | undefined): Relation {
+  viewAt({ select, inputs }: ViewTree, position: FeedPosition[number] | undefined): SqlRelation {
     const read = typeof position === 'object' && position !== null ? position : [];
     if (inputs.length === 0)
       return this.tableAt(upstreamTableNamed(select.from[0]?.view ?? '') ?? '', Number(read[0] ?? 0));
@@ -50,7 +50,7 @@ export class UpstreamRowHistory {
    * Returns the rows of a streaming source table at `ts`: for each primary key, the newest change that was committed under this table name.
    * Schema changes never remove rows from it.
    */
-  private tableAt(name: string, ts: number): Relation {
+  private tableAt(name: string, ts: number): SqlRelation {
     const amount = name === ACCOUNTS_TABLE.name ? 'balance' : 'amount';
     const found = new Map<number, Version & { readonly table: Table }>();
     for (const [key, newest] of this.newest) {
@@ -96,8 +96,8 @@ type Product = readonly [left: readonly Row[], right: readonly Row[]];
 /** Evaluates a query over whole relations, finding columns by name. A join can have millions of pairs, so aggregates never list them. */
 export function evaluateQuery(
   { items, from, on, where, groupBy }: Select,
-  inputs: readonly Relation[],
-): Relation {
+  inputs: readonly SqlRelation[],
+): SqlRelation {
   /** Finds a column by name: returns which input has it, and a function that reads it from a row. */
   const find = (name: string) => {
     const places = inputs.map(({ columns }, i) =>

@@ -22,7 +22,7 @@ class UpstreamFirst {
   }
 }
 
-export const upstreamViewCommitsFirst = defineStreamCheck(VIEW_EVENT_KINDS, UpstreamFirst, {
+export const upstreamViewCommitsFirstCheck = defineStreamCheck(VIEW_EVENT_KINDS, UpstreamFirst, {
   id: 'stream-upstream-first',
   title: 'Upstream views commit first',
   words: 'A view never commits a higher epoch than any view in the same database that it reads from.',

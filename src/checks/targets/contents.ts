@@ -21,7 +21,7 @@ import { TargetState } from './target-state.ts';
 import type { LastTargetWrite } from './target-state.ts';
 import { decodeSinkFile, decodeQueueMessage } from './read-changes.ts';
 import type { DecodedChange } from './read-changes.ts';
-import { readStatement } from './read-sql.ts';
+import { parseSqlRowWrites } from './read-sql.ts';
 
 const INFO = {
   id: 'target-contents',
@@ -223,7 +223,7 @@ class TargetContents extends CheckBase {
       const late = holders !== undefined && ![...holders.values()].includes(event.from);
       const culprit: WrongKeyCause = late ? ['culprit.former-writer', event.from, at] : ['culprit.none'];
       for (const { key, value, ifPresent } of readable(() =>
-        event.texts.flatMap((text) => readStatement(text, named)),
+        event.texts.flatMap((text) => parseSqlRowWrites(text, named)),
       )) {
         const id = this.basis.keys.idOf(key);
         if (ifPresent && (rows.get(id)?.value ?? null) === null) continue;
@@ -497,4 +497,4 @@ function balanceOf(value: string | null): number {
   return Number(/^balance=(-?\d+)/.exec(value ?? '')?.[1] ?? 0);
 }
 
-export const targetContents: CheckSpec = { ...INFO, create: (basis) => new TargetContents(basis) };
+export const targetContentsCheck: CheckSpec = { ...INFO, create: (basis) => new TargetContents(basis) };

@@ -1,5 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
-import { ACCOUNTS_ONLY_HISTORY } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -35,7 +35,7 @@ export class VersionHistory {
 
   constructor(
     private readonly keys: KeyIdTable,
-    private readonly schemas: { readonly catalogue: Catalogue } = { catalogue: ACCOUNTS_ONLY_HISTORY },
+    private readonly schemas: { readonly catalogue: Catalogue } = { catalogue: ACCOUNTS_ONLY_CATALOGUE },
   ) {}
 
   /**
@@ -61,7 +61,7 @@ export class VersionHistory {
   row(key: number): string | null {
     const value = this.rows.get(key) ?? null;
     const { catalogue } = this.schemas;
-    return catalogue === ACCOUNTS_ONLY_HISTORY
+    return catalogue === ACCOUNTS_ONLY_CATALOGUE
       ? value
       : rowWithSchemaAt(catalogue, this.keys.keyOf(key), value, this.get(this.newest(key), 'ts'));
   }
@@ -90,7 +90,7 @@ export class VersionHistory {
     this.newestOfKey.set(key, version);
     if (write.kind === 'raw.proposed') return true;
     this.rows.set(key, value);
-    if (this.schemas.catalogue !== ACCOUNTS_ONLY_HISTORY) this.values.set(version, value);
+    if (this.schemas.catalogue !== ACCOUNTS_ONLY_CATALOGUE) this.values.set(version, value);
     return true;
   }
 

@@ -18,7 +18,7 @@ const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', n: '\n', r: '\r', Z
  * Parses an SQL statement of a sink into the row writes that a database would make. Throws unless it is an INSERT or REPLACE, or an UPDATE
  * or DELETE with a WHERE clause.
  */
-export function readStatement(text: string, named = lookUpAccountsTable): readonly RowWrite[] {
+export function parseSqlRowWrites(text: string, named = lookUpAccountsTable): readonly RowWrite[] {
   // Replace string literals by `$0`, `$1`, …, so that nothing in them is parsed as SQL.
   const strings: string[] = [];
   const shape = text.replaceAll(/'([^'\\]*(?:\\.[^'\\]*)*)'/gs, (_, inner: string) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeSinkFile, decodeQueueMessage } from './read-changes.ts';
-import { readStatement } from './read-sql.ts';
+import { parseSqlRowWrites } from './read-sql.ts';
 
 /** These tests cover cases that simulated runs seldom or never reach, such as unusual notes. */
 
@@ -24,10 +24,10 @@ test('reads a delete from Canal-JSON, with every digit of its commit ts', () => 
 test('takes nothing in a string for SQL', () => {
   const update =
     "UPDATE `bank`.`accounts` SET `balance` = -1, `note` = 'it\\'s, WHERE `id` = 9' WHERE `id` = 2 LIMIT 1";
-  expect(readStatement(update)).toEqual([
+  expect(parseSqlRowWrites(update)).toEqual([
     { key: 't1_r2', value: "balance=-1 note=it's, WHERE `id` = 9", ifPresent: true },
   ]);
-  expect(readStatement('DELETE FROM `bank`.`accounts` WHERE (`id` = 1) OR (`id` = 12)')).toEqual([
+  expect(parseSqlRowWrites('DELETE FROM `bank`.`accounts` WHERE (`id` = 1) OR (`id` = 12)')).toEqual([
     { key: 't1_r1', value: null, ifPresent: false },
     { key: 't1_r12', value: null, ifPresent: false },
   ]);
@@ -36,5 +36,5 @@ test('takes nothing in a string for SQL', () => {
 test('throws on what no consumer could read', () => {
   expect(() => decodeQueueMessage('', '{"type":"INSERT"')).toThrow('JSON');
   expect(() => decodeSinkFile('CDC000001.csv', '"X","accounts","bank",1,2,"a"\r\n')).toThrow('type');
-  expect(() => readStatement('TRUNCATE `bank`.`accounts`')).toThrow('statement');
+  expect(() => parseSqlRowWrites('TRUNCATE `bank`.`accounts`')).toThrow('statement');
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { causality } from './causality.ts';
+import { causalityCheck } from './causality.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 const trace = () => new TraceBuilder();
@@ -9,7 +9,7 @@ const trace = () => new TraceBuilder();
 describe('causality', () => {
   it('accepts growing timestamps per key, and any order between keys', () => {
     const verdict = runCheck(
-      causality,
+      causalityCheck,
       trace()
         .invoke(1, 'put', 'a', '1')
         .ack(1, 'put', 'a', '1', 50)
@@ -24,7 +24,7 @@ describe('causality', () => {
 
   it('accepts two concurrent writes in either order', () => {
     const verdict = runCheck(
-      causality,
+      causalityCheck,
       trace()
         .invoke(1, 'put', 'a', '1')
         .invoke(2, 'put', 'a', '2')
@@ -37,7 +37,7 @@ describe('causality', () => {
 
   it('reports a write that begins after an acknowledged one and gets a smaller timestamp', () => {
     const verdict = runCheck(
-      causality,
+      causalityCheck,
       trace()
         .invoke(1, 'put', 'a', '1')
         .ack(1, 'put', 'a', '1', 50)
@@ -52,7 +52,7 @@ describe('causality', () => {
 
   it('reports an equal timestamp, and a smaller one than some earlier write but not the last', () => {
     const verdict = runCheck(
-      causality,
+      causalityCheck,
       trace()
         .invoke(1, 'put', 'a', '1')
         .invoke(2, 'put', 'a', '2')
@@ -80,7 +80,7 @@ describe('causality', () => {
         error: ['failure.timed-out'],
       })
       .write('a', 40, '2', { request: 2, region: 3, store: 2 });
-    const verdict = runCheck(causality, history);
+    const verdict = runCheck(causalityCheck, history);
     expect(verdict.words).toEqual([
       'Key a: a write got timestamp 0 ms · 40 on store 2, although it began after the write at 0 ms · 50 had been acknowledged',
     ]);
@@ -91,14 +91,14 @@ describe('causality', () => {
     const past = () =>
       trace().invoke(1, 'put', 'a', '1').ack(1, 'put', 'a', '1', 50).invoke(2, 'put', 'a', '2');
     expect(
-      runCheck(causality, past().write('a', 40, '2', { request: 2 }).ack(2, 'put', 'a', '2', 40)).words,
+      runCheck(causalityCheck, past().write('a', 40, '2', { request: 2 }).ack(2, 'put', 'a', '2', 40)).words,
     ).toHaveLength(1);
     const overwritten = past()
       .proposed({ region: 1, index: 6, key: 'a', ts: 40, request: 2 })
       .applied(1, 1, 6, '6:1')
       .write('a', 60, '2', { request: 2, region: 2 })
       .ack(2, 'put', 'a', '2', 60);
-    expect(runCheck(causality, overwritten).words).toEqual([]);
+    expect(runCheck(causalityCheck, overwritten).words).toEqual([]);
   });
 
   it('does not count a write that was refused because a split came before it in the log', () => {
@@ -112,13 +112,13 @@ describe('causality', () => {
         .atOnce((at) => {
           at.applied(1, 1, 7, '5:7 5:8').region(1, 1, 'split', ['', 'm'], 2, { index: 7 });
         });
-    expect(runCheck(causality, refused(1)).words).toEqual([]);
-    expect(runCheck(causality, refused(2)).words).toHaveLength(1);
+    expect(runCheck(causalityCheck, refused(1)).words).toEqual([]);
+    expect(runCheck(causalityCheck, refused(2)).words).toHaveLength(1);
   });
 
   it('leaves the second cluster out', () => {
     const history = trace().invoke(1, 'put', 'a', '1').ack(1, 'put', 'a', '1', 50).mirrored('a', 3, 50);
-    expect(runCheck(causality, history).words).toEqual([]);
+    expect(runCheck(causalityCheck, history).words).toEqual([]);
   });
 
   it('judges random histories like a comparison of all pairs', () => {
@@ -127,7 +127,7 @@ describe('causality', () => {
     for (let round = 0; round < 150; round++) {
       const history = randomHistory(rng);
       const expected = pairsInTheWrongOrder(history.records);
-      expect(runCheck(causality, history).violations).toHaveLength(expected);
+      expect(runCheck(causalityCheck, history).violations).toHaveLength(expected);
       if (expected > 0) wrong++;
     }
     expect(wrong).toBeGreaterThan(20);

@@ -103,4 +103,4 @@ class Causality extends CheckBase {
   }
 }
 
-export const causality: CheckSpec = { ...INFO, create: (basis) => new Causality(basis) };
+export const causalityCheck: CheckSpec = { ...INFO, create: (basis) => new Causality(basis) };

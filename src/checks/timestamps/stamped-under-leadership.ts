@@ -149,7 +149,7 @@ function fault(
   return stamp.synced ? null : ['stamped-under-leadership.not-synced', ...write];
 }
 
-export const stampedUnderLeadership: CheckSpec = {
+export const stampedUnderLeadershipCheck: CheckSpec = {
   ...INFO,
   create: (basis) => new StampedUnderLeadership(basis),
 };

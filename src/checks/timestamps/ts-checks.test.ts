@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { LOGICAL_PER_TICK } from '../../model/ts.ts';
 import { storeTimestampOrderCheck } from './provider-order.ts';
 import { leaderClockAheadCheck } from './region-max-ts.ts';
-import { stampedUnderLeadership } from './stamped-under-leadership.ts';
+import { stampedUnderLeadershipCheck } from './stamped-under-leadership.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
-import { tsoMonotonic } from './tso-monotonic.ts';
-import { tsoSingleIssuer } from './tso-single-issuer.ts';
-import { tsoWindow } from './tso-window.ts';
+import { tsoMonotonicCheck } from './tso-monotonic.ts';
+import { tsoSingleIssuerCheck } from './tso-single-issuer.ts';
+import { tsoWindowCheck } from './tso-window.ts';
 
 /** Returns the first TSO timestamp of a millisecond. */
 const ms = (value: number): number => value * LOGICAL_PER_TICK;
@@ -17,12 +17,12 @@ describe('TSO never goes back', () => {
       .granted('store-1', 200, 100)
       .granted('store-2', 201, 1)
       .granted('store-1', 300, 99, 'pd-2');
-    expect(runCheck(tsoMonotonic, history)).toMatchObject({ words: [], evaluations: 3 });
+    expect(runCheck(tsoMonotonicCheck, history)).toMatchObject({ words: [], evaluations: 3 });
   });
 
   it('reports a batch that begins inside one granted before', () => {
     const history = new TraceBuilder().granted('store-1', 200, 100).granted('store-2', 250, 51, 'pd-2');
-    expect(runCheck(tsoMonotonic, history).words).toEqual([
+    expect(runCheck(tsoMonotonicCheck, history).words).toEqual([
       'pd-2 granted store-2 timestamps from 0 ms · 200 on, although pd-1 had already granted 0 ms · 200',
     ]);
   });
@@ -35,21 +35,21 @@ describe('TSO stays inside its durable window', () => {
       .granted('store-1', ms(4_999) + 7, 1)
       .windowSaved(9_000)
       .granted('store-1', ms(8_000), 1);
-    expect(runCheck(tsoWindow, history)).toMatchObject({ words: [], evaluations: 3 });
+    expect(runCheck(tsoWindowCheck, history)).toMatchObject({ words: [], evaluations: 3 });
   });
 
   it('reports a grant at the bound, and one before anything was saved', () => {
     const early = new TraceBuilder().granted('store-1', ms(10), 1);
-    expect(runCheck(tsoWindow, early).words[0]).toContain('only timestamps below 0 ms were covered');
+    expect(runCheck(tsoWindowCheck, early).words[0]).toContain('only timestamps below 0 ms were covered');
     const beyond = new TraceBuilder().windowSaved(5_000).granted('store-1', ms(5_000), 1);
-    expect(runCheck(tsoWindow, beyond).words[0]).toContain('only timestamps below 5000 ms were covered');
+    expect(runCheck(tsoWindowCheck, beyond).words[0]).toContain('only timestamps below 5000 ms were covered');
   });
 
   it('compares bounds by revision, not by when their members heard of them', () => {
     const crossed = new TraceBuilder().windowSaved(9_000, 'pd-2', 12).windowSaved(5_000, 'pd-1', 11);
-    expect(runCheck(tsoWindow, crossed).words).toEqual([]);
+    expect(runCheck(tsoWindowCheck, crossed).words).toEqual([]);
     const fallen = new TraceBuilder().windowSaved(9_000, 'pd-2', 11).windowSaved(5_000, 'pd-1', 12);
-    expect(runCheck(tsoWindow, fallen).words).toEqual([
+    expect(runCheck(tsoWindowCheck, fallen).words).toEqual([
       'pd-1 saved 5000 ms as the bound of timestamps, although pd-2 had saved 9000 ms before',
     ]);
   });
@@ -64,7 +64,7 @@ describe('one member grants timestamps', () => {
       .granted('store-1', 20, 1, 'pd-2')
       .elected('pd-1', 12)
       .granted('store-1', 30, 1);
-    expect(runCheck(tsoSingleIssuer, history)).toMatchObject({ words: [], evaluations: 3 });
+    expect(runCheck(tsoSingleIssuerCheck, history)).toMatchObject({ words: [], evaluations: 3 });
   });
 
   it('reports a deposed member that still answers', () => {
@@ -73,7 +73,7 @@ describe('one member grants timestamps', () => {
       .elected('pd-2', 8)
       .granted('store-1', 20, 1, 'pd-2')
       .granted('store-2', 30, 1);
-    expect(runCheck(tsoSingleIssuer, history).words).toEqual([
+    expect(runCheck(tsoSingleIssuerCheck, history).words).toEqual([
       'pd-1 granted timestamps to store-2, although pd-2 had been elected after it and grants them too',
     ]);
   });
@@ -125,7 +125,7 @@ describe('stamped by a valid leader', () => {
       .locked(1, 1, 8, 12)
       .leader(1, 1, 6)
       .proposed({ region: 1, index: 7, key: 'a', ts: 13, request: 8, term: 6 });
-    expect(runCheck(stampedUnderLeadership, history)).toMatchObject({ words: [], evaluations: 2 });
+    expect(runCheck(stampedUnderLeadershipCheck, history)).toMatchObject({ words: [], evaluations: 2 });
   });
 
   it('reports a write stamped before its store was elected', () => {
@@ -135,7 +135,7 @@ describe('stamped by a valid leader', () => {
       .leader(1, 1, 6)
       .synced(1, 1, 6)
       .proposed({ region: 1, index: 6, key: 'a', ts: 11, request: 7, term: 6 });
-    expect(runCheck(stampedUnderLeadership, history).words).toEqual([
+    expect(runCheck(stampedUnderLeadershipCheck, history).words).toEqual([
       'Region 1: the write of key a at 0 ms · 11 entered the log of store 1 in term 6, but when it was stamped that store did not lead the Region',
     ]);
   });
@@ -145,7 +145,9 @@ describe('stamped by a valid leader', () => {
       .leader(1, 1, 5)
       .locked(1, 1, 7, 10)
       .proposed({ region: 1, index: 6, key: 'a', ts: 11, request: 7 });
-    expect(runCheck(stampedUnderLeadership, history).words[0]).toContain('its timestamps were not synced');
+    expect(runCheck(stampedUnderLeadershipCheck, history).words[0]).toContain(
+      'its timestamps were not synced',
+    );
   });
 
   it('reports a write that was proposed two terms after it was stamped', () => {
@@ -155,7 +157,7 @@ describe('stamped by a valid leader', () => {
       .leader(1, 1, 7)
       .synced(1, 1, 7)
       .proposed({ region: 1, index: 9, key: 'a', ts: 11, request: 7, term: 7 });
-    expect(runCheck(stampedUnderLeadership, history).words[0]).toContain('others may have led since');
+    expect(runCheck(stampedUnderLeadershipCheck, history).words[0]).toContain('others may have led since');
   });
 
   it('tells attempts of one request apart by their timestamps', () => {
@@ -165,7 +167,7 @@ describe('stamped by a valid leader', () => {
       .synced(1, 1, 6)
       .locked(1, 1, 7, 20)
       .proposed({ region: 1, index: 9, key: 'a', ts: 21, request: 7, term: 6 });
-    expect(runCheck(stampedUnderLeadership, history)).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(stampedUnderLeadershipCheck, history)).toMatchObject({ words: [], evaluations: 1 });
   });
 });
 

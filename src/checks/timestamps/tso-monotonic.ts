@@ -53,4 +53,4 @@ class TsoMonotonic extends CheckBase {
   }
 }
 
-export const tsoMonotonic: CheckSpec = { ...INFO, create: () => new TsoMonotonic() };
+export const tsoMonotonicCheck: CheckSpec = { ...INFO, create: () => new TsoMonotonic() };

@@ -57,4 +57,4 @@ class TsoSingleIssuer extends CheckBase {
   }
 }
 
-export const tsoSingleIssuer: CheckSpec = { ...INFO, create: () => new TsoSingleIssuer() };
+export const tsoSingleIssuerCheck: CheckSpec = { ...INFO, create: () => new TsoSingleIssuer() };

@@ -81,4 +81,4 @@ class TsoWindow extends CheckBase {
  */
 const KEPT = 16;
 
-export const tsoWindow: CheckSpec = { ...INFO, create: () => new TsoWindow() };
+export const tsoWindowCheck: CheckSpec = { ...INFO, create: () => new TsoWindow() };

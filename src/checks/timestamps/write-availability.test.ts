@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
-import { writeAvailability } from './write-availability.ts';
+import { writeAvailabilityCheck } from './write-availability.ts';
 import { SharedCheckState } from '../basis/shared-state.ts';
 import { CONFIG } from '../../systems/testing/capture-cluster.ts';
 
@@ -23,7 +23,7 @@ class Trace extends TraceBuilder {
 }
 
 const busy = (): Trace => new Trace().nothingFor(300).stampedBy(1);
-const found = (trace: Trace): readonly string[] => runCheck(writeAvailability, trace).words;
+const found = (trace: Trace): readonly string[] => runCheck(writeAvailabilityCheck, trace).words;
 
 test('a store that runs out of timestamps as soon as PD is gone is reported', () => {
   expect(found(busy().down('pd-1').stampedBy(1).refusedBy(1, 'TsoBatchUsedUp'))).toEqual([
@@ -60,6 +60,6 @@ test('a store that is set to cache few timestamps is not judged', () => {
   const causalTs = { ...CONFIG.causalTs, batchMax: 7 };
   const refused = busy().down('pd-1').stampedBy(1).refusedBy(1, 'TsoBatchUsedUp');
   const wordsWith = (config: typeof CONFIG) =>
-    runCheck(writeAvailability, refused, () => SharedCheckState.of(config, false)).words;
+    runCheck(writeAvailabilityCheck, refused, () => SharedCheckState.of(config, false)).words;
   expect([wordsWith(CONFIG).length, wordsWith({ ...CONFIG, causalTs }).length]).toEqual([1, 0]);
 });

@@ -131,7 +131,7 @@ class WriteAvailability extends CheckBase {
   }
 }
 
-export const writeAvailability: CheckSpec = {
+export const writeAvailabilityCheck: CheckSpec = {
   ...INFO,
   create: ({ hasUsualCache }) => new WriteAvailability(hasUsualCache),
 };

@@ -75,4 +75,4 @@ function balanceOf(value: string | null): number | null {
   return found === null ? null : Number(found[1]);
 }
 
-export const bankSum: CheckSpec = { ...INFO, create: () => new BankSum() };
+export const bankSumCheck: CheckSpec = { ...INFO, create: () => new BankSum() };

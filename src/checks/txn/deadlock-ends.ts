@@ -179,7 +179,7 @@ function bounded<K, V>(map: Map<K, V>): Map<K, V> {
   return map;
 }
 
-export const deadlockEnds: CheckSpec = {
+export const deadlockEndsCheck: CheckSpec = {
   ...INFO,
   create: ({ deadlockUs, electionUs }) => new DeadlockEnds(deadlockUs, electionUs),
 };

@@ -191,4 +191,4 @@ class LockExclusive extends CheckBase {
   }
 }
 
-export const lockExclusive: CheckSpec = { ...INFO, create: (basis) => new LockExclusive(basis) };
+export const lockExclusiveCheck: CheckSpec = { ...INFO, create: (basis) => new LockExclusive(basis) };

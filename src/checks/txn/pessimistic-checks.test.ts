@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
-import { deadlockEnds } from './deadlock-ends.ts';
-import { lockExclusive } from './lock-exclusive.ts';
+import { deadlockEndsCheck } from './deadlock-ends.ts';
+import { lockExclusiveCheck } from './lock-exclusive.ts';
 import { cdcOldValueCheck } from './old-value.ts';
-import { snapshotIsolation } from './snapshot-isolation.ts';
+import { snapshotIsolationCheck } from './snapshot-isolation.ts';
 
 const KEY = 't1_r0';
 const ts = (n: number) => n as Ts;
@@ -21,7 +21,7 @@ describe('lock-exclusive', () => {
       forUpdateTs: ts(startTs),
       kept: 'memory',
     });
-  const found = (trace: TraceBuilder) => runCheck(lockExclusive, trace).words.length;
+  const found = (trace: TraceBuilder) => runCheck(lockExclusiveCheck, trace).words.length;
 
   test('finds a second lock or a prewrite under a lock, and accepts one after its release', () => {
     expect(found(lock(lock(started(), 1, 10), 1, 20))).toBe(1);
@@ -74,7 +74,7 @@ describe('deadlock-ends', () => {
       });
       trace.wait(1_010);
     }
-    return runCheck(deadlockEnds, trace).words.length;
+    return runCheck(deadlockEndsCheck, trace).words.length;
   }
 
   test('finds a cycle that outlasts two waits, and no chain or shorter cycle', () => {
@@ -93,7 +93,7 @@ describe('deadlock-ends', () => {
         reason: ['loss.connection-stalled'],
       });
     }
-    expect(runCheck(deadlockEnds, trace).words).toEqual([]);
+    expect(runCheck(deadlockEndsCheck, trace).words).toEqual([]);
   });
 
   test('does not judge while a process is down', () => {
@@ -130,5 +130,5 @@ test.each([
     .commitKey(KEY, 10, 20, 'v10')
     .add({ kind: 'txn.read-for-update', ...read })
     .commitKey(KEY, 15, 30);
-  expect(runCheck(snapshotIsolation, trace).words).toHaveLength(violations);
+  expect(runCheck(snapshotIsolationCheck, trace).words).toHaveLength(violations);
 });

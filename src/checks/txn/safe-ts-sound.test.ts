@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import { safeTsSound } from './safe-ts-sound.ts';
+import { safeTsSoundCheck } from './safe-ts-sound.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 /** Builds traces in which Region 1 covers all keys, with replicas on stores 1 and 2. */
@@ -30,7 +30,7 @@ it.each([
   ['a safe ts below a commit that it lacks', new Replicas().commit(10).safe(9).apply(2).safe(10)],
   ['a later commit above it', new Replicas().safe(9).commit(10).apply(2)],
 ])('accepts %s', (_, history) => {
-  expect(runCheck(safeTsSound, history)).toMatchObject({ words: [], evaluations: 1 });
+  expect(runCheck(safeTsSoundCheck, history)).toMatchObject({ words: [], evaluations: 1 });
 });
 
 it.each([
@@ -38,7 +38,7 @@ it.each([
   ['a commit that comes later', new Replicas().safe(10).commit(10).apply(2)],
   ['a commit of the Region that has taken its range over', new Replicas().commit(10, 2, 3).safe(10)],
 ])('reports a safe ts at or above %s', (_, history) => {
-  expect(runCheck(safeTsSound, history).words).toEqual([
+  expect(runCheck(safeTsSoundCheck, history).words).toEqual([
     'Region 1: store 2 had the safe ts 0 ms · 10 without the commit of t1_r0 at 0 ms · 10',
   ]);
 });

@@ -160,4 +160,4 @@ function nameOf({ store, region }: Pick<Replica, 'region' | 'store'>): string {
   return `${store} ${region}`;
 }
 
-export const safeTsSound: CheckSpec = { ...INFO, create: ({ txns }) => new SafeTsSound(txns) };
+export const safeTsSoundCheck: CheckSpec = { ...INFO, create: ({ txns }) => new SafeTsSound(txns) };

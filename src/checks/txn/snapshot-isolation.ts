@@ -168,7 +168,7 @@ class SnapshotIsolation extends CheckBase {
   }
 }
 
-export const snapshotIsolation: CheckSpec = {
+export const snapshotIsolationCheck: CheckSpec = {
   ...INFO,
   create: ({ txns, stalenessUs }) => new SnapshotIsolation(txns, stalenessUs),
 };

@@ -248,7 +248,7 @@ function nameOf(cluster: ClusterName, startTs: Ts): string {
   return `${cluster} ${startTs}`;
 }
 
-export const txnAtomicity: CheckSpec = {
+export const txnAtomicityCheck: CheckSpec = {
   ...INFO,
   create: ({ txns, owed, changefeeds }) =>
     new TxnAtomicity(

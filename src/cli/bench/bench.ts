@@ -4,7 +4,7 @@ import type { Report } from '../../model/report.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { didYouMean } from '../../scenario/nearest.ts';
 import type { Args, Flag, HelpText } from '../args.ts';
-import { benchBlame } from './blame.ts';
+import { benchBlameAccuracy } from './blame.ts';
 import type { CliCommand } from '../command.ts';
 import { benchPlans } from './plans.ts';
 import { RAFT_BENCHES } from './raft.ts';
@@ -18,7 +18,7 @@ import { benchRecovery } from './recovery.ts';
 import { benchReplication } from './replication.ts';
 import { benchKeys, benchRegions, benchTables, benchTransactions } from './scale.ts';
 import { benchZones } from './zones.ts';
-import { firstLightBenchScenario, largeBenchScenario, writesBenchScenario } from './scenarios.ts';
+import { systemTourBenchScenario, largeBenchScenario, writesBenchScenario } from './scenarios.ts';
 import { runScenario } from '../run-scenario.ts';
 import { HUNT_SEARCH_FLAGS } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
@@ -37,7 +37,7 @@ type Measure = (runs: number, io: Io, parts: CliDependencies) => Promise<Result<
 /** The benchmarks that run when none is named. Add a new one here and in `ABOUT`. */
 const BENCHES: Readonly<Record<string, Measure>> = {
   'first-light': (runs, io, parts) =>
-    scenarioBench('first-light', firstLightBenchScenario(), runs, io, parts),
+    scenarioBench('first-light', systemTourBenchScenario(), runs, io, parts),
   large: (runs, io, parts) => scenarioBench('large', largeBenchScenario(), runs, io, parts),
   writes: (runs, io, parts) => scenarioBench('writes', writesBenchScenario(), runs, io, parts),
   raft: raftBench,
@@ -56,7 +56,7 @@ type Study = (json: boolean, io: Io, parts: CliDependencies, runs: number) => Pr
 const STUDIES: Readonly<Record<string, Study>> = {
   overhead: (json, io, parts, runs) => benchOverhead(runs, json, io, parts),
   failover: benchFailover,
-  blame: benchBlame,
+  blame: benchBlameAccuracy,
   replication: benchReplication,
   zones: benchZones,
   checkpoint: benchCheckpoint,

@@ -2,16 +2,18 @@
  * What a test action is known to disrupt, by construction (model-labelled): `nothing`, as with the placebo `reroll`, which only changes the
  * random draws; `delivery` but not writes; or `writes`, with no claim about delivery.
  */
-export type ActionCost = 'nothing' | 'delivery' | 'writes';
+export type KnownActionImpact = 'nothing' | 'delivery' | 'writes';
 
 /** The actions that `bench blame` tests, by their known cost and by story, written as for `--do`. */
-export type BlameCases = Readonly<Record<ActionCost, Readonly<Record<string, readonly string[]>>>>;
+export type TestActionsByImpact = Readonly<
+  Record<KnownActionImpact, Readonly<Record<string, readonly string[]>>>
+>;
 
 /**
  * Test actions that `bench blame` evaluates as the page evaluates a user's click: it compares the runs with and without the action until
  * they have settled, for at most 8 s. The actions occur in calm periods, during elections, and during lock conflicts.
  */
-export const SHORT_WINDOW_CASES: BlameCases = {
+export const SHORT_WINDOW_TEST_ACTIONS: TestActionsByImpact = {
   nothing: {
     'first-light': [
       'at=5s get key=g',
@@ -140,7 +142,7 @@ export const SHORT_WINDOW_CASES: BlameCases = {
 };
 
 /** Test actions that are judged as `compare` judges two variants, grouped by the length of the compared window in seconds. */
-export const LONG_WINDOW_CASES: readonly (readonly [seconds: number, cases: BlameCases])[] = [
+export const LONG_WINDOW_TEST_ACTIONS: readonly (readonly [seconds: number, cases: TestActionsByImpact])[] = [
   [
     20,
     {

@@ -6,10 +6,10 @@ import { createEngine, differencesBetweenRuns } from '../../engine/index.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { NO_CHANGES, applyVariantChanges } from '../../scenario/document/variant.ts';
+import { NO_VARIANT_CHANGES, applyVariantChanges } from '../../scenario/document/variant.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import type { BlameCases, ActionCost } from './blame-cases.ts';
-import { SHORT_WINDOW_CASES, LONG_WINDOW_CASES } from './blame-cases.ts';
+import type { TestActionsByImpact, KnownActionImpact } from './blame-cases.ts';
+import { SHORT_WINDOW_TEST_ACTIONS, LONG_WINDOW_TEST_ACTIONS } from './blame-cases.ts';
 import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 import type { Io } from '../io.ts';
 import { ProgressCounter } from '../progress-counter.ts';
@@ -22,7 +22,7 @@ const MISSED_MAX = 0.1;
 interface BlameCase {
   readonly story: string;
   readonly do: string;
-  readonly costs: ActionCost;
+  readonly costs: KnownActionImpact;
   /**
    * For how many seconds the runs with and without the action are compared. Null means as after a click on the page: until both runs have
    * settled.
@@ -31,12 +31,12 @@ interface BlameCase {
 }
 
 const BLAME_CASES: readonly BlameCase[] = [
-  ...listOf(SHORT_WINDOW_CASES, null),
-  ...LONG_WINDOW_CASES.flatMap(([seconds, cases]) => listOf(cases, seconds)),
+  ...listOf(SHORT_WINDOW_TEST_ACTIONS, null),
+  ...LONG_WINDOW_TEST_ACTIONS.flatMap(([seconds, cases]) => listOf(cases, seconds)),
 ];
 
 /** `bench blame`: how often the comparison of two runs blames a harmless action, and how often it misses a costly one. */
-export async function benchBlame(json: boolean, io: Io): Promise<Result<number>> {
+export async function benchBlameAccuracy(json: boolean, io: Io): Promise<Result<number>> {
   const counter = new ProgressCounter(io, io.errIsTerminal, BLAME_CASES.length, 'cases');
   const cases: Judged[] = [];
   for (const each of BLAME_CASES) {
@@ -97,7 +97,7 @@ function judge(each: BlameCase): Result<Judged> {
 
 function effectsOf({ story, do: command, windowS }: BlameCase): Result<readonly Effect[]> {
   const without = must(libraryDoc(story), `story ${story}`);
-  const changed = applyVariantChanges(without, { ...NO_CHANGES, do: [command] });
+  const changed = applyVariantChanges(without, { ...NO_VARIANT_CHANGES, do: [command] });
   if (!changed.ok) return changed;
   const { commands } = changed.value;
   const index = commands.findIndex((each, i) => !isDeepEqual(each, without.commands[i]));
@@ -128,7 +128,7 @@ function scoreOf(name: string, cases: readonly Judged[]) {
   };
 }
 
-function listOf(cases: BlameCases, windowS: number | null): BlameCase[] {
+function listOf(cases: TestActionsByImpact, windowS: number | null): BlameCase[] {
   return (['nothing', 'delivery', 'writes'] as const).flatMap((costs) =>
     Object.entries(cases[costs]).flatMap(([story, commands]) =>
       commands.map((each) => ({ story, do: each, costs, windowS })),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { createEngine } from '../../engine/index.ts';
-import { compareScopes, predictViewAges } from './checkpoint.ts';
+import { compareCheckpointScopes, predictViewStaleness } from './checkpoint.ts';
 
 test('the smaller the scope, the fewer views grow old, restart and repeat work; the smallest keeps a log', () => {
-  const rows = compareScopes({ createEngine });
+  const rows = compareCheckpointScopes({ createEngine });
   expect(rows.map(({ ageMs }) => Object.values(ageMs).filter((ms) => ms > 3_000).length)).toEqual([
     4, 3, 2, 1,
   ]);
@@ -14,7 +14,7 @@ test('the smaller the scope, the fewer views grow old, restart and repeat work; 
 }, 60_000);
 
 test('the terms of one interval predict the ages at others @full', () => {
-  const rows = predictViewAges({ createEngine }, 30);
+  const rows = predictViewStaleness({ createEngine }, 30);
   expect(rows).toHaveLength(12);
   for (const { offPercent } of rows) expect(Math.abs(offPercent)).toBeLessThan(5);
 }, 60_000);

@@ -5,7 +5,11 @@ import { COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { streamingClusterSpec, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import {
+  streamingClusterSpec,
+  streamingStory,
+  MATERIALIZED_VIEWS,
+} from '../../scenario/library/streaming-parts.ts';
 import { BarrierTimes } from './barrier-times.ts';
 import type { Io } from '../io.ts';
 import type { CliDependencies } from '../dependencies.ts';
@@ -18,7 +22,7 @@ import { formatTable } from '../table.ts';
 
 type Engines = Pick<CliDependencies, 'createEngine'>;
 
-const { accounts, rich, levels, ledger, auditAccounts } = VIEWS;
+const { accounts, rich, levels, ledger, auditAccounts } = MATERIALIZED_VIEWS;
 /** The time that the view `levels` needs per row when it cannot keep up. With `BUSY_US` it is busy for only a part of each second. */
 const OVERLOADED_US = 150 * US_PER_MS;
 const BUSY_US = 15 * US_PER_MS;
@@ -56,7 +60,7 @@ function run(
  * For each checkpoint scope, measures how stale the materialized views get and how much log is kept while one view is overloaded. A second
  * run measures the restart after that view's actor fails.
  */
-export function compareScopes(parts: Engines) {
+export function compareCheckpointScopes(parts: Engines) {
   const failed = run(parts, OVERLOADED_US, FAILS_AT_US + US_PER_S, {}, [
     { at: FAILS_AT_US, do: 'failActor', view: levels.name },
   ]).reports;
@@ -84,7 +88,7 @@ export function compareScopes(parts: Engines) {
  * Predicts a materialized view's mean staleness at other barrier intervals and checkpoint frequencies, and measures it for comparison. The
  * prediction uses the stage durations of a run with one checkpoint per second.
  */
-export function predictViewAges(parts: Engines, seconds = PREDICTED_S) {
+export function predictViewStaleness(parts: Engines, seconds = PREDICTED_S) {
   const base = run(parts, BUSY_US, seconds * US_PER_S).times;
   return RHYTHMS.flatMap((rhythm) => {
     const { times } = run(parts, BUSY_US, seconds * US_PER_S, rhythm);
@@ -110,8 +114,8 @@ export function predictViewAges(parts: Engines, seconds = PREDICTED_S) {
 
 export async function benchCheckpoint(json: boolean, io: Io, parts: Engines): Promise<Result<number>> {
   io.err('measuring four scopes …\n');
-  const scopes = compareScopes(parts);
-  const predictions = predictViewAges(parts);
+  const scopes = compareCheckpointScopes(parts);
+  const predictions = predictViewStaleness(parts);
   const agrees = predictions.every(({ offPercent }) => Math.abs(offPercent) <= TOLERANCE_PERCENT);
   const ms = (us: number) => (us / US_PER_MS).toFixed(1);
   const sections = [

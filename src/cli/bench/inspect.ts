@@ -1,6 +1,6 @@
 import process from 'node:process';
 import { AssertionError, must } from '../../base/assert.ts';
-import { randomClusterSketch, pdCtlRegionOutput, pdCtlStoreOutput } from '../../dump/compose.ts';
+import { randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../../dump/compose.ts';
 import { scenarioOfImportedCluster } from '../../dump/document/index.ts';
 import { importCluster } from '../../dump/cluster.ts';
 import type { ImportedCluster } from '../../dump/cluster.ts';
@@ -16,7 +16,7 @@ import { median } from './stats.ts';
 /** `bench inspect`: times the import of a large cluster, from its text to its findings, and to the end of its first simulated second. */
 export function benchInspect(runs: number, io: Io, parts: CliDependencies): readonly BenchFigure[] {
   const measure = (regions: number, use: (imported: ImportedCluster) => unknown): number => {
-    const sketch = randomClusterSketch(regions, 1);
+    const sketch = randomSyntheticCluster(regions, 1);
     const texts = [pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch)];
     return median(
       Array.from({ length: runs }, () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { extremeScenario, measureMemory, SEARCH_BUDGET_BYTES } from './memory.ts';
+import { extremeScenario, measureMemory, BENCH_MEMORY_BUDGET_BYTES } from './memory.ts';
 
 // These seeds used the most memory in `raftide bench memory`. The margin is needed because a run stops only after the event that exceeded
 // its memory budget, and compiled code is on the heap too.
@@ -10,7 +10,7 @@ test.each(partOf([27, 24, 61, 48, 67, 2, 69, 10, 66, 44]))(
   (seed) => {
     const { counted, real } = measureMemory(extremeScenario(seed));
     expect(real).toBeLessThan(1.25 * counted);
-    expect(real).toBeLessThan(1.25 * SEARCH_BUDGET_BYTES);
+    expect(real).toBeLessThan(1.25 * BENCH_MEMORY_BUDGET_BYTES);
   },
 );
 
@@ -29,6 +29,6 @@ test.each([
   });
   if (!scenario.ok) throw new Error(scenario.error);
   const { counted, real } = measureMemory(scenario.value);
-  expect(counted).toBeGreaterThan(SEARCH_BUDGET_BYTES);
+  expect(counted).toBeGreaterThan(BENCH_MEMORY_BUDGET_BYTES);
   expect(real).toBeLessThan(1.25 * counted);
 });

@@ -16,7 +16,7 @@ const SEEDS = 70;
  * The memory budget of each run of `bench memory`, in bytes. It is small to keep the benchmark quick, which is valid because a run's memory
  * grows evenly.
  */
-export const SEARCH_BUDGET_BYTES = 40_000_000;
+export const BENCH_MEMORY_BUDGET_BYTES = 40_000_000;
 /**
  * The most simulation events that each run of `bench memory` executes. A run that is still below its memory budget by then is not among the
  * worst.
@@ -90,7 +90,7 @@ export function extremeScenario(seed: number): ScenarioDoc {
 export function measureMemory(scenario: ScenarioDoc): { at: number; counted: number; real: number } {
   const run = { at: 0, counted: 0 };
   const real = retainedHeapBytes(() => {
-    const built = createEngine(scenario, { history: false, memoryBytes: SEARCH_BUDGET_BYTES });
+    const built = createEngine(scenario, { history: false, memoryBytes: BENCH_MEMORY_BUDGET_BYTES });
     const engine = must(built.ok ? built.value : null, 'an engine');
     run.at = engine.advance(scenario.untilUs, ITEMS_MAX).at;
     run.counted = engine.memoryBytes;
@@ -112,8 +112,8 @@ export async function benchMemory(json: boolean, io: Io): Promise<Result<number>
   ]);
   await io.out(
     json
-      ? `${JSON.stringify({ budget: SEARCH_BUDGET_BYTES, worst: worst.map((row) => ({ ...row, doc: extremeScenario(row.seed) })) })}\n`
-      : `${formatTable([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEEDS} documents, with a budget of ${mb(SEARCH_BUDGET_BYTES)} MB\n`,
+      ? `${JSON.stringify({ budget: BENCH_MEMORY_BUDGET_BYTES, worst: worst.map((row) => ({ ...row, doc: extremeScenario(row.seed) })) })}\n`
+      : `${formatTable([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEEDS} documents, with a budget of ${mb(BENCH_MEMORY_BUDGET_BYTES)} MB\n`,
   );
   return ok(0);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
-import { measurePlanAccuracy, areMovesInPlannedRange, areMovesWithinATenth } from './plans.ts';
+import { measurePlanAccuracy, isMoveCountInPlannedRange, isMoveCountWithin10Percent } from './plans.ts';
 
 /**
  * Compares the predictions of a cluster change plan with a simulation of that change (its rehearsal). The simulated PD shares only the
@@ -20,7 +20,9 @@ test.each([
 ])('the rehearsal of %i Regions (seed %i) does what its plan says @full', (regions, seed) => {
   const found = measurePlanAccuracy(regions, seed);
   expect(found).toMatchObject({ state: 'done', unforeseen: 0 });
-  expect(areMovesWithinATenth(found) || areMovesInPlannedRange(found), JSON.stringify(found)).toBe(true);
+  expect(isMoveCountWithin10Percent(found) || isMoveCountInPlannedRange(found), JSON.stringify(found)).toBe(
+    true,
+  );
   expect(found.tookS).toBeGreaterThanOrEqual(found.leastS);
   expect(found.tookS).toBeLessThan(2 * found.leastS + 20);
 });

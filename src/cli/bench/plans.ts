@@ -117,11 +117,11 @@ function crowdedIn({ regions, peers, stores }: Frame, zone: string): number {
   });
 }
 
-export function areMovesWithinATenth({ planned, rehearsed }: PlanAccuracy): boolean {
+export function isMoveCountWithin10Percent({ planned, rehearsed }: PlanAccuracy): boolean {
   return Math.abs(planned - rehearsed) <= planned / 10;
 }
 
-export function areMovesInPlannedRange({ range, rehearsed }: PlanAccuracy): boolean {
+export function isMoveCountInPlannedRange({ range, rehearsed }: PlanAccuracy): boolean {
   return rehearsed >= range[0] && rehearsed <= range[1];
 }
 
@@ -144,10 +144,10 @@ export function benchPlans(io: Io): readonly BenchFigure[] {
   return [
     count('rehearsals that finish', ({ state }) => state === 'done'),
     count('finish or stall as planned', ({ state, expected }) => state === expected),
-    count('the same moves within a tenth', areMovesWithinATenth),
+    count('the same moves within a tenth', isMoveCountWithin10Percent),
     count(
       'within a tenth, or in the plan’s range',
-      (each) => areMovesWithinATenth(each) || areMovesInPlannedRange(each),
+      (each) => isMoveCountWithin10Percent(each) || isMoveCountInPlannedRange(each),
     ),
     count('quicker than the least time', ({ leastS, tookS }) => tookS < leastS),
     count('more between zones than "up to"', ({ ofMostTraffic }) => (ofMostTraffic ?? 0) > 1),

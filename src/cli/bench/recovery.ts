@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { Rng } from '../../base/rng.ts';
 import { runToCompletion, DisasterDrill } from '../../engine/index.ts';
-import type { DataLoss, DrillMethod } from '../../model/drill.ts';
+import type { DataLoss, DrillRecoveryMethod } from '../../model/drill.ts';
 import { REDO_DEFAULTS, REDO_STORE } from '../../model/recovery.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -27,7 +27,7 @@ interface Setup {
   readonly name: string;
   readonly redo: boolean;
   readonly commands: readonly ScenarioCommand[];
-  readonly ways: readonly (readonly [way: DrillMethod, mode?: UndoMode])[];
+  readonly ways: readonly (readonly [way: DrillRecoveryMethod, mode?: UndoMode])[];
 }
 
 const SETUPS: readonly Setup[] = [

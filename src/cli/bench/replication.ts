@@ -4,7 +4,7 @@ import type { Report } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
-import { scenarioFromParts } from '../../scenario/library/story.ts';
+import { scenarioFromDefinition } from '../../scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { runScenario } from '../run-scenario.ts';
 import type { Io } from '../io.ts';
@@ -17,14 +17,14 @@ import { formatTable } from '../table.ts';
  */
 
 /** The replicas of a Region by zone, the leader's zone first. */
-export interface Placement {
+export interface ReplicaPlacement {
   readonly name: string;
   readonly zones: readonly { readonly voters: number; readonly learners: number }[];
 }
 
 const zone = (voters: number, learners = 0) => ({ voters, learners });
 
-export const PLACEMENTS: readonly Placement[] = [
+export const BENCH_REPLICA_PLACEMENTS: readonly ReplicaPlacement[] = [
   { name: '1-1-1', zones: [zone(1), zone(1), zone(1)] },
   { name: '1-1-1, learners in two zones', zones: [zone(1, 1), zone(1, 1), zone(1)] },
   { name: '1-1-1, learners in two others', zones: [zone(1), zone(1, 1), zone(1, 1)] },
@@ -36,7 +36,7 @@ export const PLACEMENTS: readonly Placement[] = [
 
 const SIZES = [100, 1_000, 10_000] as const;
 const STANDARD_SIZE = 1_000;
-/** The index in `PLACEMENTS` of the layout on which value sizes are compared. */
+/** The index in `BENCH_REPLICA_PLACEMENTS` of the layout on which value sizes are compared. */
 const STANDARD_PLACEMENT = 3;
 
 /** The replication modes besides `broadcast` that send one copy per zone. They are measured on the standard layout. */
@@ -48,14 +48,14 @@ const BEGIN_US = 1_500 * US_PER_MS;
 const WRITING_US = 8 * US_PER_S;
 
 /** Returns the share of the entry copies leaving the leader's zone that is saved by sending only one copy per zone. */
-export function expectedCrossZoneSaving({ zones }: Placement): number {
+export function expectedCrossZoneSaving({ zones }: ReplicaPlacement): number {
   const others = zones.slice(1).map(({ voters, learners }) => voters + learners);
   const copies = others.reduce((sum, count) => sum + count, 0);
   return 1 - others.filter((count) => count > 0).length / copies;
 }
 
 export function placementScenario(
-  { name, zones }: Placement,
+  { name, zones }: ReplicaPlacement,
   mode: Mode,
   valueBytes: number,
   seed: number,
@@ -65,7 +65,7 @@ export function placementScenario(
   zones.forEach(({ learners }, i) =>
     stores.push(...Array.from({ length: learners }, () => ({ az: zoneOf(i), learners: true }))),
   );
-  return scenarioFromParts({
+  return scenarioFromDefinition({
     id: 'bench-replication',
     title: name,
     shows: '',
@@ -104,7 +104,12 @@ interface Row {
   readonly targetLagBeforeMs: number;
 }
 
-export function compareModes(placement: Placement, valueBytes: number, before: Report, after: Report): Row {
+export function compareReplicationModes(
+  placement: ReplicaPlacement,
+  valueBytes: number,
+  before: Report,
+  after: Report,
+): Row {
   const a = before.replication;
   const b = after.replication;
   const ratio = (pick: (report: Report) => number | undefined): number =>
@@ -130,9 +135,9 @@ export async function benchReplication(
   io: Io,
   parts: CliDependencies,
 ): Promise<Result<number>> {
-  const standard = PLACEMENTS[STANDARD_PLACEMENT] as Placement;
-  const wanted: readonly { placement: Placement; valueBytes: number; mode?: Mode }[] = [
-    ...PLACEMENTS.map((placement) => ({ placement, valueBytes: STANDARD_SIZE as number })),
+  const standard = BENCH_REPLICA_PLACEMENTS[STANDARD_PLACEMENT] as ReplicaPlacement;
+  const wanted: readonly { placement: ReplicaPlacement; valueBytes: number; mode?: Mode }[] = [
+    ...BENCH_REPLICA_PLACEMENTS.map((placement) => ({ placement, valueBytes: STANDARD_SIZE as number })),
     ...SIZES.filter((size) => size !== STANDARD_SIZE).map((valueBytes) => ({
       placement: standard,
       valueBytes,
@@ -151,7 +156,7 @@ export async function benchReplication(
       if (!report.value.ok) return fail(`${placement.name}, ${mode}: a check was violated`);
       reports.push(report.value);
     }
-    rows.push(compareModes(placement, valueBytes, reports[0] as Report, reports[1] as Report));
+    rows.push(compareReplicationModes(placement, valueBytes, reports[0] as Report, reports[1] as Report));
   }
   if (json) {
     await io.out(`${JSON.stringify({ rows })}\n`);

@@ -4,7 +4,7 @@ import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import {
-  KEYS_LOADED_US,
+  KEYS_BENCH_LOADED_AT_US,
   keysBenchScenario,
   regionsBenchScenario,
   tablesBenchScenario,
@@ -38,8 +38,8 @@ export const benchTables = scaleBench(() => [
 
 /** `bench keys`: the CPU time that previously written keys cost in a second with little load. */
 export const benchKeys = scaleBench(() => [
-  ['after 1,000 keys', keysBenchScenario(1_000), KEYS_LOADED_US],
-  ['after 10,000 keys', keysBenchScenario(10_000), KEYS_LOADED_US],
+  ['after 1,000 keys', keysBenchScenario(1_000), KEYS_BENCH_LOADED_AT_US],
+  ['after 10,000 keys', keysBenchScenario(10_000), KEYS_BENCH_LOADED_AT_US],
 ]);
 
 /** `bench transactions`: the CPU time that a transaction's size costs, from its locks to its rows in a database. Each row fills a batch. */

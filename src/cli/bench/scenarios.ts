@@ -8,13 +8,13 @@ import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../sc
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import {
-  begin,
-  commit,
-  idleBank,
+  txnBeginCommand,
+  txnCommitCommand,
+  idleBankWorkload,
   clusterWithMysqlSink,
   seconds,
 } from '../../scenario/library/pessimistic-parts.ts';
-import { scenarioFromParts } from '../../scenario/library/story.ts';
+import { scenarioFromDefinition } from '../../scenario/library/story.ts';
 import { DEFAULT_COUNTER } from '../../scenario/workloads/counter.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
@@ -27,7 +27,7 @@ const THREE_ZONES = [
 ];
 
 /** The first 30 s of the story `first-light`, which include a leader transfer, a split and a crash. */
-export function firstLightBenchScenario(): ScenarioDoc {
+export function systemTourBenchScenario(): ScenarioDoc {
   return { ...must(libraryDoc('first-light'), 'first-light'), untilUs: 30 * US_PER_S };
 }
 
@@ -50,7 +50,7 @@ export function storeRemovalBenchScenario(): ScenarioDoc {
 
 /** A scenario of 100 Regions with three replicas on nine stores, with two captures and load on every Region. */
 export function largeBenchScenario(): ScenarioDoc {
-  return scenarioFromParts({
+  return scenarioFromDefinition({
     id: 'bench-large',
     title: '100 Regions on 9 stores',
     shows: '',
@@ -99,7 +99,7 @@ export function regionsBenchScenario(regions: number): ScenarioDoc {
 
 /** A scenario of writes only, with three replicas and no capture: just the path from client to quorum. */
 export function writesBenchScenario(): ScenarioDoc {
-  return scenarioFromParts({
+  return scenarioFromDefinition({
     id: 'bench-writes',
     title: 'Writes at three replicas',
     shows: '',
@@ -148,7 +148,7 @@ export function tablesBenchScenario(count: number): ScenarioDoc {
 }
 
 /** The time by which the records of `keysBenchScenario` are loaded and have reached Kafka. */
-export const KEYS_LOADED_US = 15 * US_PER_S;
+export const KEYS_BENCH_LOADED_AT_US = 15 * US_PER_S;
 
 /**
  * Returns a scenario that loads this many records, and then writes 20 times a second. One changefeed sends every key to Kafka; another
@@ -157,7 +157,7 @@ export const KEYS_LOADED_US = 15 * US_PER_S;
 export function keysBenchScenario(records: number): ScenarioDoc {
   const load = { threads: 100, records, fields: 1, fieldBytes: 8, startAtUs: seconds(3), operations: 1 };
   const trickle = { threads: 1, keys: 10, thinkUs: 50 * US_PER_MS, readPercent: 0, valueBytes: 8 };
-  return scenarioFromParts({
+  return scenarioFromDefinition({
     id: 'bench-keys',
     title: `A quiet cluster after ${records} keys`,
     shows: '',
@@ -177,7 +177,7 @@ export function keysBenchScenario(records: number): ScenarioDoc {
       { ...DEFAULT_YCSB, kind: 'ycsb', id: 'load', ...load },
       { ...DEFAULT_MIXED, kind: 'mixed', id: 'trickle', ...trickle },
     ],
-    untilUs: KEYS_LOADED_US + seconds(30),
+    untilUs: KEYS_BENCH_LOADED_AT_US + seconds(30),
   });
 }
 
@@ -194,14 +194,14 @@ export function transactionBenchScenario(rows: number): ScenarioDoc {
     rows,
     rowBytes: 16_384,
   };
-  return scenarioFromParts({
+  return scenarioFromDefinition({
     id: 'bench-transaction',
     title: `A transaction of ${rows} rows`,
     shows: '',
     untilUs: seconds(5),
     config: FAST_TIMERS_CONFIG,
     cluster: clusterWithMysqlSink([]),
-    workload: [idleBank('bank', 0, 1_000)],
-    commands: rows === 0 ? [] : [begin(3.1, 'a'), update, commit(3.1, 'a')],
+    workload: [idleBankWorkload('bank', 0, 1_000)],
+    commands: rows === 0 ? [] : [txnBeginCommand(3.1, 'a'), update, txnCommitCommand(3.1, 'a')],
   });
 }

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { keyAtFraction } from '../../scenario/library/many-regions.ts';
-import { scenarioFromParts } from '../../scenario/library/story.ts';
+import { scenarioFromDefinition } from '../../scenario/library/story.ts';
 import type { Io } from '../io.ts';
 import type { HeadlessEngine, CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
@@ -44,7 +44,7 @@ interface Row {
 /** A scenario with five replicas of each Region, all on the same stores, so that PD moves nothing before it merges. */
 function zonesScenario(home: Home, regions: number): ScenarioDoc {
   const zones = ['az-1', 'az-1', 'az-2', 'az-2', 'az-3'];
-  return scenarioFromParts({
+  return scenarioFromDefinition({
     id: 'bench-zones',
     title: `${regions} Regions`,
     shows: '',

@@ -1,18 +1,18 @@
 import { CHECKS } from '../../checks/index.ts';
 import { storyExcludedFromHunt } from '../../hunt/sources.ts';
 import type {
-  FuturesAtMoment,
+  BranchPointResults,
   CountsByName,
   FailingRun,
   FailingTrial,
-  AlternativeFutureResults,
+  BranchedRerunResults,
   HuntPlan,
   HuntState,
 } from '../../hunt/index.ts';
 import {
-  FUTURES_PER_MOMENT,
+  RERUNS_PER_BRANCH_POINT,
   GOAL_MET_CHECK_ID,
-  isUnchangedTrial,
+  runsGivenScenarioUnchanged,
   unreachedCoveragePoints,
 } from '../../hunt/index.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
@@ -141,10 +141,10 @@ function textOf({ at, ...action }: ScenarioCommand): string {
   return formatTimedCommand({ at, action });
 }
 
-function curvesOf({ dropped, kept, inevitable }: AlternativeFutureResults): Curves {
-  const failing = ({ fails }: FuturesAtMoment) => fails.filter(Boolean).length;
+function curvesOf({ dropped, kept, inevitable }: BranchedRerunResults): Curves {
+  const failing = ({ fails }: BranchPointResults) => fails.filter(Boolean).length;
   return {
-    each: FUTURES_PER_MOMENT,
+    each: RERUNS_PER_BRANCH_POINT,
     moments: dropped.map((branching) => ({
       atMs: branching.at / US_PER_MS,
       dropped: failing(branching),
@@ -181,7 +181,8 @@ export function formatHuntReport(report: HuntReport): string {
 }
 
 function leadOf(report: HuntReport, { trial, base, check }: FailureSummary): string {
-  if (!isUnchangedTrial(report, trial)) return `Found in trial ${trial}, which starts from ${base}.`;
+  if (!runsGivenScenarioUnchanged(report, trial))
+    return `Found in trial ${trial}, which starts from ${base}.`;
   return `The scenario ${check === GOAL_MET_CHECK_ID ? 'meets the goal' : 'fails'} as it is; --from 1 searches for other runs.`;
 }
 

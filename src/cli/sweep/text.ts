@@ -1,5 +1,5 @@
 import type { FailedSeed, SweepFindings, WithSeed, SweepReport } from '../../headless/sweep-report.ts';
-import { provesNothing, seedCount } from '../../headless/sweep-report.ts';
+import { isSweepInconclusive, seedCount } from '../../headless/sweep-report.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { caveatLines } from '../../model/report.ts';
 import { timersText } from '../../model/timers.ts';
@@ -65,7 +65,7 @@ function unjudgedText({ seeds, judged, notJudged }: SweepReport): string {
  */
 export function exitCodeOfSweep(report: SweepReport, isStrict: boolean): number {
   const isAllOk = report.judged === report.seeds && (report.results?.['degraded'] ?? 0) === 0;
-  return report.ok && !provesNothing(report) && (isAllOk || !isStrict) ? EXIT_OK : EXIT_FAILED;
+  return report.ok && !isSweepInconclusive(report) && (isAllOk || !isStrict) ? EXIT_OK : EXIT_FAILED;
 }
 
 function seedsIn(list: readonly WithSeed<object>[]): number[] {

@@ -6,12 +6,12 @@ import { isStoreDead, isStoreDown, replicaStoresOf, missingZonesNote, zoneOfStor
 import type { ImportedCluster } from '../cluster.ts';
 import type { ClusterChangePlan } from '../plan/index.ts';
 import { withoutFalse } from '../questions/fact.ts';
-import type { ListWithFalse, Outage } from '../questions/fact.ts';
+import type { ConditionalList, Outage } from '../questions/fact.ts';
 import { zoneOfPdMember } from '../questions/loss-members.ts';
 import { sortedUnique, idsOf, sum } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import { hasMajority, unresponsiveStoresOf } from '../voting.ts';
-import { english } from '../words/index.ts';
+import { englishSentences } from '../words/index.ts';
 import type { Sentence, SentenceCatalogue } from '../words/index.ts';
 import { importedRunCaptions } from './beats.ts';
 import { anonymizedKeys, readableKeys } from './boundaries.ts';
@@ -53,7 +53,7 @@ const WEIGHT_MAX = 1_000_000;
  */
 export function scenarioOfImportedCluster(
   pasted: ImportedCluster,
-  { keepNames = false, outage, plan, words = english }: SimulationOptions = {},
+  { keepNames = false, outage, plan, words = englishSentences }: SimulationOptions = {},
 ): ImportedScenarioResult {
   const imported = plan?.changed ?? pasted;
   const voting = sortedUnique(imported.regions.flatMap(({ voters }) => voters));
@@ -326,7 +326,7 @@ function departures(
   stores: readonly number[],
   dead: readonly number[],
   leaving: readonly number[],
-): ListWithFalse<Sentence> {
+): ConditionalList<Sentence> {
   const leftOut = [...imported.stores.values()].filter(({ id }) => !stores.includes(id));
   const removed = stores.filter((id) => (imported.stores.get(id)?.state ?? 'Tombstone') === 'Tombstone');
   const recovering = imported.regions.filter(

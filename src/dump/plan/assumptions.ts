@@ -1,6 +1,6 @@
 import { missingZonesNote } from '../cluster.ts';
 import { idsOf, sum } from '../lists.ts';
-import type { ListWithFalse } from '../questions/fact.ts';
+import type { ConditionalList } from '../questions/fact.ts';
 import { areLocationLabelsKnown } from '../simulated-rules.ts';
 import { replicaHealthOf } from '../voting.ts';
 import type { Sentence } from '../words/index.ts';
@@ -17,7 +17,7 @@ export function describePlanAssumptions({
   isBalanced,
   guessed,
   otherwise,
-}: ClusterChangePlan): ListWithFalse<Sentence> {
+}: ClusterChangePlan): ConditionalList<Sentence> {
   const unzoned = imported.zones.size > 1 && missingZonesNote(imported);
   if (change.restartMs !== null) return [unzoned];
   const silent = idsOf(

@@ -3,7 +3,7 @@ import { isSpecialUseStore, meetsConstraints } from '../../model/placement/label
 import { isStoreDown, runsScheduler } from '../cluster.ts';
 import { labelledStore } from '../fit.ts';
 import { sortedUnique, maxBy, idsOf } from '../lists.ts';
-import { type ClusterFact, makeFact, withoutFalse, type ListWithFalse } from '../questions/fact.ts';
+import { type ClusterFact, makeFact, withoutFalse, type ConditionalList } from '../questions/fact.ts';
 import { type ClusterFindings, diagnoseCluster } from '../questions/index.ts';
 import { downgradeUnprovenFacts } from '../questions/unproven.ts';
 import type { Sentence } from '../words/index.ts';
@@ -116,7 +116,7 @@ function moves(
 }
 
 /** Returns facts about new stores that PD will not fill. */
-function unused({ stores, changed, imported, isBalanced }: ClusterChangePlan): ListWithFalse<ClusterFact> {
+function unused({ stores, changed, imported, isBalanced }: ClusterChangePlan): ConditionalList<ClusterFact> {
   const added = stores.filter(({ is }) => is === 'new');
   const empty = added.filter(({ gets }) => gets === 0).map(({ id }) => labelledStore(id, changed));
   const reserved = idsOf(empty.filter(isSpecialUseStore));
@@ -221,7 +221,7 @@ function time(plan: ClusterChangePlan, figures: PlanReport): ClusterFact | false
 function deciding({
   least: { limit, stores, perMinute },
   changed,
-}: ClusterChangePlan): ListWithFalse<Sentence> {
+}: ClusterChangePlan): ConditionalList<Sentence> {
   if (limit === 'schedule-limit') return [['plan.schedule-limit', changed.settings.replicaLimit]];
   if (limit === 'snapshot-rate')
     return [['plan.snapshot-rate', SNAPSHOT_MIB_PER_S], stores.length > 0 && ['plan.receivers', stores]];

@@ -35,7 +35,7 @@ export interface PlannedRegion {
 export type MoveReason = 'leaving' | 'down' | 'missing' | 'isolation' | 'balance';
 
 /** The total cost and size of the replicas that must go to one of `sites`, whichever PD picks. */
-export interface PlacementDemand {
+export interface ReplicaLoadOnStoreSet {
   readonly sites: Set<PlannedStore>;
   cost: number;
   mib: number;
@@ -45,7 +45,7 @@ export interface PlacementDemand {
 export class ReplicaLayout {
   readonly reasons = new Map<MoveReason, number>();
   /** The replicas that must be placed, keyed by the zones of the stores that could take them. */
-  readonly demands = new Map<string, PlacementDemand>();
+  readonly demands = new Map<string, ReplicaLoadOnStoreSet>();
   /** The MiB of snapshots that cross zones if no leader moves. `crossZoneMib` is the worst case, whichever replica sends each snapshot. */
   likelyCrossZoneMib = 0;
   crossZoneMib = 0;

@@ -4,19 +4,19 @@ import {
   pdCtlOutput,
   pdCtlRegionOutput,
   encodedTidbRowKey,
-  type ClusterSketch,
+  type SyntheticCluster,
   pdCtlStoreOutput,
 } from '../compose.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import { clusterFromTexts } from '../testing.ts';
-import { english } from '../words/index.ts';
+import { englishSentences } from '../words/index.ts';
 import { parseChange } from './change.ts';
 import { configShowText, planForTest } from './testing.ts';
 
 const ZONES = ['east', 'north', 'west'];
 
 /** Returns a cluster of three zones with `each` stores each, numbered zone by zone. Every Region has 200 MiB, and the leaders rotate. */
-function cluster(each: number, count: number, status: object = {}): ClusterSketch {
+function cluster(each: number, count: number, status: object = {}): SyntheticCluster {
   return {
     stores: ZONES.flatMap((zone, z) =>
       Array.from({ length: each }, (_, i) => ({
@@ -148,7 +148,7 @@ describe('the text of a change', () => {
   const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
   const read = (text: string) => {
     const change = parseChange(text, imported);
-    if (!change.ok) return formatStatement(change.error, english);
+    if (!change.ok) return formatStatement(change.error, englishSentences);
     const { remove, add, replicas, limit, restartMs } = change.value;
     return [remove, add.map(({ labels }) => labels.get('zone')), replicas, limit, restartMs]
       .flat()

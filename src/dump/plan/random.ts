@@ -1,11 +1,11 @@
 import { Rng } from '../../base/rng.ts';
 import {
   pdCtlOutput,
-  type RegionSketch,
+  type SyntheticRegion,
   pdCtlRegionOutput,
   encodedTidbRowKey,
-  type ClusterSketch,
-  type StoreSketch,
+  type SyntheticCluster,
+  type SyntheticStore,
   pdCtlStoreOutput,
 } from '../compose.ts';
 import { sum } from '../lists.ts';
@@ -34,7 +34,7 @@ export function randomClusterAndChange(
   const tikv = zones.flat();
   const tiflash = rng.chance(1, 4) ? [lastId + 1, lastId + 2] : [];
   const dead = rng.chance(1, 6) ? any(zones[2] ?? [], 0) : 0;
-  const stores: StoreSketch[] = [
+  const stores: SyntheticStore[] = [
     ...zones.flatMap((ids, zone) =>
       ids.map((id) => ({
         id,
@@ -46,7 +46,7 @@ export function randomClusterAndChange(
   ];
   const isMisplacing = rng.chance(1, 3);
   const largest = any([96, 140, 256], 96);
-  const regions = Array.from({ length: regionCount }, (_, i): RegionSketch => {
+  const regions = Array.from({ length: regionCount }, (_, i): SyntheticRegion => {
     const left = zones.length === 3 ? -1 : rng.below(4);
     const spread = zones
       .filter((__, zone) => zone !== left)
@@ -107,7 +107,7 @@ export function randomClusterAndChange(
 }
 
 /** Gives one Region in ten a follower that lags or is down, unless the Region already has a replica on a dead store. */
-function withLaggingPeers({ stores, regions }: ClusterSketch, rng: Rng): ClusterSketch {
+function withLaggingPeers({ stores, regions }: SyntheticCluster, rng: Rng): SyntheticCluster {
   const dead = stores.find(({ state }) => state === 'Down')?.id ?? 0;
   return {
     stores,
@@ -120,7 +120,11 @@ function withLaggingPeers({ stores, regions }: ClusterSketch, rng: Rng): Cluster
 }
 
 /** Makes the stores differ in capacity, compression, foreign files and weight. With `isTight`, a change may fill some disks. */
-function withUnequalDisks({ stores, regions }: ClusterSketch, isTight: boolean, rng: Rng): ClusterSketch {
+function withUnequalDisks(
+  { stores, regions }: SyntheticCluster,
+  isTight: boolean,
+  rng: Rng,
+): SyntheticCluster {
   const any = (values: readonly number[]): number => values[rng.below(values.length)] ?? 1;
   const baseMib = isTight ? 0 : 300 * 1_024;
   const averageMib = (3 * sum(regions, ({ mib = 0 }) => mib)) / stores.length;

@@ -4,8 +4,8 @@ import {
   type ClusterFact,
   makeFact,
   withoutFalse,
-  type ListWithFalse,
-  FACT_STATES,
+  type ConditionalList,
+  FINDING_SEVERITIES,
 } from '../questions/fact.ts';
 import type { Sentence } from '../words/index.ts';
 import { hasMajority } from '../voting.ts';
@@ -26,7 +26,7 @@ export function planZoneLossFacts(
   { zones, stores, imported }: ClusterChangePlan,
   figures: PlanReport,
   losses: readonly ClusterFact[],
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   if (zones.length < 2) return [];
   const stopped = imported.regions.filter((region) => !hasMajority(region, imported)).length;
   const besides: Sentence | false = stopped > 0 && ['loss.besides', stopped];
@@ -35,7 +35,7 @@ export function planZoneLossFacts(
     const about = { regions, stores: idsOf(stores.filter((store) => store.zone === zone)) };
     if (figures.zones[i]?.meanwhile === null || figures.zones[i]?.after === null)
       return [makeFact(before > 0 ? 'risk' : 'unknown', ['plan.zone-open', zone, before], [besides], about)];
-    const more: ListWithFalse<Sentence> = [
+    const more: ConditionalList<Sentence> = [
       besides,
       meanwhile > before && after <= before && ['plan.passing'],
       after > before && ['plan.less-isolated'],
@@ -51,7 +51,7 @@ export function planZoneLossFacts(
       ({ state, says, zone, outage }) =>
         state !== 'fine' && ((zone ?? outage?.zone) !== undefined || ABOUT_ZONES.has(says[0])),
     )
-    .sort((a, b) => FACT_STATES.indexOf(a.state) - FACT_STATES.indexOf(b.state));
+    .sort((a, b) => FINDING_SEVERITIES.indexOf(a.state) - FINDING_SEVERITIES.indexOf(b.state));
   if (worst !== undefined)
     return [
       makeFact(worst.state, ['plan.zones-as-today'], [worst.says, ...worst.more], {
@@ -65,7 +65,7 @@ export function planZoneLossFacts(
 export function rollingRestartFacts(
   { least, change, imported }: ClusterChangePlan,
   { regions, stores, stopped, lagging, worst }: RestartRisks,
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   const ms = change.restartMs ?? 0;
   const led = imported.regions.filter(({ leader }) => leader !== 0).length;
   const others = new Set([...stopped, ...lagging]);

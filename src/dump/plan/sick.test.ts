@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
   pdCtlOutput,
-  type RegionSketch,
+  type SyntheticRegion,
   encodedTidbRowKey,
-  type ClusterSketch,
-  type StoreSketch,
+  type SyntheticCluster,
+  type SyntheticStore,
 } from '../compose.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import { diagnoseCluster } from '../questions/index.ts';
@@ -13,7 +13,7 @@ import { configShowText, planForTest } from './testing.ts';
 
 /** Tests plans for unhealthy or unequal clusters against values calculated without the planner. */
 
-interface Own extends Partial<StoreSketch> {
+interface Own extends Partial<SyntheticStore> {
   /** The ratio of the store's disk usage to the size of its Regions as PD reports it. */
   readonly onDisk?: number;
   /** GiB of files on the disk that are not the store's. */
@@ -30,20 +30,28 @@ interface Shape {
   readonly all?: Own;
   readonly own?: Readonly<Record<number, Own>>;
   /** Returns the defect to give each of the first five Regions. */
-  readonly five?: (voters: readonly number[]) => Partial<RegionSketch>;
+  readonly five?: (voters: readonly number[]) => Partial<SyntheticRegion>;
 }
 
 /**
  * Returns a cluster with zones a, b and c, and stores numbered zone by zone. Each Region has a voter in each zone, and the leaders rotate
  * among the zones.
  */
-function cluster({ each = 2, count = 60, mib = 96, gib = 500, all, own = {}, five }: Shape): ClusterSketch {
+function cluster({
+  each = 2,
+  count = 60,
+  mib = 96,
+  gib = 500,
+  all,
+  own = {},
+  five,
+}: Shape): SyntheticCluster {
   const ownOf = (id: number): Own => ({ ...all, ...own[id] });
   const zones = [0, 1, 2].map((zone) => Array.from({ length: each }, (_, i) => zone * each + i + 1));
   const dealt = zones.map((ids) =>
     ids.flatMap((id) => Array.from({ length: ownOf(id).turns ?? 1 }, () => id)),
   );
-  const regions = Array.from({ length: count }, (_, i): RegionSketch => {
+  const regions = Array.from({ length: count }, (_, i): SyntheticRegion => {
     const voters = [0, 1, 2].map((k) => {
       const ids = dealt[(i + k) % 3] ?? [];
       return ids[Math.floor(i / 3) % ids.length] ?? 0;

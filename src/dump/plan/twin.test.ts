@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { type RegionSketch, encodedTidbRowKey, type ClusterSketch } from '../compose.ts';
+import { type SyntheticRegion, encodedTidbRowKey, type SyntheticCluster } from '../compose.ts';
 import { diagnoseCluster } from '../questions/index.ts';
 import { configShowText, planForTest } from './testing.ts';
 
@@ -21,7 +21,7 @@ interface Store {
   readonly held: number;
 }
 
-function draw(seed: number): { stores: Store[]; regions: RegionSketch[]; removed: number } {
+function draw(seed: number): { stores: Store[]; regions: SyntheticRegion[]; removed: number } {
   const rng = Rng.fromSeed(seed);
   const any = <T>(items: readonly [T, ...T[]] | T[]): T => items[rng.below(items.length)] as T;
   const isSick = seed % 4 !== 0;
@@ -29,7 +29,7 @@ function draw(seed: number): { stores: Store[]; regions: RegionSketch[]; removed
   const ids = ZONES.map(() => Array.from({ length: rng.between(2, 3) }, () => ++id));
   const stateOf = ids.flat().map(() => (isSick && rng.chance(1, 12) ? any(['Down', 'Disconnected']) : 'Up'));
   const sickness = isSick ? any(['down', 'pending', 'joint', 'no majority', 'no leader', 'none']) : 'none';
-  const regions = Array.from({ length: rng.between(150, 400) }, (_, i): RegionSketch => {
+  const regions = Array.from({ length: rng.between(150, 400) }, (_, i): SyntheticRegion => {
     const voters = ids.map(any);
     const odd = any(voters);
     const is = (kind: string): boolean => kind === sickness && rng.chance(1, 40);
@@ -59,7 +59,7 @@ function draw(seed: number): { stores: Store[]; regions: RegionSketch[]; removed
   return { stores, regions, removed: any(ids.flat()) };
 }
 
-const sketchOf = ({ stores, regions }: ReturnType<typeof draw>): ClusterSketch => ({
+const sketchOf = ({ stores, regions }: ReturnType<typeof draw>): SyntheticCluster => ({
   regions,
   stores: stores.map(({ id, zone, state, weight, capacity, free, each, held }) => ({
     ...{ id, state, labels: { zone, host: `h${id}` } },
@@ -73,7 +73,11 @@ const sketchOf = ({ stores, regions }: ReturnType<typeof draw>): ClusterSketch =
 });
 
 /** Whether a Region has a majority without the stores that are `gone`. */
-function works({ voters, outgoing = [], down = [] }: RegionSketch, stores: Store[], gone: number[]): boolean {
+function works(
+  { voters, outgoing = [], down = [] }: SyntheticRegion,
+  stores: Store[],
+  gone: number[],
+): boolean {
   const answers = (id: number) => stores[id - 1]?.state === 'Up' && !down.includes(id) && !gone.includes(id);
   return [voters, outgoing].every((set) => set.length === 0 || set.filter(answers).length >= 2);
 }

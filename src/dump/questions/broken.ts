@@ -8,13 +8,13 @@ import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge } from './log-age.ts';
 import { makeFact, withoutFalse } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { isStoreFull } from '../room.ts';
 import { canRegionCommit, hasMajority, unresponsiveStoresOf, replicaHealthOf } from '../voting.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /** Returns findings on the health of stores and Regions at the time when the pasted texts were captured. */
-export function healthFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function healthFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const { regions, whole } = imported;
   const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
   const ofRegions = withoutFalse(brokenRegions(imported));
@@ -58,7 +58,7 @@ function leaderless(imported: ImportedCluster): ClusterFact | false {
   return regions.length > 0 && adjustFactForLogAge(found, atMs, imported);
 }
 
-function brokenRegions(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+function brokenRegions(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const { storeDownMs } = imported.settings;
   const lost = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
   const others = imported.regions.filter((region) => hasMajority(region, imported));

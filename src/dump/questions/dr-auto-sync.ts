@@ -4,7 +4,7 @@ import { idsOf, unique } from '../lists.ts';
 import type { DrAutoSync } from '../placement.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** Facts about DR auto-sync. While the two sites are in sync, a write needs a voter in each site as well as a majority. */
 
@@ -28,9 +28,9 @@ const ANY_STORES = new Map<Sentence[0], number>([
  * wait.
  */
 export function adjustForDrAutoSync(
-  losses: ListWithFalse<ClusterFact>,
+  losses: ConditionalList<ClusterFact>,
   imported: ImportedCluster,
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   const mode = imported.replicationMode;
   if (mode === null || mode.state === 'async') return losses;
   const sites = sitesOf(mode, imported);

@@ -1,7 +1,7 @@
 import type { Sentence } from '../words/index.ts';
 
 /** The severities of a finding about an imported cluster, the most urgent first. `note` is neither good nor bad. */
-export const FACT_STATES = ['broken', 'risk', 'note', 'fine', 'unknown'] as const;
+export const FINDING_SEVERITIES = ['broken', 'risk', 'note', 'fine', 'unknown'] as const;
 
 /** The stores that fail in a simulated outage. */
 export interface Outage {
@@ -30,7 +30,7 @@ export const STORIES_BY_SYMPTOM = {
 export type Symptom = keyof typeof STORIES_BY_SYMPTOM;
 
 export interface ClusterFact {
-  readonly state: (typeof FACT_STATES)[number];
+  readonly state: (typeof FINDING_SEVERITIES)[number];
   readonly says: Sentence;
   /** Further sentences of a finding, such as its cause and what to do. */
   readonly more: readonly Sentence[];
@@ -45,14 +45,14 @@ export interface ClusterFact {
 }
 
 /** A list in which `false` marks an absent item, so that items can be written as `condition && …`. */
-export type ListWithFalse<T> = readonly (T | false)[];
-export const withoutFalse = <T>(list: ListWithFalse<T>): T[] =>
+export type ConditionalList<T> = readonly (T | false)[];
+export const withoutFalse = <T>(list: ConditionalList<T>): T[] =>
   list.filter((each): each is T => each !== false);
 
 export function makeFact(
   state: ClusterFact['state'],
   says: Sentence,
-  more: ListWithFalse<Sentence> = [],
+  more: ConditionalList<Sentence> = [],
   about: Partial<Omit<ClusterFact, 'state' | 'says' | 'more'>> = {},
 ): ClusterFact {
   return { state, says, more: withoutFalse(more), regions: [], stores: [], ...about };

@@ -5,9 +5,9 @@ import type { LogLine } from '../read/reading.ts';
 import { MINUTE, parseTimeMs, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';
-import type { NewerEvidence } from './log-age.ts';
+import type { LoggedProblemStatus } from './log-age.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** TiDB's own entry among the safe points of services. */
 export const TIDB_GC_SERVICE = 'gc_worker';
@@ -17,15 +17,15 @@ const ROUNDS_MS = 21 * MINUTE;
 export const OLD_SAFE_POINT_MS = 60 * MINUTE;
 
 /** Returns facts from the log lines of TiDB's GC worker about its rounds, and from those of TiCDC about data lost to GC. */
-export function gcLogFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const round = logLinesOf('gc-round', imported).at(-1);
   const roundMs = tsoPhysicalMs(round?.fields['safepoint']);
   const collectedMs = Math.max(roundMs ?? 0, tsoPhysicalMs(imported.gcSafePoint) ?? 0);
   const tell = (
     line: LogLine,
     says: Sentence,
-    more: ListWithFalse<Sentence>,
-    evidence: NewerEvidence,
+    more: ConditionalList<Sentence>,
+    evidence: LoggedProblemStatus,
     state: ClusterFact['state'],
   ) =>
     adjustFactForLogAge(
@@ -35,9 +35,9 @@ export function gcLogFacts(imported: ImportedCluster): ListWithFalse<ClusterFact
       evidence,
       ROUNDS_MS,
     );
-  const untilRound = ({ atMs }: LogLine): NewerEvidence =>
+  const untilRound = ({ atMs }: LogLine): LoggedProblemStatus =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
-  const ofBlocker = (heldMs: number, isSession: boolean): NewerEvidence => {
+  const ofBlocker = (heldMs: number, isSession: boolean): LoggedProblemStatus => {
     // A SQL session holds back TiDB's own service safe point, whereas another service holds back only the GC safe point.
     const ownMs = isSession
       ? (imported.safePoints.find(({ service }) => service === TIDB_GC_SERVICE)?.atMs ?? 0)

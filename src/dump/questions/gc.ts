@@ -5,7 +5,7 @@ import type { Changefeed, LogLine } from '../read/reading.ts';
 import { DAY, MINUTE, plausibleTimeOrNull, SECOND, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact, withoutFalse } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { gcLogFacts, changefeedLostToGcFact, TIDB_GC_SERVICE, OLD_SAFE_POINT_MS } from './gc-log.ts';
 import { hasChangefeedRecovered } from './lag.ts';
 
@@ -15,7 +15,7 @@ const LIFE_TIME_MS = 10 * MINUTE;
 const LAPSES_MAX = 3;
 
 /** Returns facts on who keeps old versions from being garbage collected, and until when. */
-export function gcFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function gcFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const logged = groupBy(logLinesOf('safe-point', imported), ({ fields }) => fields['serviceid'] ?? '?');
   const ofLog = withoutFalse(gcLogFacts(imported));
   return [
@@ -38,7 +38,7 @@ const expiry = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] :
 function safePoints(
   { safePoints: all, gcSafePoint, latestMs, whole }: ImportedCluster,
   isExplained: boolean,
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   if (!whole.has('service-gc-safepoint'))
     return all.map(({ service, atMs }) => makeFact('unknown', ['gc.point', service, atMs], [['gc.part']]));
   const expired = all.filter(({ expiresMs }) => (expiresMs ?? Infinity) < (latestMs ?? 0));
@@ -102,7 +102,7 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Clus
     : ['stopped', 'warning', 'pending', 'error', 'failed'].includes(state);
   if (!holds) return false;
   const untilMs = checkpointMs + TTL_MS;
-  const more: ListWithFalse<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
+  const more: ConditionalList<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
   if (nowMs <= untilMs)
     return makeFact('risk', ['gc.feed', id, checkpointMs, untilMs], more, { symptom: 'gc' });
   const isKept = collectedMs !== null && collectedMs <= checkpointMs;

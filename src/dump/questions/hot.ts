@@ -1,13 +1,13 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { groupBy, maxBy, idsOf, sum } from '../lists.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** A store counts as hot if its traffic exceeds the mean by this factor. */
 const SKEW = 1.5;
 
 /** Returns facts on the busiest store in each list of hot spots, and on whether one Region or several cause its load. */
-export function hotSpotFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function hotSpotFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const lists = [...groupBy(imported.heat, ({ of, regions }) => `${of} ${regions === null}`).values()];
   return [
     imported.settings.hotLimit === 0 && makeFact('risk', ['hot.no-limit']),

@@ -7,7 +7,7 @@ import { addStoreAddressesToFact } from './addresses.ts';
 import { stuckBarrierFacts } from './barrier.ts';
 import { healthFacts } from './broken.ts';
 import { adjustForDrAutoSync } from './dr-auto-sync.ts';
-import { makeFact, withoutFalse, FACT_STATES } from './fact.ts';
+import { makeFact, withoutFalse, FINDING_SEVERITIES } from './fact.ts';
 import type { ClusterFact } from './fact.ts';
 import { gcFacts } from './gc.ts';
 import { hotSpotFacts } from './hot.ts';
@@ -148,7 +148,7 @@ function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: A
 
 function mostUrgent(facts: ClusterFact[]): ClusterFact[] {
   const rest = facts
-    .sort((a, b) => FACT_STATES.indexOf(a.state) - FACT_STATES.indexOf(b.state))
+    .sort((a, b) => FINDING_SEVERITIES.indexOf(a.state) - FINDING_SEVERITIES.indexOf(b.state))
     .splice(FACTS_MAX);
   if (rest[0] === undefined) return facts;
   const regions = unique(rest.flatMap((each) => each.regions));

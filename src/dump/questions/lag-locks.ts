@@ -2,13 +2,13 @@ import { describeKey } from '../keys.ts';
 import type { LogLine } from '../read/reading.ts';
 import { tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import type { ListWithFalse } from './fact.ts';
+import type { ConditionalList } from './fact.ts';
 
 /**
  * Describes the locks named in a leader's resolved-ts log line, the one with `the max gap of`. A follower's line names none (tikv:
  * components/resolved_ts/src/endpoint.rs, resolver.rs).
  */
-export function describeResolvedTsLocks({ fields }: LogLine): ListWithFalse<Sentence> {
+export function describeResolvedTsLocks({ fields }: LogLine): ConditionalList<Sentence> {
   const { lastresolveattempt: attempt = '', minlock = '', minmemorylock = '', locknum } = fields;
   const reason = /reason(?:=|: \W*)(\w+)\W/.exec(attempt)?.[1];
   const stopped = lockIn(attempt);
@@ -28,8 +28,8 @@ export function describeResolvedTsLocks({ fields }: LogLine): ListWithFalse<Sent
   // A busy store always holds some lock. So if the log does not give a lock as the reason for the stalled resolved ts, list the oldest
   // locks without blaming them.
   const inMemory = lockIn(minmemorylock);
-  const ofRegion: ListWithFalse<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
-  const ofStore: ListWithFalse<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
+  const ofRegion: ConditionalList<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
+  const ofStore: ConditionalList<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
   return [...(oldest.ts === undefined ? [] : ofRegion), ...(inMemory.ts === undefined ? [] : ofStore)];
 }
 

@@ -6,12 +6,12 @@ import { tsoAgeMs, SECOND } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** The lag from which TiCDC considers a table slow. */
-export const SLOW_TABLE_MS = 30 * SECOND;
+export const SLOW_TABLE_LAG_MS = 30 * SECOND;
 
-export const changefeedClauseOfLine = ({ fields: { changefeed } }: LogLine): Sentence | false =>
+export const changefeedPhraseOfLogLine = ({ fields: { changefeed } }: LogLine): Sentence | false =>
   changefeed !== undefined && ['lag.of', changefeed];
 
 /**
@@ -26,7 +26,7 @@ export function logLineTableFinder(imported: ImportedCluster): (line: LogLine) =
 }
 
 /** Returns facts on what TiCDC's log says it is waiting for, other than a Region. */
-export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function cdcWaitFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const tableOf = logLineTableFinder(imported);
   const each = (
     kind: LogLine['kind'],
@@ -37,7 +37,10 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFa
   const named = new Set(logLinesOf('unresolved', imported).map(({ fields }) => fields['subid']));
   const held = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
     const ms = tsoAgeMs(line.fields['checkpointts'], line.atMs);
-    return makeFact('risk', says(line), [ms !== null && ['wait.behind', ms], changefeedClauseOfLine(line)]);
+    return makeFact('risk', says(line), [
+      ms !== null && ['wait.behind', ms],
+      changefeedPhraseOfLogLine(line),
+    ]);
   };
   const memory = logLinesOf('memory', imported).at(-1);
   return [
@@ -46,7 +49,7 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFa
       const ms = tsoAgeMs(fields['resolvedts'], atMs) ?? 0;
       const says: Sentence = ['wait.table', fields['tableid'] ?? '?', ms];
       const more: Sentence | false = !named.has(fields['subid']) && ['lag.puller'];
-      return ms >= SLOW_TABLE_MS && makeFact('broken', says, [more], { symptom: 'unresolved' });
+      return ms >= SLOW_TABLE_LAG_MS && makeFact('broken', says, [more], { symptom: 'unresolved' });
     }),
     ...each('subscriptions', [], ({ fields }) => {
       const count = Number(fields['uninitializedcount']);
@@ -54,10 +57,10 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFa
     }),
     ...each('ddl-wait', ['changefeed'], (line) => {
       const ms = tsoAgeMs(line.fields['resolvedts'], line.atMs);
-      const more: ListWithFalse<Sentence> = [['wait.ddl-why'], changefeedClauseOfLine(line)];
+      const more: ConditionalList<Sentence> = [['wait.ddl-why'], changefeedPhraseOfLogLine(line)];
       return (
         ms !== null &&
-        makeFact(ms > SLOW_TABLE_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
+        makeFact(ms > SLOW_TABLE_LAG_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
       );
     }),
     ...each('barrier', ['changefeed'], barrier),
@@ -65,7 +68,7 @@ export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<ClusterFa
       makeFact(
         'risk',
         ['wait.holes', tableOf(line) ?? ''],
-        [['wait.holes-why'], changefeedClauseOfLine(line)],
+        [['wait.holes-why'], changefeedPhraseOfLogLine(line)],
         {
           symptom: 'scans',
         },
@@ -115,7 +118,7 @@ function dispatcher(line: LogLine): ClusterFact | false {
   return makeFact(
     'broken',
     ['lag.stage', fields['tableid'] ?? '?', ms, stage, adds[stage]],
-    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedClauseOfLine(line)],
+    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedPhraseOfLogLine(line)],
     { symptom: stage === 'puller' ? 'unresolved' : 'sink' },
   );
 }
@@ -130,9 +133,9 @@ function barrier(line: LogLine): ClusterFact | false {
   if (ms === null) return false;
   const step = barrierStep(line);
   return makeFact(
-    ms > SLOW_TABLE_MS ? 'broken' : 'note',
+    ms > SLOW_TABLE_LAG_MS ? 'broken' : 'note',
     ['wait.barrier', fields['issyncpoint'] === 'true', ms],
-    [step !== null && [`wait.${step}`], changefeedClauseOfLine(line)],
+    [step !== null && [`wait.${step}`], changefeedPhraseOfLogLine(line)],
     { symptom: 'ddl' },
   );
 }

@@ -7,9 +7,14 @@ import { tsoAgeMs, parseDurationMs, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { describeResolvedTsLocks } from './lag-locks.ts';
-import { changefeedClauseOfLine, SLOW_TABLE_MS, logLineTableFinder, cdcWaitFacts } from './lag-waits.ts';
+import {
+  changefeedPhraseOfLogLine,
+  SLOW_TABLE_LAG_MS,
+  logLineTableFinder,
+  cdcWaitFacts,
+} from './lag-waits.ts';
 
 /** `mDDLJob` in hexadecimal: the prefix of the DDL job keys, which every changefeed follows. */
 const DDL_JOBS = '6d44444c4a6f62';
@@ -17,7 +22,7 @@ const DDL_JOBS = '6d44444c4a6f62';
 const DDL_TABLES = /^28147497671065\d$/;
 
 /** Returns facts on what holds a checkpoint back. An age is the time of a log line minus the timestamp in that line. */
-export function lagFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function lagFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const tables = newestLogLines('slow-table', ['changefeed', 'tableid'], imported);
   const gaps = maxByPerKey(
     logLinesOf('gap', imported),
@@ -55,7 +60,7 @@ function slowTable(line: LogLine): ClusterFact | false {
   const resolved = tsoAgeMs(fields['resolvedts'], atMs);
   if (ms === null || resolved === null) return false;
   const table = fields['tableid'] ?? '?';
-  const changefeed = changefeedClauseOfLine(line);
+  const changefeed = changefeedPhraseOfLogLine(line);
   const stages = [
     ...(fields['tablestatus'] ?? '').matchAll(/key:\\?"([\w-]+)\\?" value:<[^>]*?resolved_ts:(\d+)/g),
   ];
@@ -81,7 +86,7 @@ function slowTable(line: LogLine): ClusterFact | false {
 }
 
 /** Returns facts on the Regions whose resolved ts is stuck, the one furthest behind first. */
-function stuckRegions(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+function stuckRegions(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const silent = logLinesByRegion('silent', imported);
   const locks = logLinesByRegion('locks', imported);
   const tableOf = logLineTableFinder(imported);
@@ -95,15 +100,15 @@ function stuckRegions(imported: ImportedCluster): ListWithFalse<ClusterFact> {
         : (tsoAgeMs(fields['resolvedts'], atMs) ?? parseDurationMs(fields['duration']));
     const old: Sentence | false = ms !== null && ['lag.unresolved', region, ms];
     const quietMs = parseDurationMs(fields['lastevent'] ?? silent.get(region)?.fields['duration']);
-    if (quietMs !== null && (quietMs > SLOW_TABLE_MS || old === false))
+    if (quietMs !== null && (quietMs > SLOW_TABLE_LAG_MS || old === false))
       return makeFact('broken', ['lag.silent', region, quietMs], [holds, old], about);
     const foundNone = locks.get(region)?.fields['lockcount'] === '0';
     const why: Sentence | false =
       quietMs === null ? 'slowregion' in fields && ['lag.scanned'] : ['lag.events'];
     return makeFact(
-      ms === null || ms > SLOW_TABLE_MS ? 'broken' : 'risk',
+      ms === null || ms > SLOW_TABLE_LAG_MS ? 'broken' : 'risk',
       old || ['lag.named', region],
-      [holds, foundNone ? ['lag.no-lock'] : why, changefeedClauseOfLine(line)],
+      [holds, foundNone ? ['lag.no-lock'] : why, changefeedPhraseOfLogLine(line)],
       about,
     );
   };
@@ -125,7 +130,7 @@ function spanOf(
 }
 
 /** Returns facts on unfinished incremental scans. A scan is left out if a later log line of its Region shows that it has ended. */
-function scans(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+function scans(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const tableOf = logLineTableFinder(imported);
   const ends = [logLinesByRegion('scanned', imported), logLinesByRegion('unresolved', imported)];
   const open = (kind: LogLine['kind']) =>
@@ -155,7 +160,7 @@ function scans(imported: ImportedCluster): ListWithFalse<ClusterFact> {
           ms > 0 && ['lag.subscribed', ms],
           table > 0 && ['lag.table', table],
           ['lag.scan-queue'],
-          changefeedClauseOfLine(line),
+          changefeedPhraseOfLogLine(line),
         ],
         { regions: [region], symptom: 'scans' },
       );
@@ -204,7 +209,8 @@ function changefeedFact(changefeed: Changefeed, nowMs: number | null): ClusterFa
   const { id, state, checkpointMs, resolvedMs, error, errorMs } = changefeed;
   const ms = nowMs === null || nowMs <= checkpointMs ? null : nowMs - checkpointMs;
   const sinkMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
-  const isSlow = !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_TABLE_MS;
+  const isSlow =
+    !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_TABLE_LAG_MS;
   return makeFact(
     urgencyOf(state, hasChangefeedRecovered(changefeed), isSlow),
     ['feed.state', id, state, checkpointMs],

@@ -1,9 +1,9 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** Returns facts on the mistakes in a topology that is not deployed yet. */
-export function topologyFileFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function topologyFileFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   if (!imported.isInvented) return [];
   const { regions, tikv, settings, zones, zoneLabel, hasRules } = imported;
   const { maxReplicas, locationLabels } = settings;

@@ -3,12 +3,12 @@ import { missingRulesWarning } from '../missing-rules.ts';
 import { runsScheduler, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { labelledStore, distinctPlacementRuleSets } from '../fit.ts';
-import { groupBy, maxBy, idsOf, withKnownFields, sum, unique } from '../lists.ts';
+import { groupBy, maxBy, idsOf, filterByNonNullFields, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact, withoutFalse } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { SLOW_SCORE } from './slow.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
@@ -20,7 +20,7 @@ const SIZE_TOLERANCE = 0.005;
 const YOUNG_MS = 30 * MINUTE;
 
 /** Returns facts on whether PD would balance the leaders, and on what prevents it. */
-export function leaderFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function leaderFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const ordered = withoutFalse(orders(imported));
   return [
     ...ordered,
@@ -32,7 +32,7 @@ export function leaderFacts(imported: ImportedCluster): ListWithFalse<ClusterFac
 }
 
 /** Returns facts on the schedulers and limits with which operators have restricted PD. */
-function orders(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+function orders(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const { evicted, granted, paused, settings } = imported;
   return [
     evicted[0] === undefined
@@ -57,7 +57,7 @@ function orders(imported: ImportedCluster): ListWithFalse<ClusterFact> {
  * Checks the balance of leaders within each group of stores that the placement rules allow to lead the same ranges. Other stores cannot be
  * compared. If the rules are not known, all TiKV stores form one group.
  */
-function byRules(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+function byRules(imported: ImportedCluster): ConditionalList<ClusterFact> {
   if (!imported.hasRules || missingRulesWarning(imported) !== false)
     return [balance(imported.tikv, imported)];
   const sets = distinctPlacementRuleSets(imported).map((rules) => {
@@ -92,7 +92,7 @@ function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false 
 
 function balance(among: readonly Store[], imported: ImportedCluster): ClusterFact | false {
   const { settings } = imported;
-  const stores = withKnownFields(among, 'leaders').filter(
+  const stores = filterByNonNullFields(among, 'leaders').filter(
     ({ id, state, slowScore, replicas, leaderWeight }) =>
       state === 'Up' &&
       replicas !== 0 &&
@@ -103,7 +103,7 @@ function balance(among: readonly Store[], imported: ImportedCluster): ClusterFac
   // Without a version or settings, the stores' leader scores show whether PD balances by size or by count.
   const bySize =
     settings.leadersBySize ||
-    withKnownFields(stores, 'leaderMib').some(
+    filterByNonNullFields(stores, 'leaderMib').some(
       (store) =>
         store.leaderWeight === 1 && store.leaderScore === store.leaderMib && store.leaderMib > store.leaders,
     );
@@ -116,7 +116,7 @@ function balance(among: readonly Store[], imported: ImportedCluster): ClusterFac
   const tolerance = toleranceOf(stores, bySize, settings) * (1 / most.leaderWeight + 1 / least.leaderWeight);
   const difference = score(most) - score(least);
   const ends = [most.id, most.leaders, least.id, least.leaders] as const;
-  const rule: ListWithFalse<Sentence> = [
+  const rule: ConditionalList<Sentence> = [
     [bySize ? 'leaders.by-size' : 'leaders.by-count', difference, tolerance],
     stores.some(({ leaderWeight }) => leaderWeight !== 1) && ['leaders.weights'],
   ];
@@ -154,7 +154,7 @@ function toleranceOf(
  * the same.
  */
 function largeRegions({ tikv, whole, settings }: ImportedCluster): ClusterFact | false {
-  const sized = withKnownFields(tikv, 'leaders', 'leaderMib');
+  const sized = filterByNonNullFields(tikv, 'leaders', 'leaderMib');
   const store = maxBy(sized, ({ leaderMib }) => leaderMib);
   if (store === undefined || !whole.has('store') || sized.length < Math.max(2, tikv.length)) return false;
   const all = sum(sized, ({ leaderMib }) => leaderMib);

@@ -1,16 +1,16 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { decodeHexKey, parseTableKey } from '../keys.ts';
 import { sortedUnique, groupBy, maxBy, idsOf, sum } from '../lists.ts';
-import type { Region, RegionDetail } from '../read/reading.ts';
+import type { Region, PartialRegionInfo } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact, withoutFalse } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** If at most this many Regions were pasted, the user is assumed to be asking about each one, so each gets its own findings. */
 export const DESCRIBED_REGIONS_MAX = 3;
 
 /** Returns facts on Regions that were pasted without the rest of the cluster: single Regions, and Regions without their replicas. */
-export function partialRegionListFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function partialRegionListFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const known = new Set(idsOf(imported.regions));
   const alone = [...imported.details.values()].filter(({ id }) => !known.has(id));
   const { regions, whole } = imported;
@@ -56,7 +56,7 @@ function described(
   );
 }
 
-function summed(details: readonly RegionDetail[], says: Sentence): ClusterFact {
+function summed(details: readonly PartialRegionInfo[], says: Sentence): ClusterFact {
   const sized = details.filter(({ mib = 0 }) => mib > 0);
   const largest = maxBy(sized, ({ mib = 0 }) => mib);
   const empty = sized.filter(({ mib }) => mib === 1).length;
@@ -75,7 +75,7 @@ function summed(details: readonly RegionDetail[], says: Sentence): ClusterFact {
   ]);
 }
 
-function withoutReplicas(details: readonly RegionDetail[]): ListWithFalse<ClusterFact> {
+function withoutReplicas(details: readonly PartialRegionInfo[]): ConditionalList<ClusterFact> {
   if (details.length === 0) return [];
   const unwell = (['down', 'pending'] as const).map((state) => {
     const regions = idsOf(details.filter((each) => each[state]?.length));

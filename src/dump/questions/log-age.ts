@@ -10,14 +10,14 @@ import type { ClusterFact } from './fact.ts';
 const REPEAT_MS = 11 * MINUTE;
 
 /** Whether newer pasted data shows the problem in a log line to be `over`, or shows that it `lasts`; null if neither. */
-export type NewerEvidence = 'over' | 'lasts' | null;
+export type LoggedProblemStatus = 'over' | 'lasts' | null;
 
 /** Adjusts a finding for the age of its log line. A finding from an old line becomes a mere note, unless newer data confirms the problem. */
 export function adjustFactForLogAge(
   found: ClusterFact | false,
   atMs: number | null,
   { latestMs }: ImportedCluster,
-  evidence: NewerEvidence = null,
+  evidence: LoggedProblemStatus = null,
   repeatMs = REPEAT_MS,
 ): ClusterFact | false {
   if (found === false || atMs === null) return found;

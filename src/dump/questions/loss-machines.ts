@@ -4,7 +4,7 @@ import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { stoppedRegionEstimator } from './loss-bounds.ts';
 import { hasMajority, votersOf } from '../voting.ts';
 
@@ -12,7 +12,7 @@ import { hasMajority, votersOf } from '../voting.ts';
 export function machineLossFacts(
   working: readonly Region[],
   imported: ImportedCluster,
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   // Skip addresses that the user has masked before pasting. Two stores with the same host and port are one sign of that.
   const shared = [...groupBy(imported.tikv, hostOfAddress)].filter(
     ([machine, stores]) =>

@@ -2,22 +2,23 @@ import { zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { hostOfAddress } from '../join.ts';
 import { groupBy, idsOf } from '../lists.ts';
-import type { Server } from '../read/reading.ts';
+import type { ServerKnownByAddress } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** Reports on PD's members. PD is a Raft group too: without its majority there are no timestamps, whatever the state of the Regions. */
 
-const isLiving = ({ state }: Server): boolean => state === 'Up';
+const isLiving = ({ state }: ServerKnownByAddress): boolean => state === 'Up';
 /** True if a PD member is a Kubernetes pod, whose address does not identify its machine. */
-const isPod = ({ address }: Server): boolean => /-pd-\d+(?:$|\.)/.test(address);
-const addressesOf = (servers: readonly Server[]): string => servers.map(({ address }) => address).join(', ');
-const survives = (all: readonly Server[], dying: readonly Server[]): boolean =>
+const isPod = ({ address }: ServerKnownByAddress): boolean => /-pd-\d+(?:$|\.)/.test(address);
+const addressesOf = (servers: readonly ServerKnownByAddress[]): string =>
+  servers.map(({ address }) => address).join(', ');
+const survives = (all: readonly ServerKnownByAddress[], dying: readonly ServerKnownByAddress[]): boolean =>
   2 * all.filter((member) => isLiving(member) && !dying.includes(member)).length > all.length;
 
 /** Returns a PD member's zone, from its own label or from the stores on its machine; '' if neither gives one, or if those stores disagree. */
-export function zoneOfPdMember(member: Server, imported: ImportedCluster): string {
+export function zoneOfPdMember(member: ServerKnownByAddress, imported: ImportedCluster): string {
   const own = member.labels.get(imported.zoneLabel ?? '');
   if (own !== undefined) return imported.zoneNames.get(own.toLowerCase()) ?? own;
   const beside = [...imported.stores.values()].filter(
@@ -28,7 +29,7 @@ export function zoneOfPdMember(member: Server, imported: ImportedCluster): strin
 }
 
 /** Returns the fact on the current health of PD's members. */
-export function pdMemberFacts({ members: all }: ImportedCluster): ListWithFalse<ClusterFact> {
+export function pdMemberFacts({ members: all }: ImportedCluster): ConditionalList<ClusterFact> {
   const dead = all.filter((member) => !isLiving(member));
   if (dead.length === 0)
     return [
@@ -44,7 +45,7 @@ export function pdMemberFacts({ members: all }: ImportedCluster): ListWithFalse<
 export function addPdQuorumLossFacts(
   facts: readonly ClusterFact[],
   imported: ImportedCluster,
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   const all = imported.members;
   if (all.length === 0 || !survives(all, [])) return facts;
   const byZone = groupBy(all, (member) => zoneOfPdMember(member, imported));
@@ -58,7 +59,7 @@ export function addPdQuorumLossFacts(
     imported.zones.size > 1 &&
     zones.length === 0 &&
     [...imported.zones.keys()].some(mayBeFatal);
-  const loses = (place: string, own: readonly Server[]): Sentence => [
+  const loses = (place: string, own: readonly ServerKnownByAddress[]): Sentence => [
     'pd.loses',
     place,
     own.length,

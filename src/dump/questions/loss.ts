@@ -3,7 +3,7 @@ import type { ImportedCluster } from '../cluster.ts';
 import { addCount, sortedUnique, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { makeFact, withoutFalse } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { DESCRIBED_REGIONS_MAX } from './listed.ts';
 import { estimatedStoreLossFacts } from './loss-bounds.ts';
 import { adjustForLaggingPeers } from './loss-lagging.ts';
@@ -17,7 +17,7 @@ const PAIRS_MAX = 100;
 export function storeAndZoneLossFacts(
   imported: ImportedCluster,
   isTroubleOnly = false,
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   const working = imported.regions.filter((region) => hasMajority(region, imported));
   const isWhole = imported.whole.has('region');
   if (isWhole && working.length === 0) return addPdQuorumLossFacts([], imported);

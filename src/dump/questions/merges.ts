@@ -5,7 +5,7 @@ import type { Region } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge } from './log-age.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { isSmallEnoughToMerge, mergeVerdicts } from './merge-checker.ts';
 
 /** PD reports 1 MiB for an empty Region, and 0 for one that it has not heard from. */
@@ -21,7 +21,7 @@ function switchedOffBy({ mergeLimit, mergeMib }: ImportedCluster['settings']): s
 export function regionMergeFacts(
   imported: ImportedCluster,
   isTroubleOnly = false,
-): ListWithFalse<ClusterFact> {
+): ConditionalList<ClusterFact> {
   const { settings, whole } = imported;
   const off = switchedOffBy(settings);
   const small = (isTroubleOnly ? [] : mergeVerdicts(imported)).filter(

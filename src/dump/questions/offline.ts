@@ -2,7 +2,7 @@ import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
 import { missingRulesWarning, MOVING_REGIONS_SHARE } from '../missing-rules.ts';
 import { isStoreDead, isStoreDown, isTiflash, replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { maxBy, idsOf, withKnownFields, sum } from '../lists.ts';
+import { maxBy, idsOf, filterByNonNullFields, sum } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
@@ -13,7 +13,7 @@ import {
   storeLimitCostOfRemoval,
 } from '../store-limit.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import {
   minDrainTime,
   likelyTargetStores,
@@ -175,7 +175,7 @@ function timeLeft(
   removals: number,
   isCounted: boolean,
   imported: ImportedCluster,
-): ListWithFalse<Sentence> {
+): ConditionalList<Sentence> {
   const { storeLimits, settings } = imported;
   const { ms, stores, perMinute } = minDrainTime(moves, imported);
   const { removePeer = LIFTED_STORE_LIMIT } = storeLimits.get(id) ?? {};
@@ -193,7 +193,7 @@ function paceOf(store: Store, imported: ImportedCluster): Sentence {
   const age = ({ heartbeatMs }: Store): number =>
     heartbeatMs === null ? 0 : (store.heartbeatMs ?? 0) - heartbeatMs;
   const first = maxBy(
-    withKnownFields(imported.reports, 'replicas').filter(
+    filterByNonNullFields(imported.reports, 'replicas').filter(
       ({ id, state }) => id === store.id && state === 'Offline',
     ),
     age,

@@ -3,12 +3,12 @@ import { sortedUnique, maxByPerKey, groupBy, maxBy, unique } from '../lists.ts';
 import type { PdOperator } from '../read/reading.ts';
 import { adjustFactForLogAge } from './log-age.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 
 const STATE = { timeout: 'broken', 'given-up': 'note', running: 'note', finished: 'fine' } as const;
 
 /** Returns facts on PD's operators, grouped by what they do and the step that they have reached. */
-export function pdOperatorFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function pdOperatorFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const all = withMergesPaired(lastAttempts(imported.operators));
   const isMerging = (each: PdOperator): boolean =>
     isMerge(each) && (each.end === 'running' || mayHaveMerged(each));

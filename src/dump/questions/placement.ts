@@ -10,13 +10,13 @@ import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { drAutoSyncFact } from './dr-auto-sync.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { hasMajority } from '../voting.ts';
 
 const LISTED_MAX = 6;
 
 /** Returns facts on what the placement rules ask for, and on whether the stores and Regions satisfy them. */
-export function placementFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function placementFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const doubt = missingRulesWarning(imported);
   const isRead = imported.kinds.has('rules');
   return [
@@ -72,7 +72,7 @@ function unmet(imported: ImportedCluster): ClusterFact[] {
 }
 
 /** Returns facts on Regions that do not fit their placement rules. The health facts report missing voters even if no rules were pasted. */
-function misfits(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+function misfits(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const fitOf = placementRuleFitter(imported);
   const fits = imported.regions.flatMap((region) => {
     const isSettled =
@@ -113,7 +113,7 @@ function misfits(imported: ImportedCluster): ListWithFalse<ClusterFact> {
 
 const POLICY_STATES = { PENDING: 'risk', INPROGRESS: 'note', SCHEDULED: 'fine' } as const;
 
-function policies(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+function policies(imported: ImportedCluster): ConditionalList<ClusterFact> {
   return (['PENDING', 'INPROGRESS', 'SCHEDULED'] as const).map((state) => {
     const targets = imported.policies.filter((each) => each.state === state).map(({ target }) => target);
     return (

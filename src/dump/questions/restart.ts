@@ -1,9 +1,9 @@
 import { logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { maxBy, idsOf, withKnownFields } from '../lists.ts';
+import { maxBy, idsOf, filterByNonNullFields } from '../lists.ts';
 import { parseDurationMs, SECOND } from '../time.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 /** TiKV's default cdc.incremental-scan-concurrency. `MIB_PER_S` is the default cdc.incremental-scan-speed-limit. */
@@ -11,14 +11,14 @@ const SCANS = 6;
 const MIB_PER_S = 128;
 
 /** Returns facts on how long checkpoints stall after a store restarts, since each Region that the store leads is scanned again. */
-export function restartScanFacts(imported: ImportedCluster): ListWithFalse<ClusterFact> {
+export function restartScanFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const scans = [...logLinesByRegion('scanned', imported)].flatMap(([id, { fields }]) => {
     const ms = parseDurationMs(fields['takes']);
     return ms === null ? [] : [{ id, ms }];
   });
   const slowest = maxBy(scans, ({ ms }) => ms);
   const store = maxBy(
-    withKnownFields(imported.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
+    filterByNonNullFields(imported.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
     ({ leaders }) => leaders,
   );
   const regions = idsOf(scans);

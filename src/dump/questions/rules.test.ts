@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../compose.ts';
-import type { RegionSketch, StoreSketch } from '../compose.ts';
+import type { SyntheticRegion, SyntheticStore } from '../compose.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import { findingsText, clusterFromTexts } from '../testing.ts';
 
 /** Parses stores 1, 2, 3 … from words of the form `zone`, `zone:Offline` or `zone+tiflash`. */
-const storesIn = (places: string, status: (id: number) => object = () => ({})): StoreSketch[] =>
+const storesIn = (places: string, status: (id: number) => object = () => ({})): SyntheticStore[] =>
   places.split(' ').map((place, i) => {
     const [where = '', state = 'Up'] = place.split(':');
     const [zone = '', engine] = where.split('+');
@@ -17,14 +17,14 @@ const storesIn = (places: string, status: (id: number) => object = () => ({})): 
       status: status(i + 1),
     };
   });
-const regionsLike = (like: Omit<RegionSketch, 'id'>, count = 3): RegionSketch[] =>
+const regionsLike = (like: Omit<SyntheticRegion, 'id'>, count = 3): SyntheticRegion[] =>
   Array.from({ length: count }, (_, i) => ({
     id: 100 + i,
     start: i === 0 ? '' : encodedTidbRowKey(50, i),
     ...like,
   }));
 
-function cluster(places: string, like: Omit<RegionSketch, 'id'>, count?: number): string {
+function cluster(places: string, like: Omit<SyntheticRegion, 'id'>, count?: number): string {
   const sketch = { stores: storesIn(places), regions: regionsLike(like, count) };
   return pdCtlStoreOutput(sketch) + pdCtlRegionOutput(sketch);
 }

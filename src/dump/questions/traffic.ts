@@ -4,7 +4,7 @@ import type { ImportedCluster } from '../cluster.ts';
 import { addCount, idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
-import type { ClusterFact, ListWithFalse } from './fact.ts';
+import type { ClusterFact, ConditionalList } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 /** The price of cross-zone traffic that simulated runs use, in US dollars per GB. */
@@ -13,7 +13,7 @@ const MINUTES_A_MONTH = 30 * 24 * 60;
 const SENDERS_MAX = 5;
 
 /** Returns facts on cross-zone traffic and its cost. A leader sends each write to every replica outside its zone. */
-export function trafficFacts(imported: ImportedCluster, usdPerGb: number): ListWithFalse<ClusterFact> {
+export function trafficFacts(imported: ImportedCluster, usdPerGb: number): ConditionalList<ClusterFact> {
   const noWrites = makeFact('unknown', ['traffic.no-writes']);
   if (!imported.whole.has('region') || !imported.whole.has('store') || imported.zones.size < 2) {
     const rates = imported.heat.filter(({ of, regions }) => of === 'write' && regions === null);

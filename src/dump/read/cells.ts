@@ -45,7 +45,7 @@ interface Notation {
  * Converts in place the fields that `forms` names: numbers and sizes become numbers, flags booleans, and labels lists. A field that cannot
  * be parsed is reported, and becomes undefined.
  */
-export function readCells(
+export function parseTableCellsInPlace(
   rows: readonly JsonFields[],
   forms: CellFormats,
   placeOf: (row: JsonFields, index: number) => CellLocation,

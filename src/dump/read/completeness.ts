@@ -6,7 +6,7 @@ import type { ListCompleteness } from './reading.ts';
  * Returns whether the result of a SQL query is complete. `hasEnd` is true if the table's border or its row count shows that nothing was cut
  * off.
  */
-export function completenessOfQuery(query: string, hasEnd: boolean, rows: number): ListCompleteness {
+export function sqlResultCompleteness(query: string, hasEnd: boolean, rows: number): ListCompleteness {
   const limit = /\blimit\s+(\d+)\s*(?:[;"'\\]|$)/i.exec(query)?.[1];
   const isLimited = limit === undefined ? /\blimit\b/i.test(query) : rows >= Number(limit);
   if (
@@ -18,7 +18,7 @@ export function completenessOfQuery(query: string, hasEnd: boolean, rows: number
 }
 
 /** Returns whether the output of jq or grep is complete. Such output has no end marker, so it is at best likely to be. */
-export function completenessOfFilter(command: string): ListCompleteness {
+export function jqOrGrepOutputCompleteness(command: string): ListCompleteness {
   const picksEntries =
     /select\s*\(|\[-?\d|\[:|\b(?:first|last|limit|head|tail)\b|--state|\b(?:store|region) +(?!--|-u)[\w]/;
   // grep with context lines, or with a value as its pattern, selects only some stores. With field names, it selects lines of all stores.

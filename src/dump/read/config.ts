@@ -1,4 +1,4 @@
-import { readCells } from './cells.ts';
+import { parseTableCellsInPlace } from './cells.ts';
 import type { JsonFields } from './json.ts';
 import type { CellFormat, ParsedText } from './reading.ts';
 
@@ -20,7 +20,7 @@ export function normalizePdSettings(config: Map<string, string>, into: ParsedTex
     forms.set(name, form);
     row[name] = value;
   }
-  readCells([row], forms, () => null, into);
+  parseTableCellsInPlace([row], forms, () => null, into);
   for (const [name, value] of Object.entries(row))
     if (value === undefined || typeof value === 'object') config.delete(name);
     else config.set(name, String(value));

@@ -1,5 +1,5 @@
 import { parseTimeMs, plausibleTimeOrNull, SECOND, tsoPhysicalMs } from '../time.ts';
-import { cellFormatsOf, readCells } from './cells.ts';
+import { cellFormatsOf, parseTableCellsInPlace } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { readJsonLog, readLogLine } from './logs.ts';
@@ -11,7 +11,7 @@ import { readRegion } from './regions.ts';
 import { readStores } from './stores.ts';
 
 /** The context in which a JSON value was pasted. */
-export interface JsonContext {
+export interface PastedJsonContext {
   readonly into: ParsedText;
   /** The command line above the JSON value; '' if none was pasted. */
   readonly command: string;
@@ -30,7 +30,7 @@ const HEAT_FORMS = cellFormatsOf({ id: 'region_id', number: 'store_bytes total_f
 const SAFE_POINT_FORMS = cellFormatsOf({ count: 'expired_at' });
 
 /** Recognises a pasted JSON value by its fields, and adds its contents to the parse result. */
-export function readJsonOutput(value: Json | undefined, source: JsonContext): void {
+export function readJsonOutput(value: Json | undefined, source: PastedJsonContext): void {
   if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
   const { into, isWhole } = source;
@@ -65,14 +65,14 @@ function isConfig(fields: JsonFields): boolean {
 }
 
 /** Reads the configuration of evict-leader or grant-leader. Only the command shows which of the two it is. */
-function readLeaderScheduler(fields: JsonFields, { into, command }: JsonContext): void {
+function readLeaderScheduler(fields: JsonFields, { into, command }: PastedJsonContext): void {
   const stores = command.includes('grant-leader') ? into.granted : into.evicted;
   for (const store of Object.keys(asJsonFields(fields['store-id-ranges'])))
     stores.push(asNonNegativeNumber(store) ?? 0);
   into.kinds.add('scheduler');
 }
 
-function readList(list: Json[], source: JsonContext): void {
+function readList(list: Json[], source: PastedJsonContext): void {
   const { into, command } = source;
   const names = list.map(asJsonText).filter((text) => /^[a-z-]+-scheduler(?:-\d+)?$/.test(text));
   const isNone = list.length === 0 && source.isWhole(list);
@@ -100,7 +100,7 @@ function readList(list: Json[], source: JsonContext): void {
   }
 }
 
-function readRegionList(fields: JsonFields, { into, command, regions, isWhole }: JsonContext): void {
+function readRegionList(fields: JsonFields, { into, command, regions, isWhole }: PastedJsonContext): void {
   const count = asNonNegativeNumber(fields['count']) ?? regions;
   into.kinds.add('region');
   if (count > regions) reportParseProblem(into, ['read.some-regions', into.name, regions, count]);
@@ -111,7 +111,7 @@ function readRegionList(fields: JsonFields, { into, command, regions, isWhole }:
   else if ('count' in fields && /(?:^|\s)region$|v1\/regions$/.test(command)) into.whole.add('region');
 }
 
-function readStoreList(fields: JsonFields, { into, command, isWhole }: JsonContext): void {
+function readStoreList(fields: JsonFields, { into, command, isWhole }: PastedJsonContext): void {
   const elements = asJsonArray(fields['stores']);
   const stores = readStores(elements, into);
   const count = asNonNegativeNumber(fields['count']) ?? elements.length;
@@ -122,7 +122,7 @@ function readStoreList(fields: JsonFields, { into, command, isWhole }: JsonConte
   if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) into.whole.add('store');
 }
 
-function readConfig(fields: JsonFields, { into, isWhole }: JsonContext): void {
+function readConfig(fields: JsonFields, { into, isWhole }: PastedJsonContext): void {
   into.kinds.add('config');
   if (isWhole(fields['schedule']) || ('merge-schedule-limit' in fields && isWhole(fields)))
     into.whole.add('config');
@@ -132,13 +132,13 @@ function readConfig(fields: JsonFields, { into, isWhole }: JsonContext): void {
         into.config.set(name, Array.isArray(value) ? value.map(asJsonText).join(',') : asJsonText(value));
 }
 
-function readSafePoints(fields: JsonFields, { into, isWhole }: JsonContext): void {
+function readSafePoints(fields: JsonFields, { into, isWhole }: PastedJsonContext): void {
   const list = fields['service_gc_safe_points'];
   into.kinds.add('service-gc-safepoint');
   if (isWhole(list)) into.whole.add('service-gc-safepoint');
   into.gcSafePoint = asJsonText(fields['gc_safe_point']);
   for (const [i, point] of asJsonArray(list).map(asJsonFields).entries()) {
-    readCells([point], SAFE_POINT_FORMS, () => ['entry', i + 1], into);
+    parseTableCellsInPlace([point], SAFE_POINT_FORMS, () => ['entry', i + 1], into);
     const tso = asJsonText(point['safe_point']);
     const atMs = tso === '0' ? 0 : tsoPhysicalMs(tso);
     const expiresMs = plausibleTimeOrNull((asNonNegativeNumber(point['expired_at']) ?? 0) * SECOND);
@@ -152,7 +152,7 @@ function readSafePoints(fields: JsonFields, { into, isWhole }: JsonContext): voi
 }
 
 /** Reads an element of `changefeed list`, or the output of `changefeed query` before or after v6.2. */
-function readChangefeed(fields: JsonFields, { into, command }: JsonContext): void {
+function readChangefeed(fields: JsonFields, { into, command }: PastedJsonContext): void {
   const all = {
     ...fields,
     ...asJsonFields(fields['summary']),
@@ -197,7 +197,7 @@ function errorCode(error: JsonFields): string {
 }
 
 /** Reads the output of `pd-ctl hot store`. */
-function readStoreRates(fields: JsonFields, { into, isWhole }: JsonContext): void {
+function readStoreRates(fields: JsonFields, { into, isWhole }: PastedJsonContext): void {
   into.kinds.add('hot');
   for (const of of ['write', 'read'] as const) {
     const rates = fields[`bytes-${of}-rate`];
@@ -215,7 +215,7 @@ function readStoreRates(fields: JsonFields, { into, isWhole }: JsonContext): voi
 }
 
 /** Reads the output of `hot read` or `hot write`, or an excerpt of it with some stores. */
-function readHeat(fields: JsonFields, { into, command, isWhole }: JsonContext): void {
+function readHeat(fields: JsonFields, { into, command, isWhole }: PastedJsonContext): void {
   const stores = [fields['as_leader'], fields['as_peer'], fields]
     .map((each) => Object.entries(asJsonFields(each)))
     .find(({ length }) => length > 0);
@@ -223,7 +223,12 @@ function readHeat(fields: JsonFields, { into, command, isWhole }: JsonContext): 
     const each = asJsonFields(value);
     if (!('statistics' in each) || !isWhole(value)) continue;
     const hot = asJsonArray(each['statistics']).map(asJsonFields);
-    readCells([each, ...hot], HEAT_FORMS, () => ['store', asNonNegativeNumber(store) ?? 0], into);
+    parseTableCellsInPlace(
+      [each, ...hot],
+      HEAT_FORMS,
+      () => ['store', asNonNegativeNumber(store) ?? 0],
+      into,
+    );
     const kinds = ['write', 'read'] as const;
     into.kinds.add('hot');
     into.heat.push({

@@ -2,7 +2,7 @@ import { unique } from '../lists.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { reportBadEntry } from './reading.ts';
-import type { ParsedText, Server } from './reading.ts';
+import type { ParsedText, ServerKnownByAddress } from './reading.ts';
 import { pdMemberOf, serverAtAddress } from './servers.ts';
 import { storeJsonOfRow, readStores } from './stores.ts';
 
@@ -76,7 +76,7 @@ export function readKubernetes(
       into.assumed.push(
         zones.length === 0 ? ['assumed.any-node'] : ['assumed.pods', zones.length, zones === USUAL_ZONES],
       );
-    return Array.from({ length: count }, (_, i): Server[] => {
+    return Array.from({ length: count }, (_, i): ServerKnownByAddress[] => {
       const pod = `${name}-${role}-${i}`;
       const labels = new Map<string, string>();
       if (zones.length > 0) labels.set(zoneLabel, zones[i % zones.length] ?? '');

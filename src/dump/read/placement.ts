@@ -3,8 +3,8 @@ import type { LabelConstraint } from '../../model/placement/labels.ts';
 import { RULE_ROLES } from '../../model/placement/rules.ts';
 import type { PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import { readKey } from '../keys.ts';
-import type { JsonContext } from './json-output.ts';
-import { cellFormatsOf, readCells } from './cells.ts';
+import type { PastedJsonContext } from './json-output.ts';
+import { cellFormatsOf, parseTableCellsInPlace } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { reportBadEntry } from './reading.ts';
@@ -51,7 +51,7 @@ const isGroup = (fields: JsonFields, command: string): boolean =>
   ('index' in fields || 'override' in fields || /rule.group/.test(command));
 
 /** Reads rules, rule bundles, rule groups, store limits and the replication mode. False when the value is none of them. */
-export function readPlacement(value: Json | undefined, source: JsonContext): boolean {
+export function readPlacement(value: Json | undefined, source: PastedJsonContext): boolean {
   const { into, command, isWhole } = source;
   const items = (Array.isArray(value) ? value : [value]).map(asJsonFields);
   const isList = Array.isArray(value) && isWhole(value);
@@ -131,12 +131,12 @@ function readMode(fields: JsonFields, into: ParsedText): boolean {
 }
 
 /** Reads store limits, keyed by store id. Up to v4.0.1 there is one rate for both adding and removing. */
-function readLimits(value: Json | undefined, { into, isWhole }: JsonContext): boolean {
+function readLimits(value: Json | undefined, { into, isWhole }: PastedJsonContext): boolean {
   let found = false;
   for (const [store, limit] of Object.entries(asJsonFields(value))) {
     const fields = asJsonFields(limit);
     if (!/^\d+$/.test(store) || !isWhole(limit)) continue;
-    readCells([fields], LIMIT_FORMS, () => ['store', Number(store)], into);
+    parseTableCellsInPlace([fields], LIMIT_FORMS, () => ['store', Number(store)], into);
     const addPeer = asNonNegativeNumber(fields['add-peer'] ?? fields['rate']);
     const removePeer = asNonNegativeNumber(fields['remove-peer'] ?? fields['rate']);
     if ((addPeer ?? removePeer) === null) continue;

@@ -42,7 +42,7 @@ export interface Store {
 }
 
 /** A store or a member of PD that is known by its address and has no id. */
-export interface Server extends Store {
+export interface ServerKnownByAddress extends Store {
   readonly role: 'pd' | 'tikv' | 'tiflash';
   /** All ports that the server listens on, if the text lists them. */
   readonly ports: readonly string[];
@@ -65,7 +65,7 @@ export interface TiupInstance {
 export type ListCompleteness = 'all' | 'likely' | 'part';
 
 export interface ServerList {
-  readonly servers: readonly Server[];
+  readonly servers: readonly ServerKnownByAddress[];
   /** Whether the list of servers includes all stores of the cluster. */
   readonly extent: ListCompleteness;
   readonly hasAllMembers: boolean;
@@ -106,7 +106,7 @@ export interface Region {
 }
 
 /** What a text says of a Region without giving its replicas. */
-export type RegionDetail = Pick<Region, 'id'> & Partial<Region>;
+export type PartialRegionInfo = Pick<Region, 'id'> & Partial<Region>;
 
 export interface Changefeed {
   readonly id: string;
@@ -198,7 +198,7 @@ export interface ParsedText {
   readonly instances: TiupInstance[];
   /** The names of the fields that had at least one unreadable cell. */
   readonly unreadFields: Set<string>;
-  readonly details: RegionDetail[];
+  readonly details: PartialRegionInfo[];
   /** PD's settings from a topology file or Kubernetes resource. They apply unless `config show` says otherwise. */
   readonly plannedConfig: Map<string, string>;
   readonly stores: Store[];

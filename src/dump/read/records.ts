@@ -1,12 +1,19 @@
 import { readKey } from '../keys.ts';
-import { maxByPerKey, groupBy, maxBy, withKnownFields, sum, unique } from '../lists.ts';
+import { maxByPerKey, groupBy, maxBy, filterByNonNullFields, sum, unique } from '../lists.ts';
 import { SECOND } from '../time.ts';
-import { cellFormatsOf, readCells } from './cells.ts';
+import { cellFormatsOf, parseTableCellsInPlace } from './cells.ts';
 import type { CellFormats } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields } from './json.ts';
 import { reportParseProblem, reportBadEntry, reportBadCell } from './reading.ts';
-import type { ListCompleteness, CellLocation, ParsedText, Region, RegionDetail, Store } from './reading.ts';
+import type {
+  ListCompleteness,
+  CellLocation,
+  ParsedText,
+  Region,
+  PartialRegionInfo,
+  Store,
+} from './reading.ts';
 import { PEERS_PER_REGION_MAX, fallbackLeader } from './regions.ts';
 import { serverAtAddress } from './servers.ts';
 import { storeJsonOfRow, readStore, readStores, STORE_CELL_FORMATS } from './stores.ts';
@@ -16,7 +23,7 @@ import { storeJsonOfRow, readStore, readStores, STORE_CELL_FORMATS } from './sto
 export type RecordKind = 'stores' | 'addresses' | 'peers' | 'regions' | 'details' | 'servers' | 'settings';
 
 /** What is known about a list of records from its command and from how it ends. */
-export interface RecordsContext {
+export interface PastedRecordsContext {
   readonly extent: ListCompleteness;
   /** The SQL statement above the records; '' if none was pasted. */
   readonly query: string;
@@ -97,7 +104,7 @@ const storesIn = (row: JsonFields): number[] =>
 export function readRecords(
   kind: RecordKind,
   rows: readonly JsonFields[],
-  origin: RecordsContext,
+  origin: PastedRecordsContext,
   into: ParsedText,
 ): boolean {
   const placeOf = (row: JsonFields, i: number): CellLocation => {
@@ -107,7 +114,7 @@ export function readRecords(
       ? [kind === 'stores' ? 'store' : 'Region', Number(id)]
       : ['entry', i + 1];
   };
-  readCells(rows, FORMS[kind] ?? new Map(), placeOf, into, origin.hasSemicolons);
+  parseTableCellsInPlace(rows, FORMS[kind] ?? new Map(), placeOf, into, origin.hasSemicolons);
   if (kind === 'stores') readStoreRows(rows, origin.extent, into);
   else if (kind === 'addresses') readAddresses(rows, origin.extent, into);
   else if (kind === 'peers') readPeers(rows, origin, into);
@@ -138,7 +145,7 @@ export function readRecords(
  * store can have many more replicas than all stores together have leaders.
  */
 function looksWhole(stores: readonly Store[]): boolean {
-  const counted = withKnownFields(stores, 'leaders', 'replicas');
+  const counted = filterByNonNullFields(stores, 'leaders', 'replicas');
   const most = maxBy(counted, ({ replicas }) => replicas)?.replicas ?? 0;
   return (
     stores.length >= 3 &&
@@ -147,7 +154,7 @@ function looksWhole(stores: readonly Store[]): boolean {
   );
 }
 
-/** True if a row's id could not be parsed. `readCells` has already reported such a cell. */
+/** True if a row's id could not be parsed. `parseTableCellsInPlace` has already reported such a cell. */
 const hasUnreadId = (row: JsonFields): boolean =>
   ['region_id', 'store_id', 'id'].some((name) => name in row && row[name] === undefined);
 
@@ -190,7 +197,7 @@ const storeOf = (row: JsonFields): number => asNonNegativeNumber(row['store_id']
 const regionIdOf = (row: JsonFields): number => asNonNegativeNumber(row['region_id'] ?? row['id']) ?? 0;
 
 /** Converts a record to the details of a Region, with only the fields that the record has. */
-function detailOf(row: JsonFields): RegionDetail {
+function detailOf(row: JsonFields): PartialRegionInfo {
   const [from = row['start'], to = row['end']] =
     'key' in row ? asJsonArray(row['key']) : [row['start_key'], row['end_key']];
   // `SHOW TABLE REGIONS` prints decoded keys, which no longer sort correctly, so they are ignored.
@@ -218,7 +225,7 @@ function detailOf(row: JsonFields): RegionDetail {
   };
 }
 
-function addDetails(details: readonly RegionDetail[], into: ParsedText): void {
+function addDetails(details: readonly PartialRegionInfo[], into: ParsedText): void {
   for (const detail of details) into.details.push(detail);
   into.kinds.add('region-details');
 }
@@ -280,7 +287,11 @@ const SPLITS_REGIONS =
  * Reads the rows of `TIKV_REGION_PEERS`, alone or joined with the tables of Regions and stores. A Region's rows repeat for each of its
  * tables and indexes.
  */
-function readPeers(rows: readonly JsonFields[], { extent, query }: RecordsContext, into: ParsedText): void {
+function readPeers(
+  rows: readonly JsonFields[],
+  { extent, query }: PastedRecordsContext,
+  into: ParsedText,
+): void {
   const [first = {}] = rows;
   const odd = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
   if (odd !== undefined && !hasUnreadId(odd))

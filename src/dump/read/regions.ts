@@ -1,6 +1,6 @@
 import { readKey } from '../keys.ts';
 import { SECOND } from '../time.ts';
-import { cellFormatsOf, MASKED_KEY, readCells } from './cells.ts';
+import { cellFormatsOf, MASKED_KEY, parseTableCellsInPlace } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { reportBadEntry, reportBadCell } from './reading.ts';
@@ -29,7 +29,7 @@ export function readRegion(element: Json, path: string, into: ParsedText): void 
   into.kinds.add('region');
 }
 
-/** True if all counts are plain integers, as PD prints them. This fast path spares a hundred thousand Regions the slower `readCells`. */
+/** True if all counts are plain integers, as PD prints them. This fast path spares a hundred thousand Regions the slower `parseTableCellsInPlace`. */
 const hasPlainCounts = (fields: JsonFields): boolean =>
   COUNTS.every((name) => {
     const count = fields[name] ?? 0;
@@ -56,7 +56,7 @@ function regionOf(fields: JsonFields, path: string, into: ParsedText): Region | 
   const down = asJsonArray(fields['down_peers']).map(asJsonFields);
   const epoch = asJsonFields(fields['epoch'] ?? fields['region_epoch']);
   const parts = [fields, epoch, ...down];
-  if (!parts.every(hasPlainCounts)) readCells(parts, FORMS, () => ['Region', id], into);
+  if (!parts.every(hasPlainCounts)) parseTableCellsInPlace(parts, FORMS, () => ['Region', id], into);
   const figure = (name: string): number => asNonNegativeNumber(fields[name]) ?? 0;
   // PD omits an unknown leader, but never the epoch. If both are missing, jq has selected only some fields.
   const isExcerpt = Object.keys(epoch).length === 0 && !('leader' in fields);

@@ -1,14 +1,18 @@
 import { asJsonFields, asJsonArray, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { reportParseProblem, reportBadCell } from './reading.ts';
-import type { ListCompleteness, ParsedText, Server, Store } from './reading.ts';
+import type { ListCompleteness, ParsedText, ServerKnownByAddress, Store } from './reading.ts';
 import { storeJsonOfRow, readStores } from './stores.ts';
 import { OMITTED_ROWS_LINE } from './table.ts';
 
 /** Reads where servers run and whether they respond, from `tiup cluster display` and from pd-ctl's `member` and `health`. */
 
 /** Builds a server from its role and address. Null for roles other than PD, TiKV and TiFlash, since those hold no Raft replicas. */
-export function serverAtAddress(role: string, address: string, known: Partial<Server> = {}): Server | null {
+export function serverAtAddress(
+  role: string,
+  address: string,
+  known: Partial<ServerKnownByAddress> = {},
+): ServerKnownByAddress | null {
   if (role !== 'pd' && role !== 'tikv' && role !== 'tiflash') return null;
   return {
     ...{ role, address, ports: [], id: 0, state: 'Up', version: '', heartbeatMs: null, silentMs: 0 },
@@ -193,7 +197,10 @@ export function readServers(value: Json | undefined, isWhole: boolean, into: Par
   return true;
 }
 
-export function pdMemberOf({ client_urls, clientURL, health }: JsonFields, into: ParsedText): Server | null {
+export function pdMemberOf(
+  { client_urls, clientURL, health }: JsonFields,
+  into: ParsedText,
+): ServerKnownByAddress | null {
   const address = asJsonText(asJsonArray(client_urls)[0] ?? clientURL).replace(/^\w+:\/\//, '');
   if (address === '') return null;
   const isRead = /^(?:true|false)$/.test(asJsonText(health));

@@ -1,6 +1,6 @@
 import { maxBy } from '../lists.ts';
 import { parseDurationMs, parseTimeMs, plausibleTimeOrNull } from '../time.ts';
-import { cellFormatsOf, readCells } from './cells.ts';
+import { cellFormatsOf, parseTableCellsInPlace } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { reportBadEntry, STORE_STATES } from './reading.ts';
@@ -85,7 +85,7 @@ export function readStore(element: JsonFields, path: string, into: ParsedText): 
   const id = asNonNegativeNumber(store['id']);
   if (id === null || !Number.isSafeInteger(id))
     return reportBadEntry(into, `${path}.id`, 'a number', store['id']);
-  readCells([store, status], STORE_CELL_FORMATS, () => ['store', id], into);
+  parseTableCellsInPlace([store, status], STORE_CELL_FORMATS, () => ['store', id], into);
   const state = stateOf(store);
   const [address, version] = [asJsonText(store['address']), asJsonText(store['version'])];
   // Up to v3, PD omits every metric that is 0. If the weights are present, the status is complete, so a missing metric is 0.

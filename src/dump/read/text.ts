@@ -1,7 +1,7 @@
 import { parseDurationMs } from '../time.ts';
 import { readJsonOutput } from './json-output.ts';
 import { normalizePdSettings } from './config.ts';
-import { completenessOfFilter, completenessOfQuery } from './completeness.ts';
+import { jqOrGrepOutputCompleteness, sqlResultCompleteness } from './completeness.ts';
 import { parseGrepOutput, JSON_MEMBER_LINE, JSON_OPENING_LINE } from './grep.ts';
 import { asJsonFields, JsonReader, asJsonArray } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
@@ -180,7 +180,7 @@ class Scanner {
     this.query = '';
     const kind = recordKindOf(rows[0] ?? {});
     const hasKnownHeader = recordKindOf(Object.fromEntries(columns.map((name) => [name, null]))) !== null;
-    const extent = gap >= 0 ? 'part' : completenessOfQuery(query, isClosed, rows.length);
+    const extent = gap >= 0 ? 'part' : sqlResultCompleteness(query, isClosed, rows.length);
     const lineOf = starts.length === 0 ? undefined : (i: number) => this.lineAt(starts[i] ?? at);
     if (kind !== null && readRecords(kind, rows, { extent, query, lineOf, hasSemicolons }, into)) {
       if (gap >= 0) this.cutAt(gap, uneven);
@@ -219,7 +219,7 @@ class Scanner {
     if (kind === 'stores' || kind === 'addresses') {
       const isPicked = this.text.slice(at, found.end).includes('\n--') || this.command === '';
       const isDamaged = /^\s*"/.test(this.text.slice(found.end, found.end + LINE_MAX));
-      const extent = isPicked || isDamaged ? 'part' : completenessOfFilter(this.command);
+      const extent = isPicked || isDamaged ? 'part' : jqOrGrepOutputCompleteness(this.command);
       readRecords(
         kind,
         found.rows.filter(
@@ -328,8 +328,8 @@ class Scanner {
     this.display.end(this.command);
     this.run = null;
     if (run === null) return;
-    const byQuery = completenessOfQuery(query, false, run.rows.length);
-    const extent = run.hasGap || byQuery === 'part' ? 'part' : completenessOfFilter(run.command);
+    const byQuery = sqlResultCompleteness(query, false, run.rows.length);
+    const extent = run.hasGap || byQuery === 'part' ? 'part' : jqOrGrepOutputCompleteness(run.command);
     readRecords(run.kind, run.rows, { extent, query }, this.into);
   }
 

@@ -12,7 +12,7 @@ import { importSentences } from './texts.ts';
  * All English sentences about imported clusters, by id. Commands and settings are in backquotes. A sentence named `all.…` is about all
  * Regions, and, except for `all.halted`, requires the complete list.
  */
-export const english = {
+export const englishSentences = {
   ...importSentences,
   ...planSentences,
   ...clusterSentences,
@@ -24,7 +24,7 @@ export const english = {
   ...logSentences,
 };
 
-export type SentenceCatalogue = typeof english;
+export type SentenceCatalogue = typeof englishSentences;
 
 /** A sentence's message id followed by its parameters, to be formatted in the user's language. */
 export type Sentence = {

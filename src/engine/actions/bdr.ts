@@ -2,10 +2,13 @@ import type { Action } from '../../model/command.ts';
 import { changefeedIds } from '../../model/recovery.ts';
 import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import type { ActionSituation } from './handler.ts';
+import type { ActionPreconditionState } from './handler.ts';
 
 /** Refuses actions that would alter the two changefeeds of BDR mode, or add a third writer, which would not mark its writes. */
-export function whyNotInBdrMode(action: Action, { scenario }: ActionSituation): RefusalStatement | null {
+export function whyRefusedInBdrMode(
+  action: Action,
+  { scenario }: ActionPreconditionState,
+): RefusalStatement | null {
   const pair = changefeedIds(scenario.cluster.changefeeds.filter(({ bdrMode }) => bdrMode === true));
   return pair.size > 0 && disturbs(action, pair) ? ['no.in-bdr-mode'] : null;
 }

@@ -11,16 +11,16 @@ import type {
   SetChangefeed,
   UpdateChangefeed,
 } from '../../systems/ticdc/msg.ts';
-import { captureActor, captures, cdcOwner, liveCapture } from '../servers/captures.ts';
+import { captureActor, captureProcesses, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { infoOfChangefeed, changefeedRowAtOwner, stateOfChangefeed } from '../servers/changefeeds.ts';
-import type { ActionSituation } from './handler.ts';
+import type { ActionPreconditionState } from './handler.ts';
 import { resumeTsOf, sinkAndFilterAfterUpdate, withSchemaCopy } from './new-target.ts';
-import { ORDER_BYTES } from './orders.ts';
-import type { OrderPlan, OrderStatus } from './plan.ts';
-import { whyProcessIsNotUp, whyNoCapture, whyNoOwner } from './refusals.ts';
+import { ADMIN_MESSAGE_BYTES } from './orders.ts';
+import type { AdminOrderPlan, AdminOrderStatus } from './plan.ts';
+import { whyProcessIsNotUp, whyNoCapture, whyNoCdcOwner } from './refusals.ts';
 
 /** The plans for requests that `cdc cli` sends to the capture cluster: how each is sent, and how its effect is detected. */
-export const CAPTURE_ORDER_PLANS = {
+export const CDC_ADMIN_ORDER_PLANS = {
   /** Creates a changefeed. `jobs` is the number of schema changes that had been submitted when it was requested. */
   create: (spec: ChangefeedSpec, jobs: number) =>
     withSchemaCopy(
@@ -43,7 +43,7 @@ export const CAPTURE_ORDER_PLANS = {
  * Returns the plan that creates a changefeed declared in the scenario. It does not queue behind other requests for that changefeed, because
  * those made before its start time are waiting for the creation.
  */
-function begin(spec: ChangefeedSpec): OrderPlan {
+function begin(spec: ChangefeedSpec): AdminOrderPlan {
   const plan = creation(spec);
   return {
     ...{ ...plan, subject: `creation/${spec.id}` },
@@ -52,8 +52,8 @@ function begin(spec: ChangefeedSpec): OrderPlan {
 }
 
 /** Creates a changefeed. Any live capture can take the request and write the changefeed to etcd. */
-function creation(spec: ChangefeedSpec): OrderPlan {
-  const message: CreateChangefeed = { kind: 'ticdc.create-changefeed', bytes: ORDER_BYTES, spec };
+function creation(spec: ChangefeedSpec): AdminOrderPlan {
+  const message: CreateChangefeed = { kind: 'ticdc.create-changefeed', bytes: ADMIN_MESSAGE_BYTES, spec };
   const { id } = spec;
   return {
     ...{ subject: subjectOf(id), repeats: true },
@@ -61,7 +61,7 @@ function creation(spec: ChangefeedSpec): OrderPlan {
       progress.expectChangefeed(id);
       // Send the request to create the changefeed only if no capture is working on it: a second attempt could bring the changefeed back
       // after its removal.
-      const isInHand = captures(world).some(
+      const isInHand = captureProcesses(world).some(
         (each) => each.health !== 'down' && captureActor(each).creates(id),
       );
       const capture = liveCapture(world);
@@ -72,7 +72,7 @@ function creation(spec: ChangefeedSpec): OrderPlan {
   };
 }
 
-function pause(changefeed: ChangefeedId): OrderPlan {
+function pause(changefeed: ChangefeedId): AdminOrderPlan {
   return toOwner(
     setting(changefeed, 'stopped'),
     (world) => stateOfChangefeed(changefeed, world) === 'stopped',
@@ -80,7 +80,7 @@ function pause(changefeed: ChangefeedId): OrderPlan {
 }
 
 /** A resumed changefeed may fail again at once, so its state alone does not show that the resume took effect. */
-function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): OrderPlan {
+function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): AdminOrderPlan {
   const message = { ...setting(changefeed, 'normal'), ...(checkpoint === undefined ? {} : { checkpoint }) };
   const runs = (world: World) => !['', 'stopped', 'failed'].includes(stateOfChangefeed(changefeed, world));
   return {
@@ -92,10 +92,10 @@ function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint'
   };
 }
 
-function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): OrderPlan {
+function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): AdminOrderPlan {
   const message: UpdateChangefeed = {
     kind: 'ticdc.update-changefeed',
-    bytes: ORDER_BYTES,
+    bytes: ADMIN_MESSAGE_BYTES,
     changefeed,
     change,
   };
@@ -109,7 +109,7 @@ function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): O
  * A removal is done only when no running capture knows the changefeed's name, so that a new changefeed of that name cannot be mistaken for
  * the old.
  */
-function remove(changefeed: ChangefeedId): OrderPlan {
+function remove(changefeed: ChangefeedId): AdminOrderPlan {
   const message = setting(changefeed, 'removed');
   return {
     ...{ subject: subjectOf(changefeed), repeats: true },
@@ -118,10 +118,10 @@ function remove(changefeed: ChangefeedId): OrderPlan {
       tellOwner(message, world);
     },
     look({ world }) {
-      const isKnown = captures(world, changefeed).some(
+      const isKnown = captureProcesses(world, changefeed).some(
         (each) => each.health === 'up' && captureActor(each).knows(changefeed),
       );
-      const waits = whyNoOwner(world, changefeed) ?? (isKnown ? NOT_YET : null);
+      const waits = whyNoCdcOwner(world, changefeed) ?? (isKnown ? NOT_YET : null);
       return waits === null ? 'done' : { waits };
     },
     onDone({ world, progress }) {
@@ -134,14 +134,14 @@ function remove(changefeed: ChangefeedId): OrderPlan {
 }
 
 /** Moves the span that contains `key`. The span is looked up on every attempt, because a schema change or an update may replace it. */
-function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): OrderPlan {
+function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): AdminOrderPlan {
   return {
     ...{ subject: `span/${changefeed}/${key}`, replaces: true, repeats: true },
     send({ world }) {
       const span = spanAt(changefeed, key, world);
       if (span === undefined) return;
       tellOwner(
-        { kind: 'ticdc.move-span', bytes: ORDER_BYTES, changefeed, span: span.span, toProcess },
+        { kind: 'ticdc.move-span', bytes: ADMIN_MESSAGE_BYTES, changefeed, span: span.span, toProcess },
         world,
       );
     },
@@ -150,8 +150,10 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Orde
       const { capture } = captureActor(world.process(toProcess)).status().capture;
       if (spanAt(changefeed, key, world)?.primary === capture) return 'done';
       const fails =
-        whyGone(changefeed, at) ?? whyNoSpan(changefeed, key, at) ?? whyCaptureTakesNoSpans(toProcess, world);
-      return fails === null ? { waits: whyNoOwner(world, changefeed) ?? NOT_YET } : { fails };
+        whyGone(changefeed, at) ??
+        whyNoSpanAtKey(changefeed, key, at) ??
+        whyCaptureTakesNoSpans(toProcess, world);
+      return fails === null ? { waits: whyNoCdcOwner(world, changefeed) ?? NOT_YET } : { fails };
     },
   };
 }
@@ -160,8 +162,8 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Orde
  * Drains a capture. `isOwner` is true if a document drains the owner, which TiCDC refuses: the capture then stays the owner, and gives its
  * spans away.
  */
-function drain(process: ProcessId, isOwner: boolean): OrderPlan {
-  const message: DrainCapture = { kind: 'ticdc.drain-capture', bytes: ORDER_BYTES, process };
+function drain(process: ProcessId, isOwner: boolean): AdminOrderPlan {
+  const message: DrainCapture = { kind: 'ticdc.drain-capture', bytes: ADMIN_MESSAGE_BYTES, process };
   return {
     ...{ subject: `drain/${process}`, replaces: true, repeats: true },
     send({ world }) {
@@ -172,7 +174,7 @@ function drain(process: ProcessId, isOwner: boolean): OrderPlan {
       if (captureActor(target).isDrained) return 'done';
       if (target.health === 'down') return { fails: ['no.process-health', process, 'down'] };
       if (cdcOwner(world) === process) return { fails: ['no.drain-owner', process] };
-      return { waits: whyNoOwner(world) ?? whyProcessIsNotUp(process, world) ?? NOT_YET };
+      return { waits: whyNoCdcOwner(world) ?? whyProcessIsNotUp(process, world) ?? NOT_YET };
     },
   };
 }
@@ -181,9 +183,9 @@ function drain(process: ProcessId, isOwner: boolean): OrderPlan {
  * Returns a changefeed's info and state as they will be once all pending operator requests are carried out. `state` is '' until the
  * changefeed has a state.
  */
-export function changefeedAfterOpenOrders(
+export function expectedChangefeedState(
   changefeed: ChangefeedId,
-  { world, standing }: ActionSituation,
+  { world, standing }: ActionPreconditionState,
 ): { readonly info: ChangefeedSpec | null; readonly state: string } {
   let info = infoOfChangefeed(changefeed, world);
   let state = stateOfChangefeed(changefeed, world);
@@ -196,17 +198,17 @@ export function changefeedAfterOpenOrders(
   return { info, state };
 }
 
-export function hasChangefeedOrders({ standing }: ActionSituation): boolean {
+export function hasPendingChangefeedRequests({ standing }: ActionPreconditionState): boolean {
   return standing.orders.open.some(({ subject }) => subject?.startsWith(subjectOf('')) === true);
 }
 
 /** Why the changefeed has no span at `key`; null if it has one, or if the owner has not listed the spans yet. */
-export function whyNoSpan(
+export function whyNoSpanAtKey(
   changefeed: ChangefeedId,
   key: string,
-  at: ActionSituation,
+  at: ActionPreconditionState,
 ): RefusalStatement | null {
-  const { state } = changefeedAfterOpenOrders(changefeed, at);
+  const { state } = expectedChangefeedState(changefeed, at);
   if (['stopped', 'failed', 'finished'].includes(state)) return ['no.spans-in-state', changefeed, state];
   const hasSpans = (changefeedRowAtOwner(changefeed, at.world)?.spans.length ?? 0) > 0;
   return hasSpans && spanAt(changefeed, key, at.world) === undefined ? ['no.span', changefeed, key] : null;
@@ -231,23 +233,29 @@ function subjectOf(changefeed: ChangefeedId): string {
 }
 
 function setting(changefeed: ChangefeedId, to: SetChangefeed['to']): SetChangefeed {
-  return { kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to };
+  return { kind: 'ticdc.set-changefeed', bytes: ADMIN_MESSAGE_BYTES, changefeed, to };
 }
 
-function toOwner(message: SetChangefeed | UpdateChangefeed, isDone: (world: World) => boolean): OrderPlan {
+function toOwner(
+  message: SetChangefeed | UpdateChangefeed,
+  isDone: (world: World) => boolean,
+): AdminOrderPlan {
   const { changefeed } = message;
   return {
     ...{ subject: subjectOf(changefeed), repeats: true },
     send: ({ world }) => tellOwner(message, world),
-    look(at): OrderStatus {
+    look(at): AdminOrderStatus {
       if (isDone(at.world)) return 'done';
       const fails = whyGone(changefeed, at);
-      return fails === null ? { waits: whyNoOwner(at.world, changefeed) ?? NOT_YET } : { fails };
+      return fails === null ? { waits: whyNoCdcOwner(at.world, changefeed) ?? NOT_YET } : { fails };
     },
   };
 }
 
-function whyGone(changefeed: ChangefeedId, { world, standing }: ActionSituation): RefusalStatement | null {
+function whyGone(
+  changefeed: ChangefeedId,
+  { world, standing }: ActionPreconditionState,
+): RefusalStatement | null {
   const exists = standing.changefeeds.has(changefeed) || infoOfChangefeed(changefeed, world) !== null;
   return exists ? null : ['no.changefeed', changefeed];
 }

@@ -25,14 +25,19 @@ import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/monitors.ts';
 import { WorldBuilder } from '../servers/builder.ts';
-import { captures, cdcOwner, joinCapture, nextCaptureId } from '../servers/captures.ts';
+import {
+  captureProcesses,
+  cdcOwner,
+  addCaptureToRunningCluster,
+  nextCaptureId,
+} from '../servers/captures.ts';
 import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { recoveryToolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
-import { changefeedAfterOpenOrders, whyNoSpan, whyCaptureTakesNoSpans } from './capture-orders.ts';
+import { expectedChangefeedState, whyNoSpanAtKey, whyCaptureTakesNoSpans } from './capture-orders.ts';
 import { changefeedFilterField, whyFilterIsRefused } from './filters.ts';
-import type { ActionHandlers, ActionSituation } from './handler.ts';
+import type { ActionHandlers, ActionPreconditionState } from './handler.ts';
 import { schemaCopyTs } from './new-target.ts';
 import type { SinkAndFilter } from './new-target.ts';
 import { whyProcessIsNotUp, whyNoCapture, whyNoZone } from './refusals.ts';
@@ -76,7 +81,7 @@ export const CHANGEFEED_HANDLERS = {
   pauseChangefeed: {
     whyNot: ({ changefeed }, at) =>
       whyNoChangefeed(changefeed, at) ??
-      (changefeedAfterOpenOrders(changefeed, at).state === 'stopped'
+      (expectedChangefeedState(changefeed, at).state === 'stopped'
         ? ['no.changefeed-running', changefeed]
         : null),
     perform: ({ changefeed }, { give }) => give(['pause', changefeed]),
@@ -146,7 +151,7 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, by, key }, on) => {
       const { world } = on;
-      const before = changefeedAfterOpenOrders(changefeed, on).info?.splitKeys ?? [];
+      const before = expectedChangefeedState(changefeed, on).info?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
       on.give(['update', changefeed, { splitKeys }, 0]);
     },
@@ -155,13 +160,13 @@ export const CHANGEFEED_HANDLERS = {
     whyNot: ({ changefeed, key, to }, at) =>
       whyNoTarget(to, at.world, changefeed) ??
       whyNoChangefeed(changefeed, at) ??
-      whyNoSpan(changefeed, key, at),
+      whyNoSpanAtKey(changefeed, key, at),
     whyNotAnew: ({ to }, { world }) => whyCaptureTakesNoSpans(to, world),
     perform: ({ changefeed, key, to }, { give }) => give(['move', changefeed, key, to]),
   },
   drainCapture: {
     whyNot: ({ process }, { world }) =>
-      whyNoTarget(process, world) ?? (captures(world).length < 2 ? ['no.other-capture'] : null),
+      whyNoTarget(process, world) ?? (captureProcesses(world).length < 2 ? ['no.other-capture'] : null),
     // TiCDC also refuses to drain the owner (tiflow: cdc/api/v1/api.go).
     whyNotAnew: ({ process }, { world }) =>
       cdcOwner(world) === process ? ['no.drain-owner', process] : whyCaptureTakesNoSpans(process, world),
@@ -169,7 +174,7 @@ export const CHANGEFEED_HANDLERS = {
   },
   addCapture: {
     whyNot: ({ az: zone }, { scenario, world, standing }) => {
-      const { length } = captures(world);
+      const { length } = captureProcesses(world);
       // A cluster that started without captures has no etcd for a new capture to join.
       if (length === 0) return ['no.captures'];
       if (standing.lost) return ['no.upstream', nextCaptureId(world)];
@@ -178,7 +183,8 @@ export const CHANGEFEED_HANDLERS = {
         (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
       );
     },
-    perform: ({ az: zone }, { scenario, world }) => joinCapture(zone, new WorldBuilder(scenario, world)),
+    perform: ({ az: zone }, { scenario, world }) =>
+      addCaptureToRunningCluster(zone, new WorldBuilder(scenario, world)),
     says: ({ az: zone }, world) => ['do.add-named-capture', nextCaptureId(world), zone],
   },
 } satisfies Partial<ActionHandlers>;
@@ -186,7 +192,7 @@ export const CHANGEFEED_HANDLERS = {
 function startOf(
   startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,
   target: SinkAndFilter,
-  at: ActionSituation,
+  at: ActionPreconditionState,
 ): Ts | 'now' | 'beginning' {
   const { standing } = at;
   if (startTs === 'now') return schemaCopyTs(target, at) ?? startTs;
@@ -206,7 +212,7 @@ function isFuture(moment: number | RealTsoText, world: World): boolean {
 function whyNoStart(
   startTs: ActionOf['createChangefeed']['startTs'],
   targetTs: number | RealTsoText | undefined,
-  { world, standing }: ActionSituation,
+  { world, standing }: ActionPreconditionState,
 ): RefusalStatement | null {
   if (startTs === 'backup' && (standing.failover?.backupTs ?? null) === null) return ['no.backup'];
   if (startTs === undefined || startTs === 'now' || startTs === 'beginning' || startTs === 'backup')
@@ -217,7 +223,7 @@ function whyNoStart(
 
 function whyNoChangefeed(
   changefeed: ChangefeedId,
-  { world, standing }: ActionSituation,
+  { world, standing }: ActionPreconditionState,
 ): RefusalStatement | null {
   return (
     whyNoCapture(world, changefeed) ??
@@ -229,7 +235,7 @@ function whyNoChangefeed(
 function whyNoTarget(process: ProcessId, world: World, changefeed?: ChangefeedId): RefusalStatement | null {
   const missing = whyNoCapture(world, changefeed);
   if (missing !== null) return missing;
-  const all = captures(world, changefeed).map(({ id }) => id);
+  const all = captureProcesses(world, changefeed).map(({ id }) => id);
   return all.includes(process) ? whyProcessIsNotUp(process, world) : ['no.capture', process, all.join(', ')];
 }
 
@@ -246,8 +252,8 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverTraitsOf(kind).name}`];
 }
 
-function hasStopped(changefeed: ChangefeedId, at: ActionSituation): boolean {
-  const { state } = changefeedAfterOpenOrders(changefeed, at);
+function hasStopped(changefeed: ChangefeedId, at: ActionPreconditionState): boolean {
+  const { state } = expectedChangefeedState(changefeed, at);
   return state === 'stopped' || state === 'failed';
 }
 
@@ -271,7 +277,7 @@ function boundsFor(
       startKey: region.startKey === '' ? '' : decodeRawKey(region.startKey),
       writtenKeys: pd.writtenKeysOf(region.id),
     }));
-  const count = captures(world).filter(({ health }) => health === 'up').length;
+  const count = captureProcesses(world).filter(({ health }) => health === 'up').length;
   const bounds = (by === 'written-keys' ? boundsByWrites : boundsByRegions)(regions, count);
   const target = parseSinkUri(sinkOfChangefeed(changefeed, world));
   return target.ok && target.value.kind === 'tikv' ? bounds.filter((bound) => !isRecordKey(bound)) : bounds;

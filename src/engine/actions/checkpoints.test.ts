@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { formatRealTso } from '../../model/wire-time.ts';
-import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from '../recovery/testing.ts';
 
 const RAW = 'br-restore-then-follow';
 const KAFKA = '"kafka://kafka-1:9092/t?protocol=open-protocol"';
@@ -12,18 +12,18 @@ const PAUSED = (sink: string): readonly string[] => [
 ];
 
 /** The physical commit times, in ms, of the changes that reached the target after `fromS`. */
-function arrivals(run: PlayedRun, fromS: number): readonly number[] {
+function arrivals(run: QueryableTestRun, fromS: number): readonly number[] {
   const rows = [
     ...run.all('sink.wrote').map(({ at, ts }) => ({ at, tss: [ts] })),
     ...run.all('queue.appended'),
   ];
-  return rows.filter(({ at }) => at > fromS * S).flatMap(({ tss }) => tss.map(physicalMs));
+  return rows.filter(({ at }) => at > fromS * SECOND_US).flatMap(({ tss }) => tss.map(physicalMs));
 }
 
 test.each(['tikv://', KAFKA])(
   'a changefeed to %s that is resumed from a later checkpoint skips the gap, and no check asks for it',
   (sink) => {
-    const run = new PlayedRun(storyVariantOf(RAW, PAUSED(sink)), 4);
+    const run = new QueryableTestRun(storyVariantOf(RAW, PAUSED(sink)), 4);
     expect(run.type('resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=9s')).toContain(
       'ErrCliCheckpointTsIsInFuture',
     );
@@ -34,14 +34,14 @@ test.each(['tikv://', KAFKA])(
 );
 
 test('one that is resumed from an earlier checkpoint writes changes again', () => {
-  const run = new PlayedRun(storyVariantOf(RAW, PAUSED('tikv://')), 3);
+  const run = new QueryableTestRun(storyVariantOf(RAW, PAUSED('tikv://')), 3);
   expect(run.type('resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=300ms', 4)).toBe('');
   expect(Math.min(...arrivals(run, 3))).toSatisfy((ms: number) => ms >= 300 && ms < 800);
   expect([run.engine.drained, run.violated]).toEqual([true, []]);
 });
 
 test('a changefeed starts at a moment of the past', () => {
-  const run = new PlayedRun(storyVariantOf(RAW, []), 3);
+  const run = new QueryableTestRun(storyVariantOf(RAW, []), 3);
   expect(run.type('createChangefeed changefeed=cf-1 startTs=4s')).toContain('smaller than current TSO');
   expect(run.type('createChangefeed changefeed=cf-1 startTs=2s targetTs=1s')).toContain(
     'ErrTargetTsBeforeStartTs',
@@ -55,7 +55,7 @@ test('a changefeed starts at a moment of the past', () => {
 });
 
 test('a changefeed between two timestamps of a topic gets exactly the changes between them', () => {
-  const run = new PlayedRun(storyVariantOf('mq-consumer', [], ['commands=[]']), 3);
+  const run = new QueryableTestRun(storyVariantOf('mq-consumer', [], ['commands=[]']), 3);
   const written = (changefeed: string) => {
     const all = run.all('queue.appended').filter((event) => event.changefeed === changefeed);
     return [...new Set(all.flatMap(({ tss }) => tss))].toSorted((a, b) => a - b);
@@ -74,7 +74,7 @@ test('a changefeed between two timestamps of a topic gets exactly the changes be
 
 test('with captureRemoveTtlUs the spans of a dead capture wait so much longer, as in TiCDC', () => {
   const [atOnce = 0, later = 0] = ['0s', '1500ms'].map((ttl) => {
-    const run = new PlayedRun(
+    const run = new QueryableTestRun(
       storyVariantOf(
         'dr-nothing',
         ['at=1.5s kill process=capture-a'],
@@ -91,5 +91,5 @@ test('with captureRemoveTtlUs the spans of a dead capture wait so much longer, a
     );
   });
   // The TiCDC owner checks every 200 ms.
-  expect([atOnce, later]).toEqual([0, 1.6 * S]);
+  expect([atOnce, later]).toEqual([0, 1.6 * SECOND_US]);
 });

@@ -3,7 +3,7 @@ import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import { splitRules } from '../../model/table-filter.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { infoOfChangefeed } from '../servers/changefeeds.ts';
-import type { ActionSituation } from './handler.ts';
+import type { ActionPreconditionState } from './handler.ts';
 
 /** Converts the `filter` parameter of an action to the `filter` field of a changefeed. */
 export function changefeedFilterField(text: string | undefined): { readonly filter?: readonly string[] } {
@@ -13,7 +13,7 @@ export function changefeedFilterField(text: string | undefined): { readonly filt
 export function whyFilterIsRefused(
   changefeed: ChangefeedId,
   text: string | undefined,
-  { scenario: { cluster }, world, standing }: ActionSituation,
+  { scenario: { cluster }, world, standing }: ActionPreconditionState,
 ): RefusalStatement | null {
   if (text === undefined) return null;
   if (cluster.tables === undefined) return ['no.filter-tables'];

@@ -1,6 +1,6 @@
 import { findFault } from '../../faults/index.ts';
 import type { Action } from '../../model/command.ts';
-import type { Effect } from '../../model/effect.ts';
+import type { FaultEffect } from '../../model/effect.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
@@ -21,7 +21,7 @@ export function whyFaultIsFutile(action: Action, world: World): RefusalStatement
   return effect === undefined ? null : whyIdle(effect, world);
 }
 
-function whyIdle(effect: Effect, world: World): RefusalStatement | null {
+function whyIdle(effect: FaultEffect, world: World): RefusalStatement | null {
   if ('from' in effect)
     return savesInEtcd(effect.from, world) && savesInEtcd(effect.to, world)
       ? ['no.talk', effect.from, effect.to, ETCD]

@@ -8,8 +8,8 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Failover } from '../recovery/index.ts';
-import type { OrderTracker } from './order-tracker.ts';
-import type { OperatorOrder } from './plans.ts';
+import type { AdminOrderTracker } from './order-tracker.ts';
+import type { AdminOrder } from './plans.ts';
 import type { RollingRestart } from './rolling-restart.ts';
 import type { DdlJob, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { PendingRecoveryCheck } from '../liveness/index.ts';
@@ -23,7 +23,7 @@ export interface ActiveFault {
 }
 
 /** The state that the commands so far have produced: active faults, existing changefeeds, pending admin requests and so on. */
-export interface CommandState {
+export interface StateFromCommands {
   faults: readonly ActiveFault[];
   changefeeds: ReadonlySet<ChangefeedId>;
   /** How often a changefeed of each name was removed. */
@@ -35,7 +35,7 @@ export interface CommandState {
   /** The named transactions begun so far. `isEnded` is true once a commit or rollback was sent. */
   txns: ReadonlyMap<string, { readonly process: ProcessId; readonly isEnded: boolean }>;
   /** The admin requests to servers (orders) that have not taken effect. */
-  readonly orders: OrderTracker;
+  readonly orders: AdminOrderTracker;
   /** The rolling restart in progress; null if there is none. */
   rolling: RollingRestart | null;
   /** True once the upstream cluster is permanently lost. */
@@ -49,15 +49,15 @@ export interface CommandState {
 }
 
 /** The read-only state that decides whether an action is possible. */
-export interface ActionSituation {
+export interface ActionPreconditionState {
   readonly scenario: ScenarioDoc;
   readonly world: World;
-  readonly standing: Readonly<CommandState>;
+  readonly standing: Readonly<StateFromCommands>;
 }
 
 /** What an action's handler works with: the state that it may change, and functions that send admin requests to servers. */
-export interface ActionContext extends ActionSituation {
-  readonly standing: CommandState;
+export interface ActionContext extends ActionPreconditionState {
+  readonly standing: StateFromCommands;
   /** Tracks what the run still expects. The run is drained only when every expected changefeed has caught up. */
   readonly progress: {
     expectChangefeed(id: ChangefeedId): void;
@@ -69,18 +69,18 @@ export interface ActionContext extends ActionSituation {
     readonly keysWritten: ReadonlySet<string>;
   };
   /** Sends an operator's request (an order) to a server, and tracks it on behalf of the current command. */
-  readonly give: (order: OperatorOrder) => void;
+  readonly give: (order: AdminOrder) => void;
 }
 
 /** Validates and performs one kind of action. The action's syntax and description are declared in `src/model/actions/`. */
 export interface ActionHandler<K extends ActionKind> {
   /** Why the action cannot be carried out now; null if it can. */
-  readonly whyNot: (action: ActionOf[K], at: ActionSituation) => RefusalStatement | null;
+  readonly whyNot: (action: ActionOf[K], at: ActionPreconditionState) => RefusalStatement | null;
   /**
    * Why a user may not perform this action now. A scenario may still contain it, because saved links have such actions and must replay; the
    * report then mentions the reason.
    */
-  readonly whyNotAnew?: (action: ActionOf[K], at: ActionSituation) => RefusalStatement | null;
+  readonly whyNotAnew?: (action: ActionOf[K], at: ActionPreconditionState) => RefusalStatement | null;
   /** Does what an operator of the real system would do. Call only if `whyNot` returned null, and inside `world.external`. */
   readonly perform: (action: ActionOf[K], on: ActionContext) => void;
   /** Describes a valid action, with names looked up in `world`. Omitted if the action's own fields are enough. */

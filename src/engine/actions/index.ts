@@ -5,18 +5,18 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { READ_HANDLERS } from '../reads/index.ts';
 import { STREAM_HANDLERS } from '../streaming/index.ts';
-import { whyNotInBdrMode } from './bdr.ts';
+import { whyRefusedInBdrMode } from './bdr.ts';
 import { CHANGEFEED_HANDLERS } from './changefeeds.ts';
-import { DISASTER_HANDLERS, whyNotDuringRedoDrill, whyNotSinceSwitchover } from '../recovery/index.ts';
+import { DISASTER_HANDLERS, whyRefusedInRedoDrill, whyRefusedAfterSwitchover } from '../recovery/index.ts';
 import { ELECTION_HANDLERS } from './elections.ts';
 import { FAULT_HANDLERS } from './faults.ts';
-import type { ActionHandlers, ActionSituation, ActionContext } from './handler.ts';
+import type { ActionHandlers, ActionPreconditionState, ActionContext } from './handler.ts';
 import { MESSAGE_HANDLERS } from './messages.ts';
 import { PD_HANDLERS } from './pd.ts';
 import { PROCESS_HANDLERS } from './processes.ts';
-import { RAW_HANDLERS } from './raw.ts';
+import { RAWKV_HANDLERS } from './raw.ts';
 import { REGION_HANDLERS } from './regions.ts';
-import { RUN_HANDLERS } from './run.ts';
+import { RUN_ACTION_HANDLERS } from './run.ts';
 import { SCHEMA_HANDLERS } from './schemas.ts';
 import { STORE_HANDLERS } from './stores.ts';
 import { TXN_HANDLERS } from './txn.ts';
@@ -27,7 +27,7 @@ const HANDLERS: ActionHandlers = {
   ...PD_HANDLERS,
   ...STORE_HANDLERS,
   ...PROCESS_HANDLERS,
-  ...RAW_HANDLERS,
+  ...RAWKV_HANDLERS,
   ...CHANGEFEED_HANDLERS,
   ...ELECTION_HANDLERS,
   ...FAULT_HANDLERS,
@@ -36,31 +36,31 @@ const HANDLERS: ActionHandlers = {
   ...STREAM_HANDLERS,
   ...SCHEMA_HANDLERS,
   ...READ_HANDLERS,
-  ...RUN_HANDLERS,
+  ...RUN_ACTION_HANDLERS,
   ...TXN_HANDLERS,
 };
 
 /** Why `action` cannot be carried out now; null when it can. */
-export function whyImpossible(action: Action, at: ActionSituation): RefusalStatement | null {
+export function whyActionIsImpossible(action: Action, at: ActionPreconditionState): RefusalStatement | null {
   return (
-    whyNotSinceSwitchover(action.do, at) ??
-    whyNotInBdrMode(action, at) ??
-    whyNotDuringRedoDrill(action, at) ??
+    whyRefusedAfterSwitchover(action.do, at) ??
+    whyRefusedInBdrMode(action, at) ??
+    whyRefusedInRedoDrill(action, at) ??
     judged(action.do, action, at)
   );
 }
 
 /** Why a user may not give `action` now, although a document may contain it; null if the user may. */
-export function whyRefusedFromUser(action: Action, at: ActionSituation): RefusalStatement | null {
+export function whyUserActionIsRefused(action: Action, at: ActionPreconditionState): RefusalStatement | null {
   return judgedAnew(action.do, action, at);
 }
 
 /** Describes a valid action, with names looked up in `world`. */
-export function describeActionInWorld(action: Action, world: World): ActionStatement {
+export function describeActionWithNames(action: Action, world: World): ActionStatement {
   return saidBy(action.do, action, world) ?? actionStatement(action);
 }
 
-/** Does what an operator of the real system would do. Call only if `whyImpossible` returned null, and inside `world.external`. */
+/** Does what an operator of the real system would do. Call only if `whyActionIsImpossible` returned null, and inside `world.external`. */
 export function performAction(action: Action, on: ActionContext): void {
   carryOut(action.do, action, on);
 }
@@ -68,7 +68,7 @@ export function performAction(action: Action, on: ActionContext): void {
 function judged<K extends ActionKind>(
   kind: K,
   action: ActionOf[K],
-  at: ActionSituation,
+  at: ActionPreconditionState,
 ): RefusalStatement | null {
   return HANDLERS[kind].whyNot(action, at);
 }
@@ -76,7 +76,7 @@ function judged<K extends ActionKind>(
 function judgedAnew<K extends ActionKind>(
   kind: K,
   action: ActionOf[K],
-  at: ActionSituation,
+  at: ActionPreconditionState,
 ): RefusalStatement | null {
   return HANDLERS[kind].whyNotAnew?.(action, at) ?? null;
 }

@@ -11,10 +11,10 @@ import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
 import { WorldBuilder } from '../servers/builder.ts';
 import { infoOfChangefeed, statusOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
-import { addTarget, sqlServerActor } from '../servers/targets.ts';
-import type { ActionSituation } from './handler.ts';
-import type { OrderPlan } from './plan.ts';
-import { whyNoPd } from './refusals.ts';
+import { addSinkTargetServer, sqlServerActor } from '../servers/targets.ts';
+import type { ActionPreconditionState } from './handler.ts';
+import type { AdminOrderPlan } from './plan.ts';
+import { whyPdIsUnavailable } from './refusals.ts';
 
 /**
  * The timestamp that a changefeed starts from. Before it writes to a new database, or more tables to one, the operator copies the table
@@ -44,9 +44,9 @@ export function sinkAndFilterAfterUpdate(
  * Returns the timestamp as of which table definitions would now be copied to a changefeed's new target; null if no copy is made. The
  * changefeed must start there, because a schema change between the copy and the owner's "now" would be lost.
  */
-export function schemaCopyTs(target: SinkAndFilter, at: ActionSituation): Ts | null {
+export function schemaCopyTs(target: SinkAndFilter, at: ActionPreconditionState): Ts | null {
   const { tso } = pdOf(at.world).status();
-  return needsCopy(target, at) && whyNoPd(at.world) === null && tso !== TS_ZERO ? tso : null;
+  return needsCopy(target, at) && whyPdIsUnavailable(at.world) === null && tso !== TS_ZERO ? tso : null;
 }
 
 /**
@@ -64,12 +64,12 @@ export function resumeTsOf(changefeed: ChangefeedId, world: World): Start {
  * read, the copy waits until the first `begun` schema changes have committed.
  */
 export function withSchemaCopy(
-  plan: OrderPlan,
+  plan: AdminOrderPlan,
   targetOf: (world: World) => SinkAndFilter,
   begun: number,
   startOf: (world: World) => Start,
-): OrderPlan {
-  const mustWait = (at: ActionSituation) =>
+): AdminOrderPlan {
+  const mustWait = (at: ActionPreconditionState) =>
     needsCopy(targetOf(at.world), at) && at.standing.jobs.slice(0, begun).some((job) => !('ts' in job));
   return {
     ...plan,
@@ -82,7 +82,7 @@ export function withSchemaCopy(
   };
 }
 
-function needsCopy({ sink, filter }: SinkAndFilter, { scenario, world }: ActionSituation): boolean {
+function needsCopy({ sink, filter }: SinkAndFilter, { scenario, world }: ActionPreconditionState): boolean {
   const target = parseSinkUri(sink ?? '');
   const server = target.ok ? sinkServerOf(target.value) : null;
   return (
@@ -96,11 +96,11 @@ function needsCopy({ sink, filter }: SinkAndFilter, { scenario, world }: ActionS
  * Adds the sink's server and copies the table definitions. Skips a table that another changefeed already replicates there, since that
  * changefeed may still have to execute its CREATE or RENAME.
  */
-function copy({ sink, filter }: SinkAndFilter, start: Start, at: ActionSituation): void {
+function copy({ sink, filter }: SinkAndFilter, start: Start, at: ActionPreconditionState): void {
   if (sink === undefined) return;
   const { scenario, world, standing } = at;
   const tables = tablesPassingFilter(filter, tablesAsOf(start, at));
-  addTarget(sink, new WorldBuilder(scenario, world), tables);
+  addSinkTargetServer(sink, new WorldBuilder(scenario, world), tables);
   const server = sqlTargetOf(sink)?.server;
   if (server === undefined || filter === undefined) return;
   const writers = [...standing.changefeeds]
@@ -111,7 +111,7 @@ function copy({ sink, filter }: SinkAndFilter, start: Start, at: ActionSituation
   );
 }
 
-function tablesAsOf(start: Start, { scenario, standing }: ActionSituation) {
+function tablesAsOf(start: Start, { scenario, standing }: ActionPreconditionState) {
   const jobs = standing.jobs.filter((job): job is CommittedDdlJob => 'ts' in job).sort((a, b) => a.ts - b.ts);
   const ts = typeof start === 'number' ? start : { now: TS_MAX, beginning: TS_ZERO }[start];
   return tablesAt({ initial: initialTables(scenario.cluster.tables), jobs }, ts);

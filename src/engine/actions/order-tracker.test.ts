@@ -5,7 +5,7 @@ import { ACTION_KINDS } from '../../model/actions/index.ts';
 import type { Action, ActionKind } from '../../model/command.ts';
 import type { EventOf, TraceKind } from '../../model/trace.ts';
 import type { Engine } from '../api.ts';
-import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from '../recovery/testing.ts';
 
 /** Every kind of command is given while owners, PD and etcd die. The trace or PD shows whether the command took effect. */
 
@@ -231,7 +231,10 @@ test.each(ACTION_KINDS.flatMap((kind) => (CASES[kind] === null ? [] : [[kind, CA
         script,
         story === undefined ? [...CLUSTER, ...layout] : [],
       );
-      const run = new PlayedRun({ ...base, untilUs: UNTIL_S * S, stopWhenDrained: false }, UNTIL_S);
+      const run = new QueryableTestRun(
+        { ...base, untilUs: UNTIL_S * SECOND_US, stopWhenDrained: false },
+        UNTIL_S,
+      );
       const { engine } = run;
       const command = base.commands.findIndex((each) => each.at === GIVEN_US && each.do === kind);
       const has: Seen['has'] = (traceKind, fits = () => true) =>

@@ -3,33 +3,33 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
-import type { ActionSituation, ActionContext } from './handler.ts';
-import type { OrderStatus } from './plan.ts';
-import { planOfOrder } from './plans.ts';
-import type { OperatorOrder } from './plans.ts';
+import type { ActionPreconditionState, ActionContext } from './handler.ts';
+import type { AdminOrderStatus } from './plan.ts';
+import { planOfAdminOrder } from './plans.ts';
+import type { AdminOrder } from './plans.ts';
 
 /**
  * Who asked for an operator's request (an order), and when. `command` is an index into the document's commands, or null if the run made the
  * request by itself.
  */
-export interface OrderOrigin {
+export interface AdminOrderOrigin {
   readonly command: number | null;
   readonly at: SimTime;
   readonly says: ActionStatement;
 }
 
-export interface OpenOrder {
-  readonly order: OperatorOrder;
+export interface PendingAdminOrder {
+  readonly order: AdminOrder;
   readonly subject: string | null;
-  readonly giver: OrderOrigin;
+  readonly giver: AdminOrderOrigin;
   /** When the request was first sent; null while it waits for an earlier request about the same thing, such as the same changefeed. */
   readonly sentAt: SimTime | null;
   readonly nextAt: SimTime;
-  readonly heard: OrderStatus | null;
+  readonly heard: AdminOrderStatus | null;
 }
 
-export interface UnfinishedOrder extends OrderOrigin {
-  readonly order: OperatorOrder;
+export interface UnfinishedAdminOrder extends AdminOrderOrigin {
+  readonly order: AdminOrder;
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
 }
@@ -46,14 +46,14 @@ const LOOK_EVERY_US = 100 * US_PER_MS;
  *
  * The lists are replaced, never mutated, so that clones can share them.
  */
-export class OrderTracker {
+export class AdminOrderTracker {
   constructor(
-    private openNow: readonly OpenOrder[] = [],
-    private failed: readonly UnfinishedOrder[] = [],
+    private openNow: readonly PendingAdminOrder[] = [],
+    private failed: readonly UnfinishedAdminOrder[] = [],
   ) {}
 
   /** The operator's requests that have neither finished nor failed, oldest first. */
-  get open(): readonly OpenOrder[] {
+  get open(): readonly PendingAdminOrder[] {
     return this.openNow;
   }
 
@@ -66,12 +66,12 @@ export class OrderTracker {
   }
 
   /** Adds an operator's request, and sends it unless an earlier request with the same `subject` is still open. Call inside `world.external`. */
-  give(order: OperatorOrder, giver: OrderOrigin, on: ActionContext): void {
-    const { subject = null, replaces = false } = planOfOrder(order);
-    const isRival = (each: OpenOrder) => subject !== null && each.subject === subject;
+  give(order: AdminOrder, giver: AdminOrderOrigin, on: ActionContext): void {
+    const { subject = null, replaces = false } = planOfAdminOrder(order);
+    const isRival = (each: PendingAdminOrder) => subject !== null && each.subject === subject;
     if (replaces) this.openNow = this.openNow.filter((each) => !isRival(each));
     const earlier = this.openNow.find(isRival);
-    const added: OpenOrder = { order, subject, giver, sentAt: null, nextAt: Infinity, heard: null };
+    const added: PendingAdminOrder = { order, subject, giver, sentAt: null, nextAt: Infinity, heard: null };
     this.openNow = [...this.openNow, added];
     if (earlier === undefined) this.send(added, on);
     // Check the earlier request about the same subject now, since it may have ended after its last check.
@@ -85,7 +85,9 @@ export class OrderTracker {
   hear(event: TraceEvent, now: SimTime): boolean {
     for (const open of this.openNow) {
       const heard =
-        open.sentAt === null || open.heard !== null ? null : (planOfOrder(open.order).hear?.(event) ?? null);
+        open.sentAt === null || open.heard !== null
+          ? null
+          : (planOfAdminOrder(open.order).hear?.(event) ?? null);
       if (heard === null) continue;
       this.update(open, { heard, nextAt: now });
       return true;
@@ -99,7 +101,7 @@ export class OrderTracker {
     const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
     if (due === undefined) return false;
     const { subject, giver } = due;
-    const { repeats = false, onDone } = planOfOrder(due.order);
+    const { repeats = false, onDone } = planOfAdminOrder(due.order);
     const status = statusOf(due, on);
     if (status !== 'done' && 'waits' in status) {
       if (repeats) world.external(() => this.send(due, on));
@@ -116,8 +118,8 @@ export class OrderTracker {
   }
 
   /** Returns the operator's requests that failed or still wait. A request queued behind another reports that request's reason. */
-  unfinished(at: ActionSituation): UnfinishedOrder[] {
-    const waiting = this.openNow.flatMap((open): UnfinishedOrder[] => {
+  unfinished(at: ActionPreconditionState): UnfinishedAdminOrder[] {
+    const waiting = this.openNow.flatMap((open): UnfinishedAdminOrder[] => {
       const first = this.openNow.find(({ subject }) => subject === open.subject);
       const status = statusOf(open.sentAt === null ? (first ?? open) : open, at);
       if (status === 'done')
@@ -136,18 +138,18 @@ export class OrderTracker {
     return [...this.failed, ...waiting].sort((a, b) => a.at - b.at);
   }
 
-  clone(): OrderTracker {
-    return new OrderTracker(this.openNow, this.failed);
+  clone(): AdminOrderTracker {
+    return new AdminOrderTracker(this.openNow, this.failed);
   }
 
   /** Sends an admin request. It is marked as sent first, because a server may answer during the call. */
-  private send(open: OpenOrder, on: ActionContext): void {
+  private send(open: PendingAdminOrder, on: ActionContext): void {
     const { now } = on.world;
     this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
-    planOfOrder(open.order).send(on, open.sentAt === null);
+    planOfAdminOrder(open.order).send(on, open.sentAt === null);
   }
 
-  private update(open: OpenOrder, change: Partial<OpenOrder>): void {
+  private update(open: PendingAdminOrder, change: Partial<PendingAdminOrder>): void {
     this.openNow = this.openNow.map((each) => (each === open ? { ...each, ...change } : each));
   }
 }
@@ -156,8 +158,11 @@ export class OrderTracker {
  * Returns an admin request's status. Success seen in the cluster's state overrides a traced failure: PD may cancel an operator whose last
  * step then succeeds.
  */
-function statusOf({ order, sentAt, heard }: OpenOrder, at: ActionSituation): OrderStatus {
+function statusOf(
+  { order, sentAt, heard }: PendingAdminOrder,
+  at: ActionPreconditionState,
+): AdminOrderStatus {
   if (heard === 'done') return heard;
-  const seen = planOfOrder(order).look(at, at.world.now - (sentAt ?? at.world.now));
+  const seen = planOfAdminOrder(order).look(at, at.world.now - (sentAt ?? at.world.now));
   return seen === 'done' ? seen : (heard ?? seen);
 }

@@ -10,12 +10,12 @@ import type { PdDisk } from '../../systems/pd/index.ts';
 import type { Order, PdMessage, SetPdConfig, Step } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { upstreamStores } from '../servers/regions.ts';
-import { adminRequest, ORDER_BYTES as bytes } from './orders.ts';
-import type { OrderPlan } from './plan.ts';
-import { whyNoPd } from './refusals.ts';
+import { buildPdAdminRequest, ADMIN_MESSAGE_BYTES as bytes } from './orders.ts';
+import type { AdminOrderPlan } from './plan.ts';
+import { whyPdIsUnavailable } from './refusals.ts';
 
 /** The plans for requests that `pd-ctl` and `tiup` send to PD: how each is sent, and how its effect is detected. */
-export const PD_ORDER_PLANS = {
+export const PD_ADMIN_ORDER_PLANS = {
   operator,
   leave,
   evict: (store: StoreId, on: boolean) =>
@@ -41,10 +41,10 @@ export const PD_ORDER_PLANS = {
       isNoOpChange(schedule?.settings ?? {}, settings),
     ),
   /** Waits for a rolling restart to end. The restart's steps are in `rolling-restart.ts`. */
-  rolling: (): OrderPlan => ({
+  rolling: (): AdminOrderPlan => ({
     send: () => {},
     look: ({ world, standing }) =>
-      standing.rolling === null ? 'done' : { waits: whyNoPd(world) ?? ['no.rolling-end'] },
+      standing.rolling === null ? 'done' : { waits: whyPdIsUnavailable(world) ?? ['no.rolling-end'] },
   }),
 };
 
@@ -57,22 +57,22 @@ function setting(
   message: PdMessage,
   isSaved: (disk: Readonly<PdDisk>) => boolean,
   whyNot: (world: World) => RefusalStatement | null = () => null,
-): OrderPlan {
+): AdminOrderPlan {
   return {
     ...{ subject: `pd/${subject}`, replaces: true, repeats: true },
     send({ world }) {
-      if (whyNoPd(world) === null) world.inject(pdLeader(world), message);
+      if (whyPdIsUnavailable(world) === null) world.inject(pdLeader(world), message);
     },
     look({ world }) {
       if (isSaved(pdOf(world).saved)) return 'done';
-      const away = whyNoPd(world);
+      const away = whyPdIsUnavailable(world);
       const refusal = away === null ? whyNot(world) : null;
       return refusal === null ? { waits: away ?? ['no.saved-by-pd'] } : { fails: refusal };
     },
   };
 }
 
-function leave(store: StoreId, leaving: boolean): OrderPlan {
+function leave(store: StoreId, leaving: boolean): AdminOrderPlan {
   return setting(
     `leaving/${store}`,
     { kind: 'pd.set-leaving', bytes, store, leaving },
@@ -89,9 +89,9 @@ function leave(store: StoreId, leaving: boolean): OrderPlan {
  * Returns the plan for an admin request that adds a PD operator. The operator exists only in the memory of PD's leader. If it is lost, it
  * is not added again, just as with `pd-ctl`.
  */
-function operator(before: Region, step: Step | Order): OrderPlan {
+function operator(before: Region, step: Step | Order): AdminOrderPlan {
   const { id } = before;
-  const message = adminRequest(id, step);
+  const message = buildPdAdminRequest(id, step);
   const words = requested(id, step).join();
   return {
     send: ({ world }) => world.inject(pdLeader(world), message),
@@ -102,7 +102,7 @@ function operator(before: Region, step: Step | Order): OrderPlan {
     },
     look({ scenario, world }, ageUs) {
       const isKnown = (says: readonly unknown[]) => says.join() === words;
-      const away = whyNoPd(world);
+      const away = whyPdIsUnavailable(world);
       if (hasHappened(before, step, world)) return 'done';
       if (away === null && pdOf(world).state.operators().some(isKnown)) return { waits: ['no.operator-end'] };
       // Although PD has lost the operator, keep waiting until it would time out: a store may still carry out the step that it was given.

@@ -3,22 +3,22 @@ import { readPdOption } from '../../model/settings/pd-options.ts';
 import type { RemoveOperator } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import type { ActionHandlers } from './handler.ts';
-import { ORDER_BYTES, tell } from './orders.ts';
-import { whyNoPd } from './refusals.ts';
+import { ADMIN_MESSAGE_BYTES, tell } from './orders.ts';
+import { whyPdIsUnavailable } from './refusals.ts';
 
 /** Handlers of the `pd-ctl` actions that configure PD or remove an operator. */
 export const PD_HANDLERS = {
   removeOperator: {
     whyNot: ({ region }, { world }) =>
-      whyNoPd(world) ?? (pdOf(world).state.isBusy(region) ? null : ['no.operator', region]),
+      whyPdIsUnavailable(world) ?? (pdOf(world).state.isBusy(region) ? null : ['no.operator', region]),
     perform: ({ region }, { world }) => {
-      const order: RemoveOperator = { kind: 'pd.remove-operator', bytes: ORDER_BYTES, region };
+      const order: RemoveOperator = { kind: 'pd.remove-operator', bytes: ADMIN_MESSAGE_BYTES, region };
       tell(pdLeader(world), order, world);
     },
   },
   labelStore: {
     whyNot: ({ store, zone }, { world }) => {
-      const down = whyNoPd(world);
+      const down = whyPdIsUnavailable(world);
       if (down !== null) return down;
       const label = pdOf(world).state.zoneOf(store);
       if (label === null) return ['no.store', store];
@@ -28,7 +28,7 @@ export const PD_HANDLERS = {
   },
   pdScheduler: {
     whyNot: ({ name, state }, { world }) => {
-      const down = whyNoPd(world);
+      const down = whyPdIsUnavailable(world);
       if (down !== null) return down;
       const on = pdOf(world).state.schedulers().includes(name);
       return on === (state === 'on') ? ['no.scheduler-change', name, state] : null;
@@ -37,7 +37,7 @@ export const PD_HANDLERS = {
   },
   pdConfig: {
     whyNot: ({ name, value }, { world }) =>
-      whyNoPd(world) ??
+      whyPdIsUnavailable(world) ??
       (name === 'max-replicas' && !pdOf(world).state.followsMaxReplicas ? ['no.default-rule'] : null) ??
       (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
     perform: ({ name, value }, { give }) =>

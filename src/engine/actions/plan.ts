@@ -1,9 +1,9 @@
 import type { TraceEvent } from '../../model/trace.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
-import type { ActionSituation, ActionContext } from './handler.ts';
+import type { ActionPreconditionState, ActionContext } from './handler.ts';
 
 /** How an operator's request (an order) is sent to a server, and how its effect is detected. */
-export interface OrderPlan {
+export interface AdminOrderPlan {
   /**
    * What the request is about, such as one changefeed. Requests with the same subject are sent one after the other, and the run is not idle
    * while a request with a subject is open.
@@ -16,10 +16,13 @@ export interface OrderPlan {
   /** Sends the operator's request. May do nothing while no server can take the request. */
   readonly send: (on: ActionContext, isFirst: boolean) => void;
   /** Returns whether the operator's request is done, waiting or failed, judged by the cluster's state. Has no side effects. */
-  readonly look: (at: ActionSituation, ageUs: number) => OrderStatus;
+  readonly look: (at: ActionPreconditionState, ageUs: number) => AdminOrderStatus;
   /** Detects the end of a request that only a trace event reveals. Returns null if `event` says nothing about the request. */
-  readonly hear?: (event: TraceEvent) => OrderStatus | null;
+  readonly hear?: (event: TraceEvent) => AdminOrderStatus | null;
   readonly onDone?: (on: ActionContext) => void;
 }
 
-export type OrderStatus = 'done' | { readonly waits: CancelStatement } | { readonly fails: CancelStatement };
+export type AdminOrderStatus =
+  | 'done'
+  | { readonly waits: CancelStatement }
+  | { readonly fails: CancelStatement };

@@ -4,8 +4,8 @@ import type { World } from '../../sim/world.ts';
 import { isStoreDeclaredFailed } from '../servers/pd.ts';
 import { hasDisk } from '../servers/stores.ts';
 import { isLostInDisaster, processesToKillInZone, processesToRestart, zoneIds } from '../servers/zones.ts';
-import { whyNoToolRestart } from '../recovery/index.ts';
-import type { ActionHandlers, ActionSituation } from './handler.ts';
+import { whyToolCannotRestart } from '../recovery/index.ts';
+import type { ActionHandlers, ActionPreconditionState } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 
 /** Handlers that kill, restart, pause and resume a process, or cut and restore the power of a zone. */
@@ -23,7 +23,7 @@ export const PROCESS_HANDLERS = {
       (standing.lost && isLostInDisaster(world.process(process), scenario)
         ? ['no.upstream', process]
         : null) ??
-      whyNoToolRestart(process, { scenario, world, standing }) ??
+      whyToolCannotRestart(process, { scenario, world, standing }) ??
       (hasDisk(world.process(process)) ? null : ['no.disk', process]) ??
       (isStoreDeclaredFailed(process, world) ? ['no.store-given-up', process] : null),
     perform: ({ process }, { world }) => world.restart(process),
@@ -62,7 +62,10 @@ export const PROCESS_HANDLERS = {
 } satisfies Partial<ActionHandlers>;
 
 /** Returns the processes that restart when a zone's power returns. Processes lost with the upstream cluster stay down. */
-function comingBack(zone: ZoneId, { scenario, world, standing }: ActionSituation): readonly Process[] {
+function comingBack(
+  zone: ZoneId,
+  { scenario, world, standing }: ActionPreconditionState,
+): readonly Process[] {
   // A recovery tool does not restart with the power: an operator has to start it.
   const down = processesToRestart(zone, world).filter(({ kind }) => kind !== 'recovery-tool');
   return standing.lost ? down.filter((process) => !isLostInDisaster(process, scenario)) : down;

@@ -13,11 +13,11 @@ import type {
 } from '../../systems/client/index.ts';
 import { FIRST_CLIENT_ID } from '../servers/clients.ts';
 import type { ActionHandler, ActionHandlers } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
+import { ADMIN_MESSAGE_BYTES } from './orders.ts';
 import { whyProcessIsNotUp } from './refusals.ts';
 
 /** Handlers of the RawKV operations that a user types in the console. Each is passed to the client. */
-export const RAW_HANDLERS = {
+export const RAWKV_HANDLERS = {
   put: sends<'put'>(({ key, value, bytes = 0, ttl, store }) => ({
     ...{ op: 'put', key, value: paddedValue(value, bytes) },
     ...(ttl === undefined ? {} : { ttlS: ttl }),
@@ -49,7 +49,7 @@ function sends<K extends keyof typeof RAW_ACTIONS>(
     whyNot: (_, { world }) => whyProcessIsNotUp(FIRST_CLIENT_ID, world),
     perform: (action, { world, give }) => {
       const order: ClientDo = {
-        ...{ kind: 'client.do', bytes: ORDER_BYTES },
+        ...{ kind: 'client.do', bytes: ADMIN_MESSAGE_BYTES },
         ...{ spec: specOf(action), typed: typedActionText(action) },
       };
       give(['typed', order, world.process(FIRST_CLIENT_ID).incarnation]);

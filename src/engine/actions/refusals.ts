@@ -1,7 +1,7 @@
 import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
-import { captures, cdcOwner, liveCapture } from '../servers/captures.ts';
+import { captureProcesses, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { ETCD } from '../servers/members.ts';
 import { embeddedEtcd, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
 
@@ -12,7 +12,7 @@ export function whyProcessIsNotUp(process: ProcessId, world: World): RefusalStat
   return health === 'up' ? null : ['no.process-health', process, health];
 }
 
-export function whyNoPd(world: World): RefusalStatement | null {
+export function whyPdIsUnavailable(world: World): RefusalStatement | null {
   const leader = pdLeader(world);
   const members = pdMembers(world);
   const leads = world.process(leader).health !== 'down' && pdOf(world, leader).leading;
@@ -34,11 +34,11 @@ export function whyNoProcess(process: ProcessId, world: World): RefusalStatement
 }
 
 export function whyNoCapture(world: World, changefeed?: ChangefeedId): RefusalStatement | null {
-  if (captures(world).length === 0) return ['no.captures'];
+  if (captureProcesses(world).length === 0) return ['no.captures'];
   return liveCapture(world, changefeed) === null ? ['no.running-capture'] : null;
 }
 
-export function whyNoOwner(world: World, changefeed?: ChangefeedId): RefusalStatement | null {
+export function whyNoCdcOwner(world: World, changefeed?: ChangefeedId): RefusalStatement | null {
   return whyNoCapture(world, changefeed) ?? (cdcOwner(world, changefeed) === undefined ? ['no.owner'] : null);
 }
 

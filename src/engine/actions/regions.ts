@@ -8,14 +8,14 @@ import type { World } from '../../sim/world.ts';
 import type { Order, Step } from '../../systems/pd/msg.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 import { pdOf } from '../servers/pd.ts';
-import type { ActionHandlers, ActionSituation, ActionContext } from './handler.ts';
-import { whyProcessIsNotUp, whyNoPd } from './refusals.ts';
+import type { ActionHandlers, ActionPreconditionState, ActionContext } from './handler.ts';
+import { whyProcessIsNotUp, whyPdIsUnavailable } from './refusals.ts';
 
 /** Handlers of the actions that ask PD to change a Region, as `pd-ctl operator add` does. */
 export const REGION_HANDLERS = {
   splitRegion: {
     whyNot: ({ region: id, key }, { world }) => {
-      const down = whyNoPd(world);
+      const down = whyPdIsUnavailable(world);
       if (down !== null) return down;
       const region = regionKnownToPd(id, world);
       if (region !== null && key !== undefined && !isInside(region, encodeRawKey(key)))
@@ -27,7 +27,7 @@ export const REGION_HANDLERS = {
   },
   mergeRegion: {
     whyNot: ({ region, target }, { world }) => {
-      const down = whyNoPd(world);
+      const down = whyPdIsUnavailable(world);
       if (down !== null) return down;
       if (regionKnownToPd(region, world) === null) return ['no.region', region];
       const into = targetOf(region, target, world);
@@ -46,7 +46,7 @@ export const REGION_HANDLERS = {
   },
   transferLeader: {
     whyNot: ({ region: id, store }, { world }) => {
-      const down = whyNoPd(world);
+      const down = whyPdIsUnavailable(world);
       if (down !== null) return down;
       const region = regionKnownToPd(id, world);
       if (region === null) return ['no.region', id];
@@ -104,9 +104,9 @@ function whyChangePeers(
   id: RegionId,
   order: Order,
   target: StoreId | null,
-  { world }: ActionSituation,
+  { world }: ActionPreconditionState,
 ): RefusalStatement | null {
-  const down = whyNoPd(world);
+  const down = whyPdIsUnavailable(world);
   if (down !== null) return down;
   const region = regionKnownToPd(id, world);
   if (region === null) return ['no.region', id];

@@ -4,11 +4,11 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { ClientDo, ClientStatement, ReadOnce, SubmitDdl } from '../../systems/client/msg.ts';
 import { FIRST_CLIENT_ID } from '../servers/clients.ts';
-import type { OrderPlan } from './plan.ts';
+import type { AdminOrderPlan } from './plan.ts';
 import { whyProcessIsNotUp } from './refusals.ts';
 
 /** The plans for requests whose answer appears as a trace record. `incarnation` is the process's incarnation when the request is sent. */
-export const REQUEST_PLANS = {
+export const TRACED_REQUEST_PLANS = {
   typed: (message: ClientDo | ClientStatement | ReadOnce, incarnation: number, client = FIRST_CLIENT_ID) =>
     request(
       client,
@@ -44,7 +44,7 @@ function request(
   message: Message,
   incarnation: number | null,
   isAnswer: (event: TraceEvent) => boolean,
-): OrderPlan {
+): AdminOrderPlan {
   return {
     send: ({ world }) => world.inject(process, message),
     hear: (event) => (isAnswer(event) ? 'done' : null),

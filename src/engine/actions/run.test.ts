@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
-import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
+import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 import { engineAt, storyOf } from '../testing.ts';
 
 const HOT = { do: 'hotRegion', region: 3, perSecond: 200, forUs: 2 * US_PER_S } as const;
-const workload = aStoreDies.workload.map((spec) => ({ ...spec, endAtUs: US_PER_S / 2 }));
+const workload = aStoreDiesStory.workload.map((spec) => ({ ...spec, endAtUs: US_PER_S / 2 }));
 const quiet = () =>
   engineAt(storyOf('a-store-dies', { workload, commands: [{ at: US_PER_S, ...HOT }] }), US_PER_S);
 

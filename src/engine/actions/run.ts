@@ -7,11 +7,11 @@ import type { World } from '../../sim/world.ts';
 import type { ClientBurst, ClientContinue } from '../../systems/client/index.ts';
 import { FIRST_CLIENT_ID, clientProcesses } from '../servers/clients.ts';
 import type { ActionHandlers } from './handler.ts';
-import { ORDER_BYTES, tell } from './orders.ts';
-import { whyProcessIsNotUp, whyNoPd } from './refusals.ts';
+import { ADMIN_MESSAGE_BYTES, tell } from './orders.ts';
+import { whyProcessIsNotUp, whyPdIsUnavailable } from './refusals.ts';
 import { regionKnownToPd } from './regions.ts';
 
-export const RUN_HANDLERS = {
+export const RUN_ACTION_HANDLERS = {
   continueRun: {
     whyNot: (_, { standing }) => {
       if (standing.isContinued) return ['no.continued'];
@@ -21,14 +21,14 @@ export const RUN_HANDLERS = {
     perform: (_, { scenario, world, standing, progress }) => {
       standing.isContinued = true;
       progress.makeEndless();
-      continueLoads(scenario, world);
+      continueWorkloadsForever(scenario, world);
     },
   },
   hotRegion: {
     whyNot: ({ region: id }, { world, standing }) => {
       if (standing.lost) return ['no.upstream-left'];
       if (standing.demand !== null) return ['no.recovery-demanded'];
-      const down = whyProcessIsNotUp(FIRST_CLIENT_ID, world) ?? whyNoPd(world);
+      const down = whyProcessIsNotUp(FIRST_CLIENT_ID, world) ?? whyPdIsUnavailable(world);
       if (down !== null) return down;
       const region = regionKnownToPd(id, world);
       if (region === null) return ['no.region', id];
@@ -36,7 +36,13 @@ export const RUN_HANDLERS = {
     },
     perform: ({ region, perSecond, forUs }, { world, progress }) => {
       const prefix = must(prefixIn(must(regionKnownToPd(region, world), 'the hot Region')), 'a prefix');
-      const order: ClientBurst = { kind: 'client.burst', bytes: ORDER_BYTES, prefix, perSecond, forUs };
+      const order: ClientBurst = {
+        kind: 'client.burst',
+        bytes: ADMIN_MESSAGE_BYTES,
+        prefix,
+        perSecond,
+        forUs,
+      };
       progress.expectBurst();
       tell(FIRST_CLIENT_ID, order, world);
     },
@@ -54,11 +60,11 @@ function prefixIn(range: KeyRange): string | undefined {
 }
 
 /** Tells every running client to continue its load without end. A client that was told before ignores the message. */
-export function continueLoads(scenario: ScenarioDoc, world: World): void {
+export function continueWorkloadsForever(scenario: ScenarioDoc, world: World): void {
   const workloads = steadyWorkloadsOf(scenario);
   for (const { id, health } of clientProcesses(world)) {
     const added = id === FIRST_CLIENT_ID ? fallbackWorkloadOf(scenario) : null;
-    const order: ClientContinue = { kind: 'client.continue', bytes: ORDER_BYTES, workloads, added };
+    const order: ClientContinue = { kind: 'client.continue', bytes: ADMIN_MESSAGE_BYTES, workloads, added };
     if (health === 'up') tell(id, order, world);
   }
 }

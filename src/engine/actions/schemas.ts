@@ -1,10 +1,10 @@
 import { assert } from '../../base/assert.ts';
 import { ddlStatement } from '../../formats/ddl.ts';
-import { planDdlJob, schemaAfter } from '../../model/schema.ts';
+import { planDdlJob, schemaAfterDdlJob } from '../../model/schema.ts';
 import type { SubmitDdl } from '../../systems/client/msg.ts';
 import { FIRST_CLIENT_ID } from '../servers/clients.ts';
 import type { ActionHandlers } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
+import { ADMIN_MESSAGE_BYTES } from './orders.ts';
 import { whyProcessIsNotUp } from './refusals.ts';
 
 /** The handler of `ddl`. The first client plays the TiDB server that runs schema changes. */
@@ -19,8 +19,13 @@ export const SCHEMA_HANDLERS = {
       const planned = planDdlJob(standing.schema, action);
       assert(planned.ok, 'a job that was not refused');
       const job = planned.value;
-      standing.schema = schemaAfter(standing.schema, job);
-      const order: SubmitDdl = { kind: 'client.ddl', bytes: ORDER_BYTES, job, sql: ddlStatement(job) };
+      standing.schema = schemaAfterDdlJob(standing.schema, job);
+      const order: SubmitDdl = {
+        kind: 'client.ddl',
+        bytes: ADMIN_MESSAGE_BYTES,
+        job,
+        sql: ddlStatement(job),
+      };
       standing.jobs = [...standing.jobs, job];
       give(['ddl', order]);
     },

@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import { sinkWarnings } from '../../scenario/document/sinks.ts';
 import { libraryList } from '../../scenario/library/index.ts';
-import { PlayedRun, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, storyVariantOf } from '../recovery/testing.ts';
 import { storyOf } from '../testing.ts';
 
 test('a flush-interval that is no duration is refused in a new action, and a saved run warns of it', () => {
   const sink = 's3://b/p?protocol=csv&flush-interval=soon';
-  const run = new PlayedRun(storyVariantOf('storage-sink', [], [`cluster.changefeeds[0].sink=${sink}`]), 1);
+  const run = new QueryableTestRun(
+    storyVariantOf('storage-sink', [], [`cluster.changefeeds[0].sink=${sink}`]),
+    1,
+  );
   const words = 'flush-interval: expected a duration such as 5s, got "soon"';
   expect(run.engine.report().warnings).toEqual([expect.stringContaining(words)]);
   expect(run.type(`createChangefeed changefeed=cf-2 sink="${sink}"`)).toContain(words);
@@ -15,7 +18,7 @@ test('a flush-interval that is no duration is refused in a new action, and a sav
 test('a small max-message-bytes makes smaller batches, and every row arrives', () => {
   const sink = 'kafka://kafka-1/small?protocol=open-protocol&max-message-bytes=1024';
   const create = `at=2s createChangefeed changefeed=small startTs=beginning sink="${sink}"`;
-  const run = new PlayedRun(storyVariantOf('mq-consumer', [create]), 3.5);
+  const run = new QueryableTestRun(storyVariantOf('mq-consumer', [create]), 3.5);
   const rows = run.all('queue.appended').filter(({ changefeed }) => changefeed === 'small');
   expect(rows.flatMap(({ tss }) => tss).length).toBeGreaterThan(50);
   expect(run.engine.frame().changefeeds.map(({ state }) => state)).toEqual(['normal', 'normal']);
@@ -26,7 +29,7 @@ test.each(['kafka://kafka-1/t?protocol=canal-json', 's3://b/p?protocol=csv', 'my
   (sink) => {
     const words = 'this format carries only tables';
     const create = `createChangefeed changefeed=cf-2 sink="${sink}"`;
-    const saved = new PlayedRun(
+    const saved = new QueryableTestRun(
       storyVariantOf('first-light', [], [`cluster.changefeeds[0].sink=${sink}`]),
       1,
     );
@@ -62,7 +65,7 @@ test('partition-num may not exceed that of the topic, and without it all partiti
   expect(() => storyVariantOf('mq-consumer', [create('&partition-num=6')], set)).toThrow(
     'CDC:ErrKafkaInvalidPartitionNum',
   );
-  const run = new PlayedRun(storyVariantOf('mq-consumer', [create('')], set), 3.5);
+  const run = new QueryableTestRun(storyVariantOf('mq-consumer', [create('')], set), 3.5);
   const partitionsOf = (kind: 'queue.appended' | 'queue.watermark') =>
     new Set(run.all(kind).flatMap(({ changefeed, partition }) => (changefeed === 'cf_2' ? [partition] : [])));
   expect([partitionsOf('queue.appended').size, partitionsOf('queue.watermark').size, run.violated]).toEqual([
@@ -79,7 +82,10 @@ test('no story has a sink to warn of', () => {
 });
 
 test('updates stay updates when an incremental scan sends them', () => {
-  const run = new PlayedRun(storyVariantOf('mq-consumer', ['at=1s transferLeader region=1 store=3']), 3);
+  const run = new QueryableTestRun(
+    storyVariantOf('mq-consumer', ['at=1s transferLeader region=1 store=3']),
+    3,
+  );
   const topic = run.engine.written().flatMap(({ path, text }) => (path.includes('bank/') ? [text] : []));
   expect(run.all('cdc.sent').filter(({ from }) => from === 'scan').length).toBeGreaterThan(10);
   expect(topic.join('').match(/"type":"INSERT"/g)).toHaveLength(10);

@@ -9,19 +9,19 @@ import { pdLeader, pdOf } from '../servers/pd.ts';
 import { joinStore, storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { zoneIds } from '../servers/zones.ts';
 import type { ActionHandlers } from './handler.ts';
-import { ORDER_BYTES, tell } from './orders.ts';
-import { whyNoPd } from './refusals.ts';
+import { ADMIN_MESSAGE_BYTES, tell } from './orders.ts';
+import { whyPdIsUnavailable } from './refusals.ts';
 import { beginRollingRestart } from './rolling-restart.ts';
 import { labelsWithCity } from '../../scenario/document/cities.ts';
 
 /** Handlers of the actions that add, remove and restart stores, as `pd-ctl` and `tiup` do. */
 export const STORE_HANDLERS = {
   deleteStore: {
-    whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotLeave(store),
+    whyNot: ({ store }, { world }) => whyPdIsUnavailable(world) ?? pdOf(world).state.whyNotLeave(store),
     perform: ({ store }, { give }) => give(['leave', store, true]),
   },
   cancelDeleteStore: {
-    whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotStay(store),
+    whyNot: ({ store }, { world }) => whyPdIsUnavailable(world) ?? pdOf(world).state.whyNotStay(store),
     perform: ({ store }, { give }) => give(['leave', store, false]),
   },
   addStore: {
@@ -31,7 +31,7 @@ export const STORE_HANDLERS = {
       return (
         (zones.includes(zone) || zones.length < LIMITS.azs ? null : ['no.zones-left', LIMITS.azs]) ??
         (labels === undefined ? null : whyNoLabels(labels)) ??
-        (full ? ['no.store-ids-left', LIMITS.stores] : whyNoPd(world)) ??
+        (full ? ['no.store-ids-left', LIMITS.stores] : whyPdIsUnavailable(world)) ??
         (addressOf === undefined ? null : whyNoAddress(addressOf, zone, world))
       );
     },
@@ -57,7 +57,7 @@ export const STORE_HANDLERS = {
   },
   evictLeader: {
     whyNot: ({ store, state }, { world }) => {
-      const down = whyNoPd(world);
+      const down = whyPdIsUnavailable(world);
       if (down !== null) return down;
       if (!storeIds(world).includes(store)) return ['no.store', store];
       const evicted = pdOf(world).state.evicted().includes(store);
@@ -67,7 +67,8 @@ export const STORE_HANDLERS = {
     perform: ({ store, state }, { give }) => give(['evict', store, state !== 'off']),
   },
   rollingRestart: {
-    whyNot: (_, { world, standing }) => (standing.rolling === null ? whyNoPd(world) : ['no.rolling-twice']),
+    whyNot: (_, { world, standing }) =>
+      standing.rolling === null ? whyPdIsUnavailable(world) : ['no.rolling-twice'],
     perform: ({ downUs = null }, { world, standing, give }) => {
       standing.rolling = beginRollingRestart(storeIds(world), world.now, downUs);
       give(['rolling']);
@@ -75,10 +76,10 @@ export const STORE_HANDLERS = {
   },
   removeFailedStores: {
     whyNot: ({ stores }, { world }) =>
-      whyNoPd(world) ?? pdOf(world).state.whyNotFailed(idsOf(stores), world.now),
+      whyPdIsUnavailable(world) ?? pdOf(world).state.whyNotFailed(idsOf(stores), world.now),
     perform: ({ stores }, { world }) => {
       const order: RemoveFailedStores = {
-        ...{ kind: 'pd.remove-failed-stores', bytes: ORDER_BYTES, stores: idsOf(stores) },
+        ...{ kind: 'pd.remove-failed-stores', bytes: ADMIN_MESSAGE_BYTES, stores: idsOf(stores) },
       };
       // Send this request without tracking it: the run's outcome already reports an unsafe recovery that has not finished.
       tell(pdLeader(world), order, world);

@@ -8,8 +8,8 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { BankWorkload } from '../../scenario/workloads/bank.ts';
 import type { ClientStatement } from '../../systems/client/index.ts';
 import { FIRST_CLIENT_ID, clientProcesses } from '../servers/clients.ts';
-import type { ActionHandlers, ActionSituation, ActionContext } from './handler.ts';
-import { ORDER_BYTES } from './orders.ts';
+import type { ActionHandlers, ActionPreconditionState, ActionContext } from './handler.ts';
+import { ADMIN_MESSAGE_BYTES } from './orders.ts';
 import { whyProcessIsNotUp } from './refusals.ts';
 
 /** Handlers of the statements of named transactions. Each is passed to the transaction's client. */
@@ -70,7 +70,7 @@ function send(
   const client = clientOf(txn, on);
   const order: ClientStatement = {
     kind: 'client.statement',
-    bytes: ORDER_BYTES,
+    bytes: ADMIN_MESSAGE_BYTES,
     txn,
     statement,
     typed: typedActionText(action),
@@ -78,7 +78,7 @@ function send(
   on.give(['typed', order, on.world.process(client).incarnation, client]);
 }
 
-function clientOf(txn: string, { standing }: ActionSituation): ProcessId {
+function clientOf(txn: string, { standing }: ActionPreconditionState): ProcessId {
   return standing.txns.get(txn)?.process ?? FIRST_CLIENT_ID;
 }
 
@@ -87,13 +87,13 @@ function accountsOf({ account, rows = 1, to }: ActionOf['txnUpdate']): number[] 
 }
 
 /** Returns the bank workloads of the process's cluster. With replication in both directions, each cluster writes only its own accounts. */
-function banksOf(process: ProcessId, { scenario, world }: ActionSituation): BankWorkload[] {
+function banksOf(process: ProcessId, { scenario, world }: ActionPreconditionState): BankWorkload[] {
   return scenario.workload
     .filter((spec) => spec.kind === 'bank')
     .filter(({ cluster = 'upstream' }) => cluster === world.process(process).cluster);
 }
 
-function whyNoClient(process: ProcessId, at: ActionSituation): RefusalStatement | null {
+function whyNoClient(process: ProcessId, at: ActionPreconditionState): RefusalStatement | null {
   const clients = clientProcesses(at.world)
     .map(({ id }) => id)
     .filter((id) => !isReadClient(id) && banksOf(id, at).length > 0);
@@ -101,13 +101,13 @@ function whyNoClient(process: ProcessId, at: ActionSituation): RefusalStatement 
   return clients.includes(process) ? null : ['no.txn-client', process, clients.join(', ')];
 }
 
-function whyNotOpen(txn: string, { standing, world }: ActionSituation): RefusalStatement | null {
+function whyNotOpen(txn: string, { standing, world }: ActionPreconditionState): RefusalStatement | null {
   const known = standing.txns.get(txn);
   if (known === undefined) return ['no.txn', txn];
   return known.isEnded ? ['no.txn-ended', txn] : whyProcessIsNotUp(known.process, world);
 }
 
-function whyNotUpdate(action: ActionOf['txnUpdate'], at: ActionSituation): RefusalStatement | null {
+function whyNotUpdate(action: ActionOf['txnUpdate'], at: ActionPreconditionState): RefusalStatement | null {
   const { txn, account, rows, to, amount } = action;
   if ((to === undefined) !== (amount === undefined) || (to !== undefined && rows !== undefined))
     return ['no.txn-transfer'];

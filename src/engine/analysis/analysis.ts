@@ -2,7 +2,7 @@ import {
   SharedCheckState,
   checksNamed,
   COMMON_CHECKS,
-  safeTsSound,
+  safeTsSoundCheck,
   SCHEMA_CHECKS,
   STREAM_CHECKS,
   TXN_CHECKS,
@@ -51,7 +51,7 @@ import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
 import type { ReaderTotals } from '../reads/index.ts';
-import { TimedObservations } from '../figures/observations.ts';
+import { SketchedTimeSeries } from '../figures/observations.ts';
 import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
 
@@ -72,7 +72,7 @@ export class RunAnalysis {
   readonly heat: HeatMapRecorder;
   readonly totals: RunTotals;
   /** Answered operations, and the latencies of change capture and of replication. Collected only for the web UI. */
-  readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', TimedObservations>>;
+  readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', SketchedTimeSeries>>;
   readonly collector: MetricsCollector;
   readonly alerts: AlertEvaluator;
   readonly streams: StreamStats | null;
@@ -120,7 +120,7 @@ export class RunAnalysis {
       basis.rows,
     );
     const copy = (name: keyof RunAnalysis['observations']) =>
-      from?.observations[name].clone() ?? new TimedObservations();
+      from?.observations[name].clone() ?? new SketchedTimeSeries();
     this.observations = {
       reads: copy('reads'),
       answers: copy('answers'),
@@ -469,7 +469,7 @@ function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): re
     ...COMMON_CHECKS,
     ...(cluster.tables !== undefined ? SCHEMA_CHECKS : []),
     ...(cluster.streaming !== undefined ? STREAM_CHECKS : []),
-    ...(hasReadWorkloads(scenario) ? [safeTsSound] : []),
+    ...(hasReadWorkloads(scenario) ? [safeTsSoundCheck] : []),
     ...(hasTransactions(scenario) ? TXN_CHECKS : []),
   ];
 }

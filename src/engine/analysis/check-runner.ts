@@ -7,7 +7,7 @@ import type {
   TargetComparison,
   Violation,
 } from '../../checks/index.ts';
-import { ACCOUNTS_ONLY_HISTORY } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE } from '../../model/catalogue.ts';
 import type { CheckRow, TablesRow } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { CheckReport } from '../../model/report.ts';
@@ -139,7 +139,7 @@ export class CheckRunner {
   /** The upstream tables; null if the document has no `cluster.tables`. */
   tables(): Omit<TablesRow, 'submitted'> | null {
     const { catalogue } = this.basis.writes;
-    if (catalogue === ACCOUNTS_ONLY_HISTORY) return null;
+    if (catalogue === ACCOUNTS_ONLY_CATALOGUE) return null;
     return {
       catalogue,
       filters: this.basis.owed.filters,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { DeltaLists } from './delta-lists.ts';
+import { DeltaEncodedLists } from './delta-lists.ts';
 
 test('equals a plain list of lists, whatever is forgotten on the way', () => {
   const rng = Rng.fromSeed(5);
-  const standings = new DeltaLists();
+  const standings = new DeltaEncodedLists();
   const twin: (readonly number[])[] = [];
   let counts = [0, 0, 0];
   for (let i = 0; i < 2_000; i++) {

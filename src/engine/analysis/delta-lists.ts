@@ -9,7 +9,7 @@ const GROUP = 32;
  *     packed   ▒▒▒▒▒▒▒▒ ▒▒▒▒▒▒▒▒ …   groups: the first list, then differences
  *     open     ┊┊┊┊                  the newest, until there are enough for a group
  */
-export class DeltaLists {
+export class DeltaEncodedLists {
   private readonly packed: Uint8Array[] = [];
   private open: (readonly number[])[] = [];
 

@@ -5,9 +5,9 @@ import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { ToolError } from '../../model/words/tools.ts';
+import type { RecoveryToolError } from '../../model/words/tools.ts';
 import { violationEvent } from './check-runner.ts';
-import { DeltaLists } from './delta-lists.ts';
+import { DeltaEncodedLists } from './delta-lists.ts';
 
 /** The results of the checks at one position of the trace. */
 export interface CheckResults {
@@ -24,7 +24,7 @@ export interface CheckResults {
   /** What a disaster or switchover has cost so far; null if there was none. */
   readonly recovery: RecoveryReport | null;
   /** Why the most recent recovery tool gave up; null if none did. */
-  readonly gaveUp: ToolError | null;
+  readonly gaveUp: RecoveryToolError | null;
   readonly isRecoveringUnsafely: boolean;
   readonly counts: ImportedRegionCounts | null;
 }
@@ -70,7 +70,7 @@ export class CheckResultLog {
    * For each entry of the saved check results (`stood`), a list of every check's number of evaluations, followed by every check's number of
    * violations.
    */
-  private counts = new DeltaLists();
+  private counts = new DeltaEncodedLists();
   private titles: readonly Pick<CheckRow, 'id' | 'title' | 'noticeable'>[] = [];
 
   noteViolations(n: number, violations: readonly Violation[]): void {

@@ -1,5 +1,5 @@
 import { compareStrings } from '../../base/compare.ts';
-import type { HeatWindow } from '../../model/heat.ts';
+import type { HeatMapWindow } from '../../model/heat.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { describeBoundary } from '../../model/key.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -83,7 +83,7 @@ export class HeatMapRecorder {
     if (this.columns.length >= COLUMNS_MAX) this.halve();
   }
 
-  window(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow {
+  window(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow {
     const first = Math.max(0, Math.floor(from / this.columnUs));
     const end = Math.min(this.columns.length, Math.ceil(to / this.columnUs));
     const every = Math.max(1, Math.ceil((end - first) / columnsMax));
@@ -201,7 +201,7 @@ function paint(
   from: SimTime,
   columnUs: SimTime,
   startKeys: readonly string[],
-): HeatWindow {
+): HeatMapWindow {
   const bands = startKeys.length;
   const size = columns.length * bands;
   const regions = new Int32Array(size);

@@ -5,10 +5,14 @@ import type { Region } from '../../model/region.ts';
 import type { RehearsalProgress } from '../../model/rehearsal.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rehearsesRestart, initialStoreCounts, realRegionCountOf } from '../../scenario/document/imported.ts';
+import {
+  simulatesRollingRestart,
+  initialStoreCounts,
+  realRegionCountOf,
+} from '../../scenario/document/imported.ts';
 import type { World } from '../../sim/world.ts';
-import { whyNoPd } from '../actions/refusals.ts';
-import type { ServiceGapInterval } from '../outcome/gaps.ts';
+import { whyPdIsUnavailable } from '../actions/refusals.ts';
+import type { UnavailabilityInterval } from '../outcome/gaps.ts';
 import { pdOf } from '../servers/pd.ts';
 import { regionExistsAmong, regionsOf } from '../servers/regions.ts';
 import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
@@ -37,7 +41,7 @@ export class ImportedRegionCounter {
     this.points = from.points.slice();
   }
 
-  sample(world: World, gaps: readonly ServiceGapInterval[], rehearsal: RehearsalProgress | null): void {
+  sample(world: World, gaps: readonly UnavailabilityInterval[], rehearsal: RehearsalProgress | null): void {
     const { scenario, counts: before } = this;
     const { now } = world;
     const { regions, leaders } = survey(world);
@@ -48,7 +52,7 @@ export class ImportedRegionCounter {
     const stores = countStores(regions, leaders, scenario);
     const held = (store: StoreId) => stores.find(({ id }) => id === store)?.replicas ?? 0;
     const pd = pdOf(world).state;
-    const hasPd = whyNoPd(world) === null;
+    const hasPd = whyPdIsUnavailable(world) === null;
     const leaving = !hasPd
       ? before.leaving
       : storeIds(world)
@@ -157,5 +161,5 @@ function outageAfter(
 
 /** The progress of a rehearsed maintenance operation as one number: stores restarted, or replicas moved and dropped. */
 function doneBy(rehearsal: RehearsalProgress, scenario: ScenarioDoc): number {
-  return rehearsesRestart(scenario) ? rehearsal.restarted : rehearsal.moved + rehearsal.dropped;
+  return simulatesRollingRestart(scenario) ? rehearsal.restarted : rehearsal.moved + rehearsal.dropped;
 }

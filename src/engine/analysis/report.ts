@@ -1,4 +1,4 @@
-import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
+import { DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
 import { describe } from '../../model/describe.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { Report } from '../../model/report.ts';
@@ -8,11 +8,11 @@ import { timersReport } from '../../scenario/document/timers.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
-import { readerReports, withReadersLatency } from '../reads/index.ts';
+import { readerReports, withReadClientLatencies } from '../reads/index.ts';
 import { rehearsalProgressOf } from '../run/rehearsal.ts';
 import type { RunAnalysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
-import { clients, unansweredRequestAges } from '../servers/clients.ts';
+import { clientActors, unansweredRequestAges } from '../servers/clients.ts';
 import { replicationReportOf } from './replication.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { caveatWarnings, reportedCaveats, runWarnings } from './warnings.ts';
@@ -28,7 +28,9 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
   const { comparison } = standing;
   const { outcome, caveats } = outcomeOf(run, standing);
   const { damage, notJudged } = reportedCaveats(caveats, scenario);
-  const wrongTables = outcome.delivery.find(({ target }) => target === DOWNSTREAM_TARGET)?.wrongTables;
+  const wrongTables = outcome.delivery.find(
+    ({ target }) => target === DOWNSTREAM_CLUSTER_TARGET_ID,
+  )?.wrongTables;
   const equal =
     comparison !== null &&
     comparison.missing + comparison.extra + comparison.stale === 0 &&
@@ -51,7 +53,7 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
     workload: workloadOf(world),
     latency: {
       write: quantilesOf(totals.write),
-      read: quantilesOf(hasReadWorkloads(scenario) ? withReadersLatency(totals.read, run) : totals.read),
+      read: quantilesOf(hasReadWorkloads(scenario) ? withReadClientLatencies(totals.read, run) : totals.read),
       prePropose: quantilesOf(totals.prePropose),
       cdc: quantilesOf(totals.cdc),
       resolvedTsLag: quantilesOf(totals.resolvedLag),
@@ -102,7 +104,7 @@ function lagsOf({ world, watch, conductor }: Run): Report['changefeeds'] {
 
 function workloadOf(world: World): Report['workload'] {
   const sum = { issued: 0, acked: 0, failed: 0, unknown: 0 };
-  for (const client of clients(world)) {
+  for (const client of clientActors(world)) {
     const { issued, acked, failed, unknown } = client.totals();
     sum.issued += issued;
     sum.acked += acked;

@@ -9,7 +9,13 @@ import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
 import { awaitedRepliesObstacle, lockObstacle } from './awaited.ts';
 import type { CauseSearchContext } from './run-moment.ts';
-import { overrideResult, formatCause, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from './testing.ts';
+import {
+  overrideMethodResult,
+  formatCause,
+  NO_CHANGEFEED,
+  scriptRunnerFor,
+  tinyScenario,
+} from './testing.ts';
 import type { TestScript } from './testing.ts';
 
 const READER = { kind: 'reads', az: 'az-3', threads: 1, startAtUs: '500s' };
@@ -78,7 +84,7 @@ describe('a reader', () => {
     expect(atFollower(after(CUT('reader-follower')))).toBeNull();
     expect(atFollower(after(CUT('store-3')))).toBe('region 1 > link-cut store-3 store-1 (timeout)');
     const behind = after();
-    overrideResult(storeActor(behind.world.process('store-3')), 'replica', { appliedIndex: 0 });
+    overrideMethodResult(storeActor(behind.world.process('store-3')), 'replica', { appliedIndex: 0 });
     expect(atFollower(behind)).toBe('region 1 > applying store-3 1 (step)');
   });
 });

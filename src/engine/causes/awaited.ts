@@ -15,14 +15,14 @@ import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
 import { lockWaitsAtStores } from '../servers/transactions.ts';
 import {
-  markEndedBy,
-  obstacleFrom,
+  withExpectedRecovery,
+  createObstacle,
   worstObstacle,
   keepIfLateOrBlocking,
   mildestObstacle,
   prependCauseLink,
   OBSTACLE_WEIGHT_US,
-  normalWorkObstacle,
+  routineWorkObstacle,
 } from './wait-obstacle.ts';
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import {
@@ -93,7 +93,7 @@ function lockWaitsOf(at: CauseSearchContext): readonly LockWaitRow[] {
 }
 
 function backoff(asker: ProcessId): WaitObstacle {
-  return { ...normalWorkObstacle(['cause.backoff', asker], [asker]), end: 'retry' };
+  return { ...routineWorkObstacle(['cause.backoff', asker], [asker]), end: 'retry' };
 }
 
 function ofCall(
@@ -116,7 +116,10 @@ function ofCall(
       : requestObstacle(asker, store, region, at, atLeader);
   // A former leader rejects a write only once its storage worker reaches it.
   const queued = isRead || store === null ? null : workerObstacle(store, STORAGE_LANE, routed, at);
-  const astray = markEndedBy('timeout', worstObstacle(staleEpochObstacle(store, routed, at), queued));
+  const astray = withExpectedRecovery(
+    'timeout',
+    worstObstacle(staleEpochObstacle(store, routed, at), queued),
+  );
   return prependCauseLink(['via.region', region.id], worstObstacle(found, astray, waiting));
 }
 
@@ -146,9 +149,9 @@ function ofReplicaRead(
   if (store === null) return best;
   const isBehind = appliedAt(store, id, at) < appliedAt(leader, id, at);
   return worstObstacle(
-    markEndedBy('timeout', ofReplica(store)),
+    withExpectedRecovery('timeout', ofReplica(store)),
     best,
-    isBehind ? normalWorkObstacle(['cause.applying', store, id], [store]) : null,
+    isBehind ? routineWorkObstacle(['cause.applying', store, id], [store]) : null,
   );
 }
 
@@ -172,7 +175,7 @@ function followLock(key: string, startTs: Ts, at: CauseSearchContext, locks: Hol
     const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
     if (led?.lock.startTs !== startTs) continue;
     const since = Math.max(0, world.now - at.ageUs(startTs));
-    const abandoned = obstacleFrom(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
+    const abandoned = createObstacle(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
     // Ending the transaction needs the Regions of both this lock and its primary.
     const regions = [encodeRawKey(key), led.lock.primary].map((each) =>
       ofWritingKey(each, process.cluster, at),
@@ -210,14 +213,14 @@ function ofHolder(
     const client = clientActor(process);
     const awaited = client.awaitedByTransaction(startTs);
     if (awaited === null) continue;
-    if (locks.includes(startTs)) return obstacleFrom(['cause.deadlock', key], [id], { end: 'timeout' });
+    if (locks.includes(startTs)) return createObstacle(['cause.deadlock', key], [id], { end: 'timeout' });
     const stuck =
       processObstacle(id, at) ??
       (locks.length < LOCKS_MAX ? awaitedRepliesObstacle(id, awaited, at, [...locks, startTs]) : null);
     // A transaction that only waits for another keeps its locks alive with heartbeats, so they do not expire.
     const expiring =
       stuck !== null && waitNeedsUserAction(stuck) && stuck.end !== 'commit'
-        ? markEndedBy('lock-ttl', stuck)
+        ? withExpectedRecovery('lock-ttl', stuck)
         : stuck;
     const txn = client.transaction(startTs);
     return worstObstacle(expiring?.end === 'commit' ? expiring : null, heldBy(txn, key, id, since), expiring);
@@ -232,13 +235,13 @@ function ofHolder(
 function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimTime): WaitObstacle {
   const name = txn?.name ?? null;
   if (txn === null || name === null)
-    return obstacleFrom(['cause.lock-held', key, client], [client], {
+    return createObstacle(['cause.lock-held', key, client], [client], {
       since,
       weightUs: OBSTACLE_WEIGHT_US.work,
     });
   if (txn.phase === 'idle')
-    return obstacleFrom(['cause.txn-idle', name, key], [client], { since, end: 'commit' });
-  return obstacleFrom(
+    return createObstacle(['cause.txn-idle', name, key], [client], { since, end: 'commit' });
+  return createObstacle(
     isCommitting(txn) ? ['cause.txn-commits', name, txn.keys] : ['cause.txn-holds', name, key],
     [client],
     { since },
@@ -259,7 +262,7 @@ function ofTarget(
     way,
     retryAt === null
       ? null
-      : obstacleFrom(['cause.sink-backoff', asker, server], [asker], { end: 'retry', endsAt: retryAt }),
+      : createObstacle(['cause.sink-backoff', asker, server], [asker], { end: 'retry', endsAt: retryAt }),
   );
 }
 

@@ -1,12 +1,12 @@
 import { processOfCapture } from '../../model/ids.ts';
 import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { CaptureWaits } from '../../systems/ticdc/index.ts';
-import { captureActor, captures, cdcOwner } from '../servers/captures.ts';
+import { captureActor, captureProcesses, cdcOwner } from '../servers/captures.ts';
 import { etcdLeases, etcdRow } from '../servers/etcd.ts';
 import { serverObstacle } from './awaited.ts';
 import {
-  markEndedBy,
-  obstacleFrom,
+  withExpectedRecovery,
+  createObstacle,
   worstObstacle,
   keepIfLateOrBlocking,
   blocksAllProgress,
@@ -20,7 +20,7 @@ import { processObstacle } from './obstacles.ts';
 import { etcdWriteObstacle, etcdObstacle, etcdPathObstacle } from './pd.ts';
 import type { CauseSearchContext } from './run-moment.ts';
 
-export function captureWaits(
+export function whatCaptureWaitsFor(
   process: ProcessId,
   changefeed: ChangefeedId,
   at: CauseSearchContext,
@@ -29,12 +29,12 @@ export function captureWaits(
 }
 
 /** Returns the owner of a changefeed's capture cluster, or else why there is no working owner. */
-export function captureOwnership(
+export function findCdcOwnerOrObstacle(
   changefeed: ChangefeedId,
   at: CauseSearchContext,
 ): { readonly owner: ProcessId | null; readonly lost: MaybeObstacle } {
   const none = (lost: MaybeObstacle) => ({ owner: null, lost });
-  const all = captures(at.world, changefeed);
+  const all = captureProcesses(at.world, changefeed);
   const away = all.map(({ id }) => ofAbsence(id, at));
   if (!away.includes(null)) return none(allMembersObstacle(away));
   // The downstream cluster has a capture and an etcd of its own.
@@ -42,7 +42,7 @@ export function captureOwnership(
   const etcd = isUpstream ? prependCauseLink(['via.etcd'], etcdObstacle(at)) : null;
   if (blocksAllProgress(etcd)) return none(etcd);
   const elected = isUpstream ? (etcdRow(at.world)?.owner ?? null) : null;
-  const lapsing = elected === null ? null : sessionObstacle(elected, changefeed, at);
+  const lapsing = elected === null ? null : etcdSessionObstacle(elected, changefeed, at);
   if (lapsing !== null) return none(prependCauseLink(['via.owner'], lapsing));
   const owner = cdcOwner(at.world, changefeed);
   if (owner !== undefined && ofAbsence(owner, at) === null) return { owner, lost: null };
@@ -61,7 +61,7 @@ export function captureEtcdObstacle(
   changefeed: ChangefeedId,
   at: CauseSearchContext,
 ): MaybeObstacle {
-  const { etcd } = captureWaits(process, changefeed, at);
+  const { etcd } = whatCaptureWaitsFor(process, changefeed, at);
   const isUpstream = at.world.process(process).cluster === 'upstream';
   return prependCauseLink(
     ['via.etcd'],
@@ -73,18 +73,19 @@ export function captureEtcdObstacle(
  * Returns what keeps a capture from renewing its etcd session; null if the session is healthy. The other captures wait until the session
  * has expired.
  */
-export function sessionObstacle(
+export function etcdSessionObstacle(
   capture: CaptureId,
   changefeed: ChangefeedId,
   at: CauseSearchContext,
 ): MaybeObstacle {
   const process = processOfCapture(capture);
   const absence = ofAbsence(process, at);
-  if (absence === null && captureWaits(process, changefeed, at).capture === capture) return null;
+  if (absence === null && whatCaptureWaitsFor(process, changefeed, at).capture === capture) return null;
   const found =
-    absence ?? obstacleFrom(['cause.old-session', process], [process], { weightUs: OBSTACLE_WEIGHT_US.stop });
+    absence ??
+    createObstacle(['cause.old-session', process], [process], { weightUs: OBSTACLE_WEIGHT_US.stop });
   const lease = etcdLeases(at.world).leases.find(({ owner }) => owner === process);
-  return markEndedBy(
+  return withExpectedRecovery(
     'lease',
     found,
     lease !== undefined && lease.expiresAtUs > at.world.now ? lease.expiresAtUs : null,
@@ -101,13 +102,13 @@ function ofAbsence(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
 
 function ofCampaign(process: ProcessId, changefeed: ChangefeedId, at: CauseSearchContext): MaybeObstacle {
   if (captureActor(at.world.process(process)).isDrained)
-    return obstacleFrom(['cause.drained', process], [process], {
+    return createObstacle(['cause.drained', process], [process], {
       weightUs: OBSTACLE_WEIGHT_US.stop,
       end: 'restart',
     });
-  const hasSession = captureWaits(process, changefeed, at).capture !== null;
+  const hasSession = whatCaptureWaitsFor(process, changefeed, at).capture !== null;
   return worstObstacle(
     captureEtcdObstacle(process, changefeed, at),
-    obstacleFrom(hasSession ? ['cause.no-owner'] : ['cause.joining', process], [process]),
+    createObstacle(hasSession ? ['cause.no-owner'] : ['cause.joining', process], [process]),
   );
 }

@@ -3,19 +3,25 @@ import { must } from '../../base/assert.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { composeTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { CaptureWaits, OwnerWaits, SpanWaits } from '../../systems/ticdc/index.ts';
-import type { ChangefeedCondition } from '../outcome/positions.ts';
+import type { ChangefeedStateInfo } from '../outcome/positions.ts';
 import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
-import { captureOwnership } from './captures.ts';
+import { findCdcOwnerOrObstacle } from './captures.ts';
 import {
   changefeedLagCause,
-  isStartDelayed,
+  isChangefeedStartDelayed,
   changefeedLagLimitUs,
   changefeedObstacle,
   spanPreparationObstacle,
 } from './changefeed.ts';
 import type { CauseSearchContext } from './run-moment.ts';
-import { overrideResult, formatCause, scriptRunnerFor, SETTLED_AT, tinyScenario } from './testing.ts';
+import {
+  overrideMethodResult,
+  formatCause,
+  scriptRunnerFor,
+  CLUSTER_STARTED_AT,
+  tinyScenario,
+} from './testing.ts';
 
 const after = scriptRunnerFor(tinyScenario());
 const SINK = 'kafka://kafka-1:9092/t?protocol=canal-json';
@@ -28,7 +34,7 @@ const captureOf = (at: CauseSearchContext, id: string) => captureActor(at.world.
 
 function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after()): CauseSearchContext {
   const own = must(captureOf(at, 'capture-a').waits('cf').owner, 'owner');
-  overrideResult(captureOf(at, 'capture-a'), 'waits', { owner: { ...own, ...changes(own) } });
+  overrideMethodResult(captureOf(at, 'capture-a'), 'waits', { owner: { ...own, ...changes(own) } });
   return at;
 }
 
@@ -38,7 +44,7 @@ function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after
  */
 function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, at = after()): CauseSearchContext {
   const { spans } = captureOf(at, 'capture-b').waits('cf');
-  overrideResult(captureOf(at, 'capture-b'), 'waits', {
+  overrideMethodResult(captureOf(at, 'capture-b'), 'waits', {
     spans: changes === null ? [] : spans.map((span) => ({ ...span, ...changes })),
   });
   const checkpointOf = (i: number) => composeTs((i === 1) === isSlowest ? 1 : 2, 0);
@@ -53,7 +59,7 @@ describe('a changefeed is late', () => {
     const isLate = (times: number, ageUs: number) => {
       const at = after();
       Object.assign(at.run.conductor, {
-        askedAt: new Map([['cf', SETTLED_AT - ageUs * changefeedLagLimitUs('cf', at)]]),
+        askedAt: new Map([['cf', CLUSTER_STARTED_AT - ageUs * changefeedLagLimitUs('cf', at)]]),
       });
       return changefeedLagCause('cf', times * changefeedLagLimitUs('cf', at), at) !== null;
     };
@@ -99,12 +105,12 @@ describe('a changefeed is late', () => {
     const early = scriptRunnerFor(tinyScenario(), S);
     const usualUs = changefeedLagLimitUs('cf', early()) + 3 * tinyScenario().config.ticdc.ownerTickUs;
     const moments = [early(usualUs - S), early(usualUs - S + 1), early('kill process=capture-a')];
-    expect(moments.map((at) => isStartDelayed('cf', at))).toEqual([false, true, true]);
+    expect(moments.map((at) => isChangefeedStartDelayed('cf', at))).toEqual([false, true, true]);
   });
 });
 
 describe('its state', () => {
-  function inState(state: string, error: ChangefeedCondition['error'], at = withSink()) {
+  function inState(state: string, error: ChangefeedStateInfo['error'], at = withSink()) {
     at.run.watch.positions.conditions.set('cf', {
       state,
       reason: ['feed.created'],
@@ -149,21 +155,23 @@ describe('its owner', () => {
     [['kill process=capture-a', 'kill process=capture-b'], null, 'down capture-a, capture-b (restart)'],
     [['kill process=etcd-1'], null, 'etcd > down etcd-1 (restart)'],
   ])('needs its session, and etcd: %j', (script, owner, lost) => {
-    const found = captureOwnership('cf', after(...script));
+    const found = findCdcOwnerOrObstacle('cf', after(...script));
     expect([found.owner, formatCause(found.lost)]).toEqual([owner, lost]);
   });
 
   test('is replaced when its lease runs out, and is not there before a capture has joined', () => {
-    const endsAt = captureOwnership('cf', after('kill process=capture-a')).lost?.endsAt ?? NaN;
-    expect([endsAt > SETTLED_AT, endsAt <= SETTLED_AT + 10 * S]).toEqual([true, true]);
-    expect(formatCause(captureOwnership('cf', scriptRunnerFor(tinyScenario(), 0)()).lost)).toBe(
+    const endsAt = findCdcOwnerOrObstacle('cf', after('kill process=capture-a')).lost?.endsAt ?? NaN;
+    expect([endsAt > CLUSTER_STARTED_AT, endsAt <= CLUSTER_STARTED_AT + 10 * S]).toEqual([true, true]);
+    expect(formatCause(findCdcOwnerOrObstacle('cf', scriptRunnerFor(tinyScenario(), 0)()).lost)).toBe(
       'owner > joining capture-a (step)',
     );
   });
 
   test('is starting until it runs the changefeed, all captures have reported, and each span has a holder', () => {
     const idle = after();
-    overrideResult(captureOf(idle, 'capture-a'), 'waits', { owner: null } satisfies Partial<CaptureWaits>);
+    overrideMethodResult(captureOf(idle, 'capture-a'), 'waits', {
+      owner: null,
+    } satisfies Partial<CaptureWaits>);
     const unassigned = withOwner(() => ({ spans: [{ span: 's', holders: [], checkpoint: TS_ZERO }] }));
     const STARTING = 'owner-starting capture-a (step)';
     expect([idle, withOwner(() => ({ unreported: ['capture-b#1'] })), unassigned].map(causeIn)).toEqual([
@@ -254,8 +262,10 @@ describe('a span', () => {
 
   test('that is being prepared names its scan only once the takeover is slow', () => {
     const preparing = (ms: number, state: SpanWaits['state'] = 'Preparing') => {
-      const at = withSpan({ state, since: SETTLED_AT - ms * MS });
-      overrideResult(storeActor(at.world.process('store-2')), 'resolverWaits', { scanSince: SETTLED_AT });
+      const at = withSpan({ state, since: CLUSTER_STARTED_AT - ms * MS });
+      overrideMethodResult(storeActor(at.world.process('store-2')), 'resolverWaits', {
+        scanSince: CLUSTER_STARTED_AT,
+      });
       return spanPreparationObstacle('cf', 'capture-b', at)?.says[0];
     };
     expect([preparing(600), preparing(601), preparing(601, 'Replicating')]).toEqual([
@@ -276,7 +286,7 @@ describe('a span', () => {
     const moving = (state: SpanWaits['state']) => {
       const at = after();
       const own = must(captureOf(at, 'capture-a').waits('cf').spans[0], 'span');
-      overrideResult(captureOf(at, 'capture-a'), 'waits', { spans: [{ ...own, state }] });
+      overrideMethodResult(captureOf(at, 'capture-a'), 'waits', { spans: [{ ...own, state }] });
       return causeIn(withOwner(() => ({ spans: [{ ...own, holders: ['capture-a#1', 'capture-b#1'] }] }), at));
     };
     expect([moving('Replicating'), moving('Stopping')]).toEqual([

@@ -7,7 +7,13 @@ import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
 import { readClientWaitCause, slowRequests, writeWaitCauses } from './clients.ts';
 import type { CauseSearchContext } from './run-moment.ts';
-import { overrideResult, formatCause, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from './testing.ts';
+import {
+  overrideMethodResult,
+  formatCause,
+  NO_CHANGEFEED,
+  scriptRunnerFor,
+  tinyScenario,
+} from './testing.ts';
 import type { TestScript } from './testing.ts';
 
 const after = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), S);
@@ -74,7 +80,7 @@ describe('writes', () => {
     const refusing = (isOutOfTimestamps: boolean, ...script: TestScript) => {
       const at = after(...script);
       Object.assign(at.run.watch.service, { refusals: [{ key: '', cluster: 'upstream', from: 0 }] });
-      overrideResult(storeActor(at.world.process('store-1')), 'waits', { isOutOfTimestamps });
+      overrideMethodResult(storeActor(at.world.process('store-1')), 'waits', { isOutOfTimestamps });
       return waitsIn(at);
     };
     expect(refusing(false, 'kill process=pd-1')).toEqual([]);

@@ -10,18 +10,18 @@ import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { awaitedRepliesObstacle } from './awaited.ts';
 import {
   causeOfObstacle,
-  obstacleFrom,
+  createObstacle,
   worstObstacle,
   keepIfLateOrBlocking,
   blocksAllProgress,
   OBSTACLE_WEIGHT_US,
-  normalWorkObstacle,
+  routineWorkObstacle,
 } from './wait-obstacle.ts';
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import { processObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
 import type { CauseSearchContext } from './run-moment.ts';
-import { writeObstacle, regionLeadership, replicaWaitsAt } from './region.ts';
+import { writeObstacle, regionLeadership, whatReplicaWaitsFor } from './region.ts';
 
 /** The most requests examined per client. Only the oldest determine the cause, and an overloaded client has thousands. */
 const REQUESTS_MAX = 32;
@@ -52,8 +52,8 @@ export function writeWaitCauses(at: CauseSearchContext): Service['waits'] {
 }
 
 function ofMoving(why: GapCause, { run, world }: CauseSearchContext): WaitObstacle {
-  if (why === 'switchover') return obstacleFrom(['cause.switchover'], []);
-  return obstacleFrom(['cause.disaster'], [], {
+  if (why === 'switchover') return createObstacle(['cause.switchover'], []);
+  return createObstacle(['cause.disaster'], [], {
     end: isRecovering(run.conductor.failover, world) ? 'step' : 'recovery',
   });
 }
@@ -65,11 +65,11 @@ function refusingRegions(at: CauseSearchContext): Waiting[] {
     const region = at.regions(cluster).find(key)?.region;
     const leader = region === undefined ? null : regionLeadership(region, at).leader;
     if (region === undefined || leader === null) return [];
-    const waits = replicaWaitsAt(leader, region.id, at);
+    const waits = whatReplicaWaitsFor(leader, region.id, at);
     // Check that the store still lacks timestamps, because the list of Regions that refuse writes is only as recent as the last sample.
     if (waits?.isOutOfTimestamps !== true) return [];
     const found =
-      pdRequestObstacle(leader, waits.pd, at) ?? obstacleFrom(['cause.finding-pd', leader], [leader]);
+      pdRequestObstacle(leader, waits.pd, at) ?? createObstacle(['cause.finding-pd', leader], [leader]);
     return [[region.id, causeOfObstacle(found, from), true]];
   });
 }
@@ -127,7 +127,7 @@ export function slowRequests(client: Process, at: CauseSearchContext) {
         awaited.length > 0 && awaited.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
       const found = worstObstacle(
         awaitedRepliesObstacle(client.id, awaited, at),
-        isMoving ? normalWorkObstacle(['cause.retrying', client.id], [client.id]) : null,
+        isMoving ? routineWorkObstacle(['cause.retrying', client.id], [client.id]) : null,
       );
       return { request: slot.request, since: slot.invokedAtUs, isOfWorkload: workload !== null, found };
     });
@@ -155,7 +155,7 @@ function ofLastRead(reader: Process, at: CauseSearchContext): MaybeObstacle {
   const actor = readerActor(reader);
   const failure = actor.recent.ended.at(-1)?.trouble ?? null;
   if (failure === null || !actor.hasWorkLeft) return null;
-  const found = normalWorkObstacle(['cause.read-fails', failure], [reader.id]);
+  const found = routineWorkObstacle(['cause.read-fails', failure], [reader.id]);
   const needsPd = failure[0] === 'failure.safe-point-unknown' || failure[0] === 'failure.no-timestamp';
   return worstObstacle(needsPd ? pdRequestObstacle(reader.id, actor.pdMember, at) : null, {
     ...found,

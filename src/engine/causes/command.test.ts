@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
-import { orderObstacle } from './command.ts';
+import { adminOrderObstacle } from './command.ts';
 import { statementObstacle } from './statement.ts';
 import { formatCause, regionOf, scriptRunnerFor, tinyScenario } from './testing.ts';
 import type { TestScript } from './testing.ts';
@@ -14,7 +14,7 @@ test('an operator needs the stores that its step names, beyond a majority', () =
     { type: 'transfer-leader', toStore: 3 },
     { type: 'merge', target },
   ] as const;
-  expect(steps.map((step) => formatCause(orderObstacle(['operator', region, step], at)))).toEqual([
+  expect(steps.map((step) => formatCause(adminOrderObstacle(['operator', region, step], at)))).toEqual([
     null,
     'down store-3 (restart)',
     'replicas 1 > down store-3 (restart)',

@@ -1,13 +1,13 @@
 import { unreachable } from '../../base/assert.ts';
 import type { ChangefeedId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
-import type { OperatorOrder } from '../actions/plans.ts';
+import type { AdminOrder } from '../actions/plans.ts';
 import type { Order as PdOrder, Step } from '../../systems/pd/index.ts';
 import { FIRST_CLIENT_ID } from '../servers/clients.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { storeProcess } from '../servers/stores.ts';
 import { serverObstacle } from './awaited.ts';
-import { captureEtcdObstacle, captureOwnership } from './captures.ts';
+import { captureEtcdObstacle, findCdcOwnerOrObstacle } from './captures.ts';
 import { changefeedObstacle, spanPreparationObstacle } from './changefeed.ts';
 import { slowRequests } from './clients.ts';
 import { worstObstacle, prependCauseLink } from './wait-obstacle.ts';
@@ -19,7 +19,7 @@ import { applyObstacle, requestObstacle, writeObstacle } from './region.ts';
 import { statementObstacle } from './statement.ts';
 
 /** Returns what keeps an operator's request from being carried out. */
-export function orderObstacle(order: OperatorOrder, at: CauseSearchContext): MaybeObstacle {
+export function adminOrderObstacle(order: AdminOrder, at: CauseSearchContext): MaybeObstacle {
   switch (order[0]) {
     case 'operator':
       return worstObstacle(pdObstacle(at), ofOperator(order[1].id, order[2], at));
@@ -58,7 +58,7 @@ export function orderObstacle(order: OperatorOrder, at: CauseSearchContext): May
 }
 
 function ofOwner(changefeed: ChangefeedId, capture: ProcessId | null, at: CauseSearchContext): MaybeObstacle {
-  const { owner, lost } = captureOwnership(changefeed, at);
+  const { owner, lost } = findCdcOwnerOrObstacle(changefeed, at);
   return owner === null
     ? lost
     : worstObstacle(

@@ -63,7 +63,7 @@ export function quorumObstacle(
 }
 
 /** Returns what keeps `asker` from reaching the leader, or any member that may lead next. */
-export function leaderPathObstacle(
+export function pathToLeaderObstacle(
   asker: ProcessId,
   { leader, heirs }: RaftLeadership,
   at: CauseSearchContext,

@@ -1,7 +1,7 @@
 import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
-import { waitThresholdUs } from '../../scenario/document/distances.ts';
+import { slowWriteThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
+import { rawKvExtraLagUs } from '../../scenario/document/raw-delays.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
 
 /** The thresholds above which a lag counts as late. Each is the longest that a healthy cluster with these timers and distances takes. */
@@ -12,13 +12,15 @@ import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
  */
 export function regionLagLimitUs(scenario: ScenarioDoc): number {
   return (
-    rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitThresholdUs(scenario)
+    rawKvExtraLagUs(scenario).cachedUs +
+    2 * scenario.config.cdc.minTsIntervalUs +
+    2 * slowWriteThresholdUs(scenario)
   );
 }
 
 /** The lag above which a span's resolved ts is late. A capture stays a safe interval below what its Regions have resolved. */
 export function spanLagLimitUs(scenario: ScenarioDoc): number {
-  return regionLagLimitUs(scenario) + rawDelaysUs(scenario).safeIntervalUs;
+  return regionLagLimitUs(scenario) + rawKvExtraLagUs(scenario).safeIntervalUs;
 }
 
 /**
@@ -28,7 +30,7 @@ export function spanLagLimitUs(scenario: ScenarioDoc): number {
 export function checkpointLagLimitUs(scenario: ScenarioDoc, spec: ChangefeedSpec | null): number {
   const { ownerTickUs, processorTickUs, heartbeatUs, sorterFlushUs, sinkTickUs } = scenario.config.ticdc;
   const reportUs = ownerTickUs + Math.max(ownerTickUs, heartbeatUs) + processorTickUs;
-  const writeUs = sorterFlushUs + sinkTickUs + waitThresholdUs(scenario);
+  const writeUs = sorterFlushUs + sinkTickUs + slowWriteThresholdUs(scenario);
   const sink = parseSinkUri(spec?.sink ?? DEFAULT_SINK);
   const delays = [
     spanLagLimitUs(scenario) + writeUs + reportUs,

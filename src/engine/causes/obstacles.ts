@@ -1,5 +1,5 @@
-import { regionWorkTag } from '../../model/effect.ts';
-import type { Effect } from '../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../model/effect.ts';
+import type { FaultEffect } from '../../model/effect.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
@@ -7,11 +7,11 @@ import { matchesEndpoint } from '../../sim/condition.ts';
 import { isReconnecting } from '../../sim/delivery-forecast.ts';
 import { hasDisk } from '../servers/stores.ts';
 import {
-  obstacleFrom,
+  createObstacle,
   worstObstacle,
   blocksAllProgress,
   OBSTACLE_WEIGHT_US,
-  normalWorkObstacle,
+  routineWorkObstacle,
 } from './wait-obstacle.ts';
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import type { CauseSearchContext } from './run-moment.ts';
@@ -34,7 +34,7 @@ export function processObstacle(id: ProcessId, { world, run }: CauseSearchContex
   if (health === 'up') return null;
   const isGone = !hasDisk(process) || (run.conductor.lost && cluster === 'upstream');
   const wayBack = health === 'down' ? 'restart' : 'resume';
-  return obstacleFrom([`cause.${health}`, id], [id], {
+  return createObstacle([`cause.${health}`, id], [id], {
     weightUs: OBSTACLE_WEIGHT_US.stop,
     since: stoppedAt,
     end: isGone ? 'recovery' : wayBack,
@@ -72,14 +72,14 @@ export function linkObstacle(from: ProcessId, to: ProcessId, at: CauseSearchCont
   const direction = sender.out.get(to);
   if (direction === undefined || broken?.says[0] === 'cause.link-lossy') return broken;
   const stop = (says: CauseStatement, end: WaitObstacle['end']) =>
-    worstObstacle(broken, obstacleFrom(says, [from, to], { weightUs: OBSTACLE_WEIGHT_US.stop, end }));
+    worstObstacle(broken, createObstacle(says, [from, to], { weightUs: OBSTACLE_WEIGHT_US.stop, end }));
   if (isReconnecting(at.world, sender, receiver, direction))
     return stop(['cause.reconnecting', from, to], 'retry');
   if (direction.state === 'dead' || direction.state === 'half-open')
     return stop(['cause.connection', from, to], 'timeout');
   const isDelayed =
     direction.backlog.length > 0 || direction.lastDueAt - at.world.now > at.run.watch.patience.waitsUs;
-  return broken ?? (isDelayed ? normalWorkObstacle(['cause.in-transit', from, to], [from, to]) : null);
+  return broken ?? (isDelayed ? routineWorkObstacle(['cause.in-transit', from, to], [from, to]) : null);
 }
 
 export function diskObstacle(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
@@ -105,7 +105,7 @@ export function workerObstacle(
     if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
     if (effect.type === 'lane-slow')
       return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
-    const isMeant = effect.tag === undefined || effect.tag === regionWorkTag(region);
+    const isMeant = effect.tag === undefined || effect.tag === workerTaskTagOfRegion(region);
     return isMeant ? [['cause.worker-stalled', process, lane], OBSTACLE_WEIGHT_US.stop] : null;
   });
   const disk = found && diskObstacle(process, at);
@@ -134,13 +134,13 @@ export function refusalObstacle(
     return [says, effect.percent === 100 ? OBSTACLE_WEIGHT_US.stop : 2 * OBSTACLE_WEIGHT_US.step];
   });
   if (lasting !== null && blocksAllProgress(lasting)) return lasting;
-  return { ...(lasting ?? obstacleFrom(says, [server])), end: 'retry', endsAt: retryAt };
+  return { ...(lasting ?? createObstacle(says, [server])), end: 'retry', endsAt: retryAt };
 }
 
 function ofFaults(
   who: readonly ProcessId[],
   { world }: CauseSearchContext,
-  judge: (effect: Effect, fault: string) => readonly [says: CauseStatement, weightUs: number] | null,
+  judge: (effect: FaultEffect, fault: string) => readonly [says: CauseStatement, weightUs: number] | null,
 ): MaybeObstacle {
   let found: MaybeObstacle = null;
   for (const { id, since, effects } of world.conditions.active)
@@ -149,7 +149,7 @@ function ofFaults(
       if (says !== undefined && weightUs >= PASSES * SLOW_MIN_US)
         found = worstObstacle(
           found,
-          obstacleFrom(says, who, {
+          createObstacle(says, who, {
             fault: id,
             since,
             weightUs,

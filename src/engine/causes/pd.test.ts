@@ -11,7 +11,7 @@ import {
 } from './pd.ts';
 import type { CauseSearchContext } from './run-moment.ts';
 import {
-  overrideResult,
+  overrideMethodResult,
   formatCause,
   NO_CHANGEFEED,
   scriptRunnerFor,
@@ -22,7 +22,7 @@ import {
 /** Makes the saved timestamp window of `pd-1` reach `leftMs` beyond the present. */
 function withWindow(leftMs: number, at: CauseSearchContext): CauseSearchContext {
   const nowMs = (at.world.now + at.world.wallOffsetUs(at.world.process('pd-1'))) / MS;
-  overrideResult(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
+  overrideMethodResult(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
   return at;
 }
 

@@ -3,8 +3,8 @@ import { US_PER_MS } from '../../model/time.ts';
 import { ETCD, etcdMembersOf } from '../servers/members.ts';
 import { embeddedEtcd, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
 import {
-  markEndedBy,
-  obstacleFrom,
+  withExpectedRecovery,
+  createObstacle,
   worstObstacle,
   keepIfLateOrBlocking,
   blocksAllProgress,
@@ -13,7 +13,7 @@ import {
   prependCauseLink,
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
-import { leadershipOf, quorumObstacle, leaderPathObstacle } from './group.ts';
+import { leadershipOf, quorumObstacle, pathToLeaderObstacle } from './group.ts';
 import type { RaftGroup, RaftLeadership } from './group.ts';
 import { roundTripObstacle, clockObstacle, diskObstacle, processObstacle } from './obstacles.ts';
 import type { CauseSearchContext } from './run-moment.ts';
@@ -32,13 +32,13 @@ export function pdRequestObstacle(
       );
     const leadership = pdLeadership(at);
     const { leader, lost } = leadership;
-    const way = leaderPathObstacle(asker, leadership, at);
+    const way = pathToLeaderObstacle(asker, leadership, at);
     if (leader === null) return worstObstacle(lost, way);
     if (member === leader) return way;
     return worstObstacle(
       way,
-      markEndedBy('timeout', roundTripObstacle(asker, member, at)),
-      obstacleFrom(['cause.finding-pd', asker], [asker]),
+      withExpectedRecovery('timeout', roundTripObstacle(asker, member, at)),
+      createObstacle(['cause.finding-pd', asker], [asker]),
     );
   });
   return prependCauseLink(['via.pd'], found);
@@ -68,7 +68,7 @@ export function etcdWriteObstacle(
     roundTripObstacle(member, leader, at),
     diskObstacle(member, at),
   );
-  return worstObstacle(own, etcdPathObstacle(asker, at), markEndedBy('timeout', through));
+  return worstObstacle(own, etcdPathObstacle(asker, at), withExpectedRecovery('timeout', through));
 }
 
 /** Returns what keeps `asker` from reaching any working member of etcd. */
@@ -123,8 +123,8 @@ function pdLeadership(at: CauseSearchContext): RaftLeadership {
 
 function electing(lost: MaybeObstacle): MaybeObstacle {
   return worstObstacle(
-    markEndedBy('pd-election', lost),
-    obstacleFrom(['cause.no-pd-leader'], [], { end: 'pd-election' }),
+    withExpectedRecovery('pd-election', lost),
+    createObstacle(['cause.no-pd-leader'], [], { end: 'pd-election' }),
   );
 }
 
@@ -142,7 +142,7 @@ function ofWindow(member: ProcessId, at: CauseSearchContext): MaybeObstacle {
   if (!usesEtcd(at)) return diskObstacle(member, at);
   return at.world.hasProcess(ETCD)
     ? etcdObstacle(at)
-    : worstObstacle(etcdObstacle(at), markEndedBy('pd-election', diskObstacle(member, at)));
+    : worstObstacle(etcdObstacle(at), withExpectedRecovery('pd-election', diskObstacle(member, at)));
 }
 
 function hasUsedWindow(member: ProcessId, { world }: CauseSearchContext): boolean {

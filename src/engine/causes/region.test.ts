@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { US_PER_S as S } from '../../model/time.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { storeActor } from '../servers/stores.ts';
-import { obstacleFrom } from './wait-obstacle.ts';
+import { createObstacle } from './wait-obstacle.ts';
 import type { CauseSearchContext } from './run-moment.ts';
 import {
   applyObstacle,
@@ -15,7 +15,7 @@ import {
   regionLeadership,
 } from './region.ts';
 import {
-  overrideResult,
+  overrideMethodResult,
   formatCause,
   NO_CHANGEFEED,
   regionOf,
@@ -30,7 +30,7 @@ const storeOf = (at: CauseSearchContext, id: string) => storeActor(at.world.proc
 
 /** Makes the replicas of `store` report these waits. */
 function waiting(store: string, waits: Partial<ReplicaWaits>, at: CauseSearchContext): CauseSearchContext {
-  overrideResult(storeOf(at, store), 'waits', waits);
+  overrideMethodResult(storeOf(at, store), 'waits', waits);
   return at;
 }
 
@@ -77,7 +77,7 @@ describe('the leadership of a Region', () => {
   /** Makes the replica on `store` consider itself leader, in a term that differs by `terms` from the real leader's. */
   function withRival(store: string, terms: number, at = after()): CauseSearchContext {
     const { raft } = must(storeOf(at, 'store-1').replica(1), 'leader');
-    overrideResult(storeOf(at, store), 'replica', {
+    overrideMethodResult(storeOf(at, store), 'replica', {
       isLeader: true,
       raft: { term: raft.term + terms } as typeof raft,
     });
@@ -104,7 +104,7 @@ test('a request needs the way to the leader and its work there, and gives anothe
     const at = after(...script);
     return formatCause(
       requestObstacle('client-1', store, regionOf(at, 1), at, (leader) =>
-        obstacleFrom(['cause.congested', leader], []),
+        createObstacle(['cause.congested', leader], []),
       ),
     );
   };

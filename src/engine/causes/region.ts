@@ -6,15 +6,15 @@ import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
 import {
-  markEndedBy,
-  obstacleFrom,
+  withExpectedRecovery,
+  createObstacle,
   worstObstacle,
   blocksAllProgress,
   prependCauseLink,
-  normalWorkObstacle,
+  routineWorkObstacle,
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
-import { leadershipOf, quorumObstacle, leaderPathObstacle } from './group.ts';
+import { leadershipOf, quorumObstacle, pathToLeaderObstacle } from './group.ts';
 import type { RaftGroup, RaftLeadership } from './group.ts';
 import { roundTripObstacle, diskObstacle, workerObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
@@ -28,13 +28,13 @@ export function regionLeadership(region: Region, at: CauseSearchContext): RaftLe
     const { id } = region;
     if (leader !== null) return leadership;
     if (heirs.length === 0) return { ...leadership, lost: prependCauseLink(['via.majority', id], lost) };
-    const timers = heirs.flatMap((heir) => replicaWaitsAt(heir, id, at)?.electionLeftUs ?? []);
+    const timers = heirs.flatMap((heir) => whatReplicaWaitsFor(heir, id, at)?.electionLeftUs ?? []);
     const endsAt = timers.length === 0 ? null : at.world.now + Math.min(...timers);
-    const election = obstacleFrom(['cause.no-leader', id], [], { end: 'election', endsAt });
+    const election = createObstacle(['cause.no-leader', id], [], { end: 'election', endsAt });
     return {
       ...leadership,
       lost: worstObstacle(
-        prependCauseLink(['via.leader', id], markEndedBy('election', lost, endsAt)),
+        prependCauseLink(['via.leader', id], withExpectedRecovery('election', lost, endsAt)),
         election,
       ),
     };
@@ -54,11 +54,11 @@ export function requestObstacle(
 ): MaybeObstacle {
   const leadership = regionLeadership(region, at);
   const { leader, lost } = leadership;
-  const way = leaderPathObstacle(asker, leadership, at);
+  const way = pathToLeaderObstacle(asker, leadership, at);
   if (leader === null) return worstObstacle(lost, way);
   const found = worstObstacle(way, atLeader(leader));
   if (store === null || store === leader) return found;
-  const astray = markEndedBy(
+  const astray = withExpectedRecovery(
     'timeout',
     worstObstacle(
       roundTripObstacle(asker, store, at),
@@ -70,34 +70,34 @@ export function requestObstacle(
   return worstObstacle(
     found,
     astray,
-    isDeposed ? obstacleFrom(['cause.former-leader', store, region.id], [store], { end: 'timeout' }) : null,
+    isDeposed ? createObstacle(['cause.former-leader', store, region.id], [store], { end: 'timeout' }) : null,
   );
 }
 
 /** Returns what keeps a leader from timestamping, committing and applying a write. */
 export function writeObstacle(leader: ProcessId, region: Region, at: CauseSearchContext): MaybeObstacle {
   const { id } = region;
-  const waits = replicaWaitsAt(leader, id, at);
+  const waits = whatReplicaWaitsFor(leader, id, at);
   return worstObstacle(
     prependCauseLink(
       ['via.majority', id],
       quorumObstacle(groupOf(region, at), leader, at, (voter) => diskObstacle(voter, at)),
     ),
     workerObstacle(leader, STORAGE_LANE, id, at),
-    markEndedByEviction(applyObstacle(leader, id, at), at),
+    markIfEvictionWillUnblock(applyObstacle(leader, id, at), at),
     waits?.lacksTimestamps === true ? pdRequestObstacle(leader, waits.pd, at) : null,
     mergeObstacle(leader, id, at),
   );
 }
 
 export function applyObstacle(store: ProcessId, region: RegionId, at: CauseSearchContext): MaybeObstacle {
-  const waits = replicaWaitsAt(store, region, at);
+  const waits = whatReplicaWaitsFor(store, region, at);
   const worker = workerObstacle(store, 'apply', region, at);
   if (waits?.isApplying !== true) return blocksAllProgress(worker) ? null : worker;
   const isAtWork = at.world.process(store).lanes.get('apply')?.busy === true;
   return (
     worstObstacle(worker, waits.waitsForDisk ? diskObstacle(store, at) : null) ??
-    (isAtWork ? normalWorkObstacle(['cause.applying', store, region], [store]) : null)
+    (isAtWork ? routineWorkObstacle(['cause.applying', store, region], [store]) : null)
   );
 }
 
@@ -118,13 +118,13 @@ export function staleEpochObstacle(
 
 /** Returns what delays a Region's merge, which proceeds only while both Regions apply their logs. */
 export function mergeObstacle(store: ProcessId, region: RegionId, at: CauseSearchContext): MaybeObstacle {
-  const otherId = replicaWaitsAt(store, region, at)?.mergesWith ?? 0;
+  const otherId = whatReplicaWaitsFor(store, region, at)?.mergesWith ?? 0;
   if (otherId === 0) return null;
   const other = at.regions(at.world.process(store).cluster).byId(otherId)?.region;
   return worstObstacle(
     other === undefined ? null : regionLeadership(other, at).lost,
     applyObstacle(store, otherId, at),
-    obstacleFrom(['cause.merging', region], []),
+    createObstacle(['cause.merging', region], []),
   );
 }
 
@@ -144,7 +144,7 @@ export function checkLeaderObstacle(
   );
 }
 
-export function replicaWaitsAt(
+export function whatReplicaWaitsFor(
   store: ProcessId,
   region: RegionId,
   { world }: CauseSearchContext,
@@ -156,7 +156,7 @@ export function replicaWaitsAt(
  * Marks an obstacle as one that PD will end by evicting leaders. That applies if the obstacle is on an upstream store with a stalled disk,
  * and PD has the evict-slow-store scheduler.
  */
-export function markEndedByEviction(found: MaybeObstacle, at: CauseSearchContext): MaybeObstacle {
+export function markIfEvictionWillUnblock(found: MaybeObstacle, at: CauseSearchContext): MaybeObstacle {
   const [store = ''] = found?.who ?? [];
   if (
     found === null ||
@@ -165,7 +165,7 @@ export function markEndedByEviction(found: MaybeObstacle, at: CauseSearchContext
   )
     return found;
   const { schedulers } = pdOf(at.world).saved.schedule ?? at.run.scenario.config.pd;
-  return schedulers.includes('evict-slow-store') ? markEndedBy('eviction', found) : found;
+  return schedulers.includes('evict-slow-store') ? withExpectedRecovery('eviction', found) : found;
 }
 
 function groupOf(region: Region, { world }: CauseSearchContext): RaftGroup {

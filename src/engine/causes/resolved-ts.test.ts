@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { AwaitedRange } from '../../model/awaited.ts';
+import type { RangeAwaitingResolvedTs } from '../../model/awaited.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
@@ -8,13 +8,13 @@ import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
 import { spanLagLimitUs } from './lateness.ts';
 import type { CauseSearchContext } from './run-moment.ts';
-import { isRangeLate, rangesObstacle, resolvedTsObstacle } from './resolved-ts.ts';
+import { isSubscriptionLagging, subscribedRangesObstacle, resolvedTsObstacle } from './resolved-ts.ts';
 import {
-  overrideResult,
+  overrideMethodResult,
   formatCause,
   regionOf,
   scriptRunnerFor,
-  SETTLED_AT as NOW,
+  CLUSTER_STARTED_AT as NOW,
   tinyScenario,
 } from './testing.ts';
 
@@ -24,12 +24,15 @@ type Waits = Partial<NonNullable<ReturnType<ReturnType<typeof storeActor>['resol
 
 /** Makes the resolver of store 1 report these waits. */
 function waiting(waits: Waits, at = after()): CauseSearchContext {
-  overrideResult(storeActor(at.world.process('store-1')), 'resolverWaits', waits);
+  overrideMethodResult(storeActor(at.world.process('store-1')), 'resolverWaits', waits);
   return at;
 }
 
 describe('the range of Region 1 at capture-a', () => {
-  function rangeOf(changes: Partial<AwaitedRange['subscription']>, at: CauseSearchContext): AwaitedRange {
+  function rangeOf(
+    changes: Partial<RangeAwaitingResolvedTs['subscription']>,
+    at: CauseSearchContext,
+  ): RangeAwaitingResolvedTs {
     const { range, subscription } = must(
       captureActor(at.world.process('capture-a')).waits('cf').spans[0]?.ranges[0],
       'range',
@@ -37,12 +40,13 @@ describe('the range of Region 1 at capture-a', () => {
     return { range, subscription: changes && { ...must(subscription, 'subscription'), ...changes } };
   }
   const causeOf = (changes: Parameters<typeof rangeOf>[0], isAwaited: boolean, at = after()) =>
-    formatCause(rangesObstacle('capture-a', 'pd-1', [rangeOf(changes, at)], isAwaited, at));
+    formatCause(subscribedRangesObstacle('capture-a', 'pd-1', [rangeOf(changes, at)], isAwaited, at));
 
   test('is late by the age of its resolved ts, and without one by the age of its subscription', () => {
     const at = after();
     const lateAt = NOW - spanLagLimitUs(at.run.scenario);
-    const isLate = (changes: Parameters<typeof rangeOf>[0]) => isRangeLate(rangeOf(changes, at), at);
+    const isLate = (changes: Parameters<typeof rangeOf>[0]) =>
+      isSubscriptionLagging(rangeOf(changes, at), at);
     expect([-100, 100].map((ms) => isLate({ resolved: composeTs(lateAt / MS + ms, 0) }))).toEqual([
       true,
       false,

@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { frontendProcessOf, metaProcessOf, storageProcessOf } from '../../model/streaming/spec.ts';
 import { streamingClustersOf, viewPositions } from '../streaming/index.ts';
 import { serverObstacle } from './awaited.ts';
-import { worstObstacle, normalWorkObstacle } from './wait-obstacle.ts';
+import { worstObstacle, routineWorkObstacle } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, processObstacle } from './obstacles.ts';
 import type { CauseSearchContext } from './run-moment.ts';
@@ -19,7 +19,7 @@ export function statementObstacle(process: ProcessId, at: CauseSearchContext): M
   if (stopped !== null || cluster === undefined || running === null) return stopped;
   const { id } = cluster.spec;
   const inTransit = (server: ProcessId) =>
-    normalWorkObstacle(['cause.in-transit', process, server], [process, server]);
+    routineWorkObstacle(['cause.in-transit', process, server], [process, server]);
   if (running.query !== null)
     return worstObstacle(
       roundTripObstacle(process, storageProcessOf(id), at),
@@ -31,7 +31,7 @@ export function statementObstacle(process: ProcessId, at: CauseSearchContext): M
     serverObstacle(process, metaProcessOf(id), at),
     ...views.map((view) => viewObstacle(view, at)),
     views.length > 0
-      ? normalWorkObstacle(['cause.view-checkpoint'], [metaProcessOf(id)])
+      ? routineWorkObstacle(['cause.view-checkpoint'], [metaProcessOf(id)])
       : inTransit(metaProcessOf(id)),
   );
 }

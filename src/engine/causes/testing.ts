@@ -15,7 +15,7 @@ import { CauseSearchContext } from './run-moment.ts';
 /** Test helpers around a small cluster on production timers, which simulates about 250 events a second while idle. */
 
 /** A time by which the test cluster has started up. */
-export const SETTLED_AT = 12 * US_PER_S;
+export const CLUSTER_STARTED_AT = 12 * US_PER_S;
 
 export const NO_CHANGEFEED = { captures: [], changefeeds: [] };
 export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
@@ -56,7 +56,7 @@ export type TestScript = readonly (string | number)[];
 /** Plays a scenario to `from` once. Each call of the returned function plays a script on a copy from there, and returns the last moment. */
 export function scriptRunnerFor(
   scenario: ScenarioDoc,
-  from = SETTLED_AT,
+  from = CLUSTER_STARTED_AT,
 ): (...script: TestScript) => CauseSearchContext {
   let settled: Run | null = null;
   return (...script) => {
@@ -92,7 +92,7 @@ export function regionOf(at: CauseSearchContext, id: RegionId): Region {
 }
 
 /** Stubs a method of one object so that some fields of its result are overridden, such as the list of what a server awaits. */
-export function overrideResult<K extends string, R extends object | null>(
+export function overrideMethodResult<K extends string, R extends object | null>(
   object: Record<K, (...args: never[]) => R>,
   method: K,
   changes: Partial<NonNullable<NoInfer<R>>>,

@@ -5,16 +5,16 @@ import type { DeliveryReason } from '../../model/words/outcome.ts';
 import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import type { ViewPosition } from '../streaming/index.ts';
 import { serverObstacle } from './awaited.ts';
-import { captureOwnership } from './captures.ts';
+import { findCdcOwnerOrObstacle } from './captures.ts';
 import { changefeedObstacle } from './changefeed.ts';
 import {
   causeOfObstacle,
-  markEndedBy,
-  obstacleFrom,
+  withExpectedRecovery,
+  createObstacle,
   worstObstacle,
   blocksAllProgress,
   prependCauseLink,
-  normalWorkObstacle,
+  routineWorkObstacle,
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, diskObstacle, linkObstacle, processObstacle } from './obstacles.ts';
@@ -61,12 +61,12 @@ function untilMoved(
     return found;
   const members = expiries();
   const hasHeir = [...members.keys()].some((node) => !blocksAllProgress(roundTripObstacle(meta, node, at)));
-  return hasHeir ? markEndedBy('timeout', found, members.get(silent) ?? null) : found;
+  return hasHeir ? withExpectedRecovery('timeout', found, members.get(silent) ?? null) : found;
 }
 
 /** The cause for a view that will get no more data until an operator changes the view or its changefeed. */
 export function stoppedViewCause(reason: DeliveryReason, since: SimTime): Cause {
-  return causeOfObstacle(obstacleFrom(['cause.view-stopped', reason], [], { end: 'change' }), since);
+  return causeOfObstacle(createObstacle(['cause.view-stopped', reason], [], { end: 'change' }), since);
 }
 
 function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
@@ -79,33 +79,35 @@ function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: CauseSearchCon
     case 'late.storage':
       return worstObstacle(
         serverObstacle(last[1], storage, at),
-        orPath(normalWorkObstacle(['cause.view-checkpoint'], [storage])),
+        orPath(routineWorkObstacle(['cause.view-checkpoint'], [storage])),
       );
     case 'late.commit':
-      return worstObstacle(diskObstacle(meta, at), normalWorkObstacle(['cause.view-checkpoint'], [meta]));
+      return worstObstacle(diskObstacle(meta, at), routineWorkObstacle(['cause.view-checkpoint'], [meta]));
     case 'late.commit-backlog':
       return worstObstacle(
         diskObstacle(meta, at),
-        obstacleFrom(['cause.commits-slow', meta], [meta], { end: 'change' }),
+        createObstacle(['cause.commits-slow', meta], [meta], { end: 'change' }),
       );
     case 'late.network':
       return orPath(roundTripObstacle(meta, last[1], at));
     case 'late.busy':
-      return obstacleFrom(['cause.view-slow', last[1], last[2]], [last[2]]);
+      return createObstacle(['cause.view-slow', last[1], last[2]], [last[2]]);
     case 'late.restart':
       return orPath(
-        obstacleFrom(['cause.view-restarting', last[1], last[2]], [meta], { since: at.world.now - last[3] }),
+        createObstacle(['cause.view-restarting', last[1], last[2]], [meta], {
+          since: at.world.now - last[3],
+        }),
       );
     case 'late.feed':
-      return worstObstacle(normalWorkObstacle(['cause.view-checkpoint'], [meta]), ofSource(view, at));
+      return worstObstacle(routineWorkObstacle(['cause.view-checkpoint'], [meta]), ofSource(view, at));
     case 'late.next':
-      return orPath(normalWorkObstacle(['cause.view-checkpoint'], [meta]));
+      return orPath(routineWorkObstacle(['cause.view-checkpoint'], [meta]));
     case 'late.never':
-      return obstacleFrom(['cause.view-slow', last[1], view.process], [view.process], { end: 'change' });
+      return createObstacle(['cause.view-slow', last[1], view.process], [view.process], { end: 'change' });
     case 'late.snapshot':
     case 'late.topic':
     case 'late.log':
-      return orPath(obstacleFrom(['cause.view-backfill', last[1]], [view.process]));
+      return orPath(createObstacle(['cause.view-backfill', last[1]], [view.process]));
     default:
       return null;
   }
@@ -133,8 +135,8 @@ function ofSource(view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
     changefeed,
     servers: { broker },
   } = view;
-  if (at.run.conductor.lost) return obstacleFrom(['cause.disaster'], [], { end: 'recovery' });
-  const { owner } = captureOwnership(changefeed, at);
+  if (at.run.conductor.lost) return createObstacle(['cause.disaster'], [], { end: 'recovery' });
+  const { owner } = findCdcOwnerOrObstacle(changefeed, at);
   const sending = worstObstacle(
     changefeedObstacle(changefeed, at),
     owner === null ? null : serverObstacle(owner, broker, at),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
   causeOfObstacle,
-  markEndedBy,
-  obstacleFrom,
+  withExpectedRecovery,
+  createObstacle,
   worstObstacle,
   keepIfLateOrBlocking,
   mildestObstacle,
@@ -10,17 +10,17 @@ import {
   majorityObstacle,
   prependCauseLink,
   OBSTACLE_WEIGHT_US,
-  normalWorkObstacle,
+  routineWorkObstacle,
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 
 const stop = { weightUs: OBSTACLE_WEIGHT_US.stop };
 const down = (id: string, since: number) =>
-  obstacleFrom(['cause.down', id], [id], { ...stop, since, end: 'restart' });
+  createObstacle(['cause.down', id], [id], { ...stop, since, end: 'restart' });
 const paused = (id: string, since: number) =>
-  obstacleFrom(['cause.paused', id], [id], { ...stop, since, end: 'resume' });
+  createObstacle(['cause.paused', id], [id], { ...stop, since, end: 'resume' });
 const cut = (id: string, since: number) =>
-  obstacleFrom(['cause.zone-cut-off', 'az-2', id], [id], { ...stop, since, end: 'heal', fault: 'f' });
+  createObstacle(['cause.zone-cut-off', 'az-2', id], [id], { ...stop, since, end: 'heal', fault: 'f' });
 
 const lost = (...members: MaybeObstacle[]) =>
   majorityObstacle(
@@ -59,7 +59,7 @@ test('a failure that takes the majority by itself stands alone', () => {
 });
 
 test('what only delays a member is not joined with a failure', () => {
-  const slow = obstacleFrom(['cause.disk-slow', 'b', 50_000], ['b'], { fault: 'f', end: 'heal-delay' });
+  const slow = createObstacle(['cause.disk-slow', 'b', 50_000], ['b'], { fault: 'f', end: 'heal-delay' });
   expect(lost(null, slow, down('c', 1))).toBe(slow);
 });
 
@@ -86,12 +86,12 @@ test('processes that are down together are so since the last of them went down',
 });
 
 test('a stop that ends by itself is not joined with a failure', () => {
-  const reconnecting = obstacleFrom(['cause.reconnecting', 'a', 'b'], [], { ...stop, end: 'retry' });
+  const reconnecting = createObstacle(['cause.reconnecting', 'a', 'b'], [], { ...stop, end: 'retry' });
   expect(lost(null, reconnecting, down('c', 1))).toBe(reconnecting);
 });
 
-const WORK = normalWorkObstacle(['cause.catching-up'], []);
-const STEP = obstacleFrom(['cause.no-owner'], []);
+const WORK = routineWorkObstacle(['cause.catching-up'], []);
+const STEP = createObstacle(['cause.no-owner'], []);
 
 test('a stop outweighs a step, a step ordinary work, and that nothing', () => {
   expect([
@@ -107,7 +107,7 @@ test('a stop outweighs a step, a step ordinary work, and that nothing', () => {
 });
 
 test('of two stops, one that needs a person counts, and then the older one', () => {
-  expect(worstObstacle(markEndedBy('election', down('a', 1)), down('b', 2))).toEqual(down('b', 2));
+  expect(worstObstacle(withExpectedRecovery('election', down('a', 1)), down('b', 2))).toEqual(down('b', 2));
   expect(worstObstacle(down('a', 2), down('b', 1), down('c', 3))).toEqual(down('b', 1));
 });
 
@@ -124,13 +124,13 @@ test('on a path that is not late, only a stop counts', () => {
 });
 
 test('a timer ends only a stop', () => {
-  expect([markEndedBy('lease', STEP, 9), markEndedBy('lease', null)]).toEqual([STEP, null]);
+  expect([withExpectedRecovery('lease', STEP, 9), withExpectedRecovery('lease', null)]).toEqual([STEP, null]);
 });
 
 test('a cause has its chain from the outside in, and its times in ms', () => {
   const found = prependCauseLink(
     ['via.owner'],
-    prependCauseLink(['via.etcd'], markEndedBy('lease', down('a', 2_000), 9_000)),
+    prependCauseLink(['via.etcd'], withExpectedRecovery('lease', down('a', 2_000), 9_000)),
   );
   expect(causeOfObstacle(found, 5_000)).toMatchObject({
     chain: [['via.owner'], ['via.etcd']],

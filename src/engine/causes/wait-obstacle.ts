@@ -25,7 +25,7 @@ export type MaybeObstacle = WaitObstacle | null;
  */
 export const OBSTACLE_WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
 
-export function obstacleFrom(
+export function createObstacle(
   says: CauseStatement,
   who: readonly ProcessId[],
   rest: Partial<WaitObstacle> = {},
@@ -43,8 +43,8 @@ export function obstacleFrom(
   };
 }
 
-export function normalWorkObstacle(says: CauseStatement, who: readonly ProcessId[]): WaitObstacle {
-  return obstacleFrom(says, who, { weightUs: OBSTACLE_WEIGHT_US.work });
+export function routineWorkObstacle(says: CauseStatement, who: readonly ProcessId[]): WaitObstacle {
+  return createObstacle(says, who, { weightUs: OBSTACLE_WEIGHT_US.work });
 }
 
 export function blocksAllProgress(found: MaybeObstacle): boolean {
@@ -147,7 +147,7 @@ export function prependCauseLink(link: WaitChainLink, found: MaybeObstacle): May
  * Marks an obstacle that blocks all progress with the way in which the cluster will get around it by itself (`end`). Any other obstacle is
  * returned unchanged.
  */
-export function markEndedBy(
+export function withExpectedRecovery(
   end: WaitEndKind,
   found: MaybeObstacle,
   endsAt: SimTime | null = null,
@@ -157,7 +157,7 @@ export function markEndedBy(
 
 export function causeOfObstacle(found: MaybeObstacle, waitsSince: SimTime): Cause {
   const { says, who, fault, since, end, endsAt, chain } =
-    found ?? obstacleFrom(['cause.unknown'], [], { end: 'unknown' });
+    found ?? createObstacle(['cause.unknown'], [], { end: 'unknown' });
   return {
     says,
     who,

@@ -2,13 +2,13 @@ import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
-import type { DrillMethod, DisasterForecast, DrillResult } from '../../model/drill.ts';
+import type { DrillRecoveryMethod, DisasterForecast, DrillResult } from '../../model/drill.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { whyImpossible } from '../actions/index.ts';
+import { whyActionIsImpossible } from '../actions/index.ts';
 import { RunAnalysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/check-runner.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
@@ -90,7 +90,7 @@ export class DisasterDrill {
     return this.prospects;
   }
 
-  *rehearse(at: SimTime, way: DrillMethod, mode?: UndoMode): YieldingWork<DrillResult> {
+  *rehearse(at: SimTime, way: DrillRecoveryMethod, mode?: UndoMode): YieldingWork<DrillResult> {
     const { run, analysis } = yield* this.copyAt(at);
     const heard: { refusal: DrillResult['refusal']; served: boolean } = {
       refusal: null,
@@ -171,7 +171,7 @@ function copyOf({ run, analysis }: Judged): Judged {
 /** Performs `action` as a command at the current time, so that the copy's commands can replay it. Returns the refusal, or null. */
 function act(run: Run, action: Action): RefusalStatement | null {
   const { scenario, world, conductor } = run;
-  const reason = whyImpossible(action, conductor.situation(scenario, world));
+  const reason = whyActionIsImpossible(action, conductor.situation(scenario, world));
   if (reason !== null) return reason;
   run.scenario = {
     ...scenario,

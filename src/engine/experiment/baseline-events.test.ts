@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { US_PER_S as S } from '../../model/time.ts';
 import { fakeTraceRecord } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
-import { BaselineEvents } from './baseline-events.ts';
+import { BaselineRunEvents } from './baseline-events.ts';
 
 const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2, store: 1 } as const;
 
 /** Whether `event` at `at` counts as happening anyway, if `other` happens at 5 s and at 20 s without the commands. */
 function happensAnyway(other: PartialEvent, event: PartialEvent, at = 5 * S): boolean {
-  const anyway = new BaselineEvents();
+  const anyway = new BaselineRunEvents();
   for (const when of [5 * S, 20 * S]) anyway.note(fakeTraceRecord(when, other));
   return anyway.has(fakeTraceRecord(at, event));
 }

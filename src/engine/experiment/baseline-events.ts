@@ -11,7 +11,7 @@ const APART_MAX_US = US_PER_S;
  * The elections and other recovery events in the baseline run, which omits the commands under test. An event that also happens there was
  * not caused by those commands.
  */
-export class BaselineEvents {
+export class BaselineRunEvents {
   private readonly moments = new Map<string, number[]>();
 
   note({ at, event }: TraceRecord): void {

@@ -6,7 +6,7 @@ import type { Run } from '../run/run.ts';
  * Advances a copy of the run until the Region applies PrepareMerge, and returns that time. Null if it takes longer than an election
  * timeout.
  */
-export function findMergeFreeze(copy: Run, region: RegionId): SimTime | null {
+export function findPrepareMergeTime(copy: Run, region: RegionId): SimTime | null {
   const { electionTicks, tickUs } = copy.scenario.config.raft;
   const end = copy.world.now + electionTicks * tickUs;
   const found: SimTime[] = [];

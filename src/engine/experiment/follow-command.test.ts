@@ -5,7 +5,7 @@ import { commandAt, engineCoreAdvancedTo, NO_CHANGEFEED, tinyScenario } from '..
 import { fakeTraceRecord, stub } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import type { Run } from '../run/run.ts';
-import { CommandWriteWatcher } from './follow-command.ts';
+import { UserWriteTracker } from './follow-command.ts';
 
 describe('a put of the key k at 10 µs', () => {
   const TS = composeTs(5, 0);
@@ -17,7 +17,7 @@ describe('a put of the key k at 10 µs', () => {
   /** Returns the followed write after `events`, which happen a microsecond apart, starting at `from`. */
   function followed(events: readonly PartialEvent[], changefeeds = ['cf'], from = 10) {
     const run = { world: { now: 99 }, conductor: { askedAt: new Map(changefeeds.map((id) => [id, 0])) } };
-    const watcher = new CommandWriteWatcher(stub<Run>(run), { at: 10, op: 'put', key: 'k' });
+    const watcher = new UserWriteTracker(stub<Run>(run), { at: 10, op: 'put', key: 'k' });
     for (const [i, event] of events.entries()) watcher.note(fakeTraceRecord(from + i, event));
     return watcher.followed;
   }

@@ -1,4 +1,4 @@
-import type { CommandWriteProgress } from '../../model/experiment.ts';
+import type { UserWriteProgress } from '../../model/experiment.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
@@ -9,7 +9,7 @@ import { firstChangefeedOf, WriteStepTracker } from './write-steps.ts';
 const FOLLOWED_US = 120 * US_PER_S;
 
 /** Follows the write of a `put` or `delete` command through all its attempts, in the trace records passed to `note`. */
-export class CommandWriteWatcher {
+export class UserWriteTracker {
   private request: number | null = null;
   private readonly attempts: WriteStepTracker[] = [];
   private failedAt: SimTime | null = null;
@@ -18,10 +18,10 @@ export class CommandWriteWatcher {
   /** `run` must be at a time before the command. */
   constructor(
     protected readonly run: Run,
-    protected readonly write: CommandWriteProgress['write'],
+    protected readonly write: UserWriteProgress['write'],
   ) {}
 
-  get followed(): CommandWriteProgress {
+  get followed(): UserWriteProgress {
     const { write, failedAt, endedAt } = this;
     return {
       write,
@@ -59,8 +59,8 @@ export class CommandWriteWatcher {
 }
 
 /** Runs a copy ahead to follow the write of a `put` or `delete` command. */
-export class CommandWriteLookahead extends CommandWriteWatcher {
-  constructor(run: Run, write: CommandWriteProgress['write']) {
+export class UserWriteLookahead extends UserWriteTracker {
+  constructor(run: Run, write: UserWriteProgress['write']) {
     super(run, write);
     run.listener = (record) => this.note(record);
   }

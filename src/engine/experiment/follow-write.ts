@@ -1,4 +1,4 @@
-import type { FollowedWrite } from '../../model/experiment.ts';
+import type { WriteReplicationProgress } from '../../model/experiment.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -36,7 +36,7 @@ export class NextWriteLookahead {
   }
 
   /** The write that was followed, with its steps; null if no put reached the Region. */
-  get followed(): FollowedWrite | null {
+  get followed(): WriteReplicationProgress | null {
     const writes = this.branch.journal.writes.between(this.from, Infinity);
     const write = writes.find(({ request }) => request === this.request);
     return write === undefined || this.steps === null ? null : { write, ...this.steps.found };

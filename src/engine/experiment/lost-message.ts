@@ -1,4 +1,4 @@
-import type { MessageRecovery } from '../../model/experiment.ts';
+import type { LostMessageRecovery } from '../../model/experiment.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Delivery } from '../../sim/item.ts';
@@ -10,11 +10,11 @@ import { raftBatchOf } from '../frames/inspect-message.ts';
 import { raftLabel } from '../servers/flights.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
 
-type Ending = NonNullable<MessageRecovery['end']>['how'];
+type Ending = NonNullable<LostMessageRecovery['end']>['how'];
 
 /** Watches the Raft traffic after one message was dropped or delayed, until it arrives or later messages make up for it. */
 export class LostMessageWatcher {
-  fate: MessageRecovery;
+  fate: LostMessageRecovery;
   /** True once the candidate has begun another round of its election. */
   private isRepeated = false;
 

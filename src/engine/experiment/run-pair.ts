@@ -10,7 +10,7 @@ import { metricDifferencesOf } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 import { RunBranch } from './branch.ts';
 import { matchWritesAcrossRuns } from './twins.ts';
-import type { TestWrites } from './twins.ts';
+import type { TestWriteSetup } from './twins.ts';
 
 /** The normal write latency is the median over this long before the commands. */
 const USUAL_OVER_US = 3 * US_PER_S;
@@ -20,7 +20,7 @@ export class WithAndWithoutRuns {
   readonly with: RunBranch;
   readonly without: RunBranch;
   reached: SimTime;
-  private readonly tests: TestWrites;
+  private readonly tests: TestWriteSetup;
 
   /** `run` must be just before `from`, the time of the first command. `commands` are indexes into the commands of its document. */
   constructor(

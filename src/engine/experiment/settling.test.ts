@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { commandAt, NO_CHANGEFEED, scriptRunnerFor, THREE_PDS, tinyScenario } from '../causes/testing.ts';
 import {
   CatchUpTracker,
-  isImprovementPending,
+  isImprovementInconclusive,
   dependsOnCachedTimestamps,
   minExperimentUs,
 } from './settling.ts';
@@ -68,7 +68,7 @@ describe('an experiment waits while the run without the commands is worse off', 
   });
   const OWN = figures({ other: 9_000, cf: 1_000, ended: 0 }, {}, 400);
   const isPending = (without: typeof OWN, differences: Effect[] = [], isWaiting = false) =>
-    isImprovementPending({ with: OWN, without, differences }, isWaiting);
+    isImprovementInconclusive({ with: OWN, without, differences }, isWaiting);
 
   test('in its writes, until it has been without service for twice as long', () => {
     const found = [difference('lag', 'cf'), difference('withoutService', null)];

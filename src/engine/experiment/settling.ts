@@ -56,7 +56,7 @@ export class CatchUpTracker {
  * True if the measured commands seem to improve the run, but not yet clearly enough to report. `isWaiting` is true if writes are waiting in
  * the run without the commands.
  */
-export function isImprovementPending(
+export function isImprovementInconclusive(
   { with: own, without, differences }: { with: Compared; without: Compared; differences: readonly Effect[] },
   isWaiting: boolean,
 ): boolean {

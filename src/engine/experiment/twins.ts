@@ -12,7 +12,7 @@ const TWINS_MAX = 400;
  */
 const SLOWED_FACTOR = 1.5;
 
-export interface TestWrites {
+export interface TestWriteSetup {
   readonly keys: readonly string[];
   /** The median latency of the writes shortly before the commands; null if there were none, or if the commands have no probe write. */
   readonly medianUs: number | null;
@@ -26,7 +26,7 @@ export function matchWritesAcrossRuns(
   writes: readonly WriteRow[],
   others: readonly WriteRow[],
   ranges: readonly KeyRange[],
-  { keys: testKeys, medianUs }: TestWrites,
+  { keys: testKeys, medianUs }: TestWriteSetup,
 ): Pick<RunPairComparison, 'retries' | 'twins' | 'testWrites'> {
   const nameOf = ({ at, key }: WriteRow): string => `${at} ${key}`;
   const isNamed = ({ key }: WriteRow) =>

@@ -13,8 +13,8 @@ import type { TxnSpec } from '../../systems/client/operations/txn-program.ts';
 import { elementOf, mutationsOf } from '../../systems/client/operations/txn-program.ts';
 import type { Slot } from '../../systems/client/slot.ts';
 import { workOf } from '../../systems/tikv-client/txn/send.ts';
-import { clients } from '../servers/clients.ts';
-import type { Edn, OperationEnd, HistoryMoment, JepsenOperation } from './jepsen.ts';
+import { clientActors } from '../servers/clients.ts';
+import type { Edn, OperationEnd, JepsenHistoryTime, JepsenOperation } from './jepsen.ts';
 import { formatJepsenHistory, ednKeyword } from './jepsen.ts';
 
 /** A thread of a client, while it carries out a request. */
@@ -52,7 +52,7 @@ export class ClientHistory {
 
   /** Must be called with every record, as it is traced. */
   observe({ at, event }: TraceRecord): void {
-    for (const client of clients(this.world)) this.look(client);
+    for (const client of clientActors(this.world)) this.look(client);
     this.lastAt = at;
     switch (event.kind) {
       case 'client.invoked':
@@ -87,7 +87,7 @@ export class ClientHistory {
     return formatJepsenHistory(this.operations, { order: this.order, at: this.lastAt });
   }
 
-  private now(): HistoryMoment {
+  private now(): JepsenHistoryTime {
     return { order: this.order++, at: this.lastAt };
   }
 
@@ -123,7 +123,7 @@ export class ClientHistory {
     this.open.set(request, { slot, who, carrier, operation });
   }
 
-  private end(request: number, ending: Omit<OperationEnd, keyof HistoryMoment>): void {
+  private end(request: number, ending: Omit<OperationEnd, keyof JepsenHistoryTime>): void {
     const { operation } = must(this.open.get(request), 'an open operation');
     operation.ending = { ...ending, ...this.now() };
     if (operation.f !== 'txn') this.open.delete(request);

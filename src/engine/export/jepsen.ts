@@ -9,13 +9,13 @@ export function ednKeyword(name: string): Edn {
 }
 
 /** A point in a Jepsen history. `order` breaks ties within one microsecond. */
-export interface HistoryMoment {
+export interface JepsenHistoryTime {
   readonly order: number;
   readonly at: SimTime;
 }
 
 /** How an operation ended. `fail`: it certainly had no effect. `info`: it may take effect at any later time, or never. */
-export interface OperationEnd extends HistoryMoment {
+export interface OperationEnd extends JepsenHistoryTime {
   readonly type: 'ok' | 'fail' | 'info';
   /** The operation's result; if absent, the value that it was invoked with. */
   readonly value?: Edn | undefined;
@@ -28,7 +28,7 @@ export interface JepsenOperation {
   readonly f: 'read' | 'write' | 'cas' | 'txn';
   value: Edn;
   readonly ttlS: number | undefined;
-  readonly invoked: HistoryMoment;
+  readonly invoked: JepsenHistoryTime;
   ending: OperationEnd | null;
 }
 
@@ -37,7 +37,10 @@ export interface JepsenOperation {
  * a thread then continues under a new process number, and uses one for each key of a batch. An operation still open at `end` is an `info`
  * too.
  */
-export function formatJepsenHistory(operations: readonly JepsenOperation[], end: HistoryMoment): string[] {
+export function formatJepsenHistory(
+  operations: readonly JepsenOperation[],
+  end: JepsenHistoryTime,
+): string[] {
   const unanswered: OperationEnd = { ...end, type: 'info', error: ednKeyword('unanswered') };
   const entries = operations
     .flatMap((operation) => [

@@ -1,4 +1,4 @@
-import { base64 } from '../../formats/base64.ts';
+import { encodeBase64 } from '../../formats/base64.ts';
 import { createSchemaStatements } from '../../formats/ddl.ts';
 import type { Process } from '../../sim/process.ts';
 import type { WrittenFile } from '../api.ts';
@@ -11,7 +11,9 @@ import { undoSqlOf } from '../recovery/index.ts';
  */
 export function brokerFiles(process: Process): WrittenFile[] {
   const line = ({ key, value }: { readonly key: string; readonly value: string }) =>
-    value.startsWith('{') ? `${value}\n` : `{"key":"${base64(key)}","value":"${base64(value)}"}\n`;
+    value.startsWith('{')
+      ? `${value}\n`
+      : `{"key":"${encodeBase64(key)}","value":"${encodeBase64(value)}"}\n`;
   return [...brokerActor(process).status()].flatMap(([topic, logs]) =>
     logs.map((log, partition) => ({
       path: `${topic}/${partition}.jsonl`,

@@ -8,7 +8,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 
 /** The timestamp that a checkpoint, a view or a recovery point has reached, and its age. `ts` is TS_ZERO before its first step. */
-export type ReachedTs = Pick<Checkpoint, 'ts' | 'ageUs'>;
+export type TsWithAge = Pick<Checkpoint, 'ts' | 'ageUs'>;
 
 interface Step {
   readonly at: SimTime;
@@ -36,7 +36,7 @@ export class CheckpointAgeLog {
   ) {}
 
   /** Logs a checkpoint's timestamp and age at `at`, unless the age has merely grown with time. A jump of PD's clock is logged too. */
-  note(at: SimTime, reached: ReachedTs | null): void {
+  note(at: SimTime, reached: TsWithAge | null): void {
     const { steps } = this;
     const last = steps.at(-1)?.checkpoint ?? null;
     if (reached === null) {

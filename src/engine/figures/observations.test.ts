@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { TimedObservations } from './observations.ts';
+import { SketchedTimeSeries } from './observations.ts';
 
 test('any stretch has what a plain list has, also after a cut, and a clone is left alone', () => {
   const moment = fc.integer({ min: 0, max: 1_200 });
@@ -10,7 +10,7 @@ test('any stretch has what a plain list has, also after a cut, and a clone is le
         at: Math.floor(i / 3),
         value: (i * 7_919) % 5_003,
       }));
-      const observations = new TimedObservations();
+      const observations = new SketchedTimeSeries();
       for (const { at, value } of all) observations.add(at, value);
       const clone = observations.clone();
       observations.truncate(cut);
@@ -30,7 +30,7 @@ test('any stretch has what a plain list has, also after a cut, and a clone is le
 });
 
 test('a stretch is exact unless one of its ends lies inside a block that was reduced to its sketch', () => {
-  const observations = new TimedObservations();
+  const observations = new SketchedTimeSeries();
   // Filling the 257th block of 1,024 values reduces the first block, which covers the times 0 to 1,023, to its sketch.
   for (let at = 0; at < 257 * 1_024; at++) observations.add(at);
   const stretches = [

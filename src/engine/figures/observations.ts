@@ -20,7 +20,7 @@ interface Block extends Values {
 }
 
 /** The observations in a time range, and the times of the first and the last. If there are none, `from` is greater than `to`. */
-export interface RangeObservations {
+export interface SamplesInTimeRange {
   readonly sketch: QuantileSketch;
   readonly from: SimTime;
   readonly to: SimTime;
@@ -30,7 +30,7 @@ export interface RangeObservations {
  * A time series of integers. A query over a time range merges the sketches of whole blocks, which clones share, and adds single values at
  * the range's ends.
  */
-export class TimedObservations {
+export class SketchedTimeSeries {
   private blocks: readonly Block[] = [];
   private newest: Values = { moments: [], values: [] };
 
@@ -49,7 +49,7 @@ export class TimedObservations {
   }
 
   /** Returns the observations from `from` to `to`, both included. */
-  between(from: SimTime, to: SimTime): RangeObservations {
+  between(from: SimTime, to: SimTime): SamplesInTimeRange {
     const found = { sketch: new QuantileSketch(), from: Infinity, to: -Infinity };
     const addEach = ({ moments, values }: Values) =>
       moments.forEach((at, i) => {
@@ -88,8 +88,8 @@ export class TimedObservations {
     this.newest = { moments: moments.slice(0, length), values: values.slice(0, length) };
   }
 
-  clone(): TimedObservations {
-    const copy = new TimedObservations();
+  clone(): SketchedTimeSeries {
+    const copy = new SketchedTimeSeries();
     copy.blocks = this.blocks;
     copy.newest = { moments: this.newest.moments.slice(), values: this.newest.values.slice() };
     return copy;

@@ -12,7 +12,7 @@ import { summarizeTimeRange } from './summary.ts';
 import { attachMeter, RunMeter } from './meter.ts';
 
 /** Plays the whole run for one point of a trade-off chart. A crash loses only that point. */
-export function playTradeOffPoint(scenario: ScenarioDoc): PointResults {
+export function simulateTradeOffPoint(scenario: ScenarioDoc): PointResults {
   try {
     const started = startRun(scenario, false);
     return started.ok ? play(started.value) : crashedRunResults(started.error);

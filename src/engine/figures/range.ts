@@ -6,7 +6,7 @@ import { streamSummariesOf, measurementsInRange } from './summary.ts';
 import type { RunWithMeasurements } from './summary.ts';
 
 /** Measures the part of a time range that lies before the run's current time. */
-export function measureRange(recorded: RunWithMeasurements, range: TimeRange): RangeFigures {
+export function measureTimeRange(recorded: RunWithMeasurements, range: TimeRange): RangeFigures {
   const { run, meter, analysis } = recorded;
   const to = Math.min(range.to, run.world.now);
   const from = Math.min(range.from, to);

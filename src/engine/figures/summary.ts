@@ -11,7 +11,7 @@ import type { Run } from '../run/run.ts';
 import { streamingClusterSummaries } from '../streaming/index.ts';
 import { maxIgnoringNulls, worstLagSamples } from './age-log.ts';
 import type { RunMeter } from './meter.ts';
-import { viewsHitByCommands } from '../../model/streaming/hit-views.ts';
+import { viewsAffectedByFaults } from '../../model/streaming/hit-views.ts';
 
 /** Restarts of views within this time count as one failure, since views that checkpoint separately also restart separately. */
 const ONE_FAILURE_US = US_PER_S;
@@ -87,7 +87,7 @@ export function streamSummariesOf(
   to: SimTime,
 ): StreamSummary[] {
   return streamingClusterSummaries(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
-    const troubled = viewsHitByCommands(all, run.scenario.commands, to).map(({ name }) => name);
+    const troubled = viewsAffectedByFaults(all, run.scenario.commands, to).map(({ name }) => name);
     const views = all.flatMap(({ name, id: view }) => {
       const log = meter.views.get(view);
       // A view's age counts only from when a query can first read it.

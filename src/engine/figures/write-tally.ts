@@ -2,7 +2,7 @@ import type { RangeMeasurements } from '../../model/figure-table.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
-import { TimedObservations } from './observations.ts';
+import { SketchedTimeSeries } from './observations.ts';
 
 /** A write that took longer than the network distances explain. `n` is the sequence number of the event that ended it. */
 interface Wait {
@@ -15,9 +15,9 @@ interface Wait {
 
 /** How and when each write ended. */
 export class WriteTally {
-  private readonly quick = new TimedObservations();
-  private readonly failed = new TimedObservations();
-  private readonly retried = new TimedObservations();
+  private readonly quick = new SketchedTimeSeries();
+  private readonly failed = new SketchedTimeSeries();
+  private readonly retried = new SketchedTimeSeries();
   private waits: Wait[] = [];
   private events = 0;
 

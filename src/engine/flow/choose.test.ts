@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../../model/trace.ts';
-import { chooseMessages } from './choose.ts';
-import type { FlowItem } from './recorder.ts';
-import { sentItem, timerItem } from './testing.ts';
+import { chooseMessagesToDraw } from './choose.ts';
+import type { RecordedQueueItem } from './recorder.ts';
+import { fakeSentMessage, fakeFiredTimer } from './testing.ts';
 
 const SUBJECT = { regions: [4], spans: [], key: null, isPd: false };
 
@@ -17,59 +17,62 @@ function raft(seq: number, cause: number, way: string, type: string, fields: obj
     reject: false,
     ...fields,
   };
-  return sentItem(seq, cause, way, 'raft.batch', { items: [{ region, message }] });
+  return fakeSentMessage(seq, cause, way, 'raft.batch', { items: [{ region, message }] });
 }
 
 /**
  * Returns the sequence numbers of the messages that a command's message diagram draws, if the command's only step happens while the item
  * `step` is handled.
  */
-function chosen(step: FlowItem, others: readonly FlowItem[], to = step.at): number[] {
+function chosen(step: RecordedQueueItem, others: readonly RecordedQueueItem[], to = step.at): number[] {
   const { seq: item, cause, at, process: by } = step;
   const event = { kind: 'process.resumed', process: by } as const;
   const record: TraceRecord = { n: 0, at, by, item, cause, event };
   const items = [...others, step].sort((a, b) => a.seq - b.seq);
-  return chooseMessages(items, SUBJECT, [record], 0, to).map((part) => part.item.seq);
+  return chooseMessagesToDraw(items, SUBJECT, [record], 0, to).map((part) => part.item.seq);
 }
 
 test('a step brings its causes and what it sends at once, and no bystander', () => {
   const others = [
-    sentItem(1, 0, 'a>b', 'first'),
-    sentItem(2, 0, 'a>c', 'bystander'),
-    sentItem(4, 3, 'c>a', 'effect'),
+    fakeSentMessage(1, 0, 'a>b', 'first'),
+    fakeSentMessage(2, 0, 'a>c', 'bystander'),
+    fakeSentMessage(4, 3, 'c>a', 'effect'),
   ];
-  expect(chosen(sentItem(3, 1, 'b>c', 'second'), others)).toEqual([1, 3, 4]);
+  expect(chosen(fakeSentMessage(3, 1, 'b>c', 'second'), others)).toEqual([1, 3, 4]);
 });
 
 test('a poll follows from the subject’s Raft messages, not from another Region’s that armed it', () => {
   const others = [
     raft(1, 0, 'c>b', 'MsgTimeoutNow', {}, 6),
-    sentItem(2, 0, 'pd>a', 'order'),
+    fakeSentMessage(2, 0, 'pd>a', 'order'),
     raft(3, 2, 'a>b', 'MsgTimeoutNow'),
   ];
-  expect(chosen(timerItem(4, 1, 'b', 'poll'), others)).toEqual([2, 3]);
+  expect(chosen(fakeFiredTimer(4, 1, 'b', 'poll'), others)).toEqual([2, 3]);
 });
 
 test('a chain of causes ends at the workload’s transaction, although that names the subject’s Region', () => {
   const entries = [{ index: 9, conf: null, data: { type: 'txn' } }];
-  const others = [sentItem(1, 0, 'client>pd', 'pd.tso-request'), raft(2, 1, 'a>b', 'MsgApp', { entries })];
-  expect(chosen(sentItem(3, 2, 'b>c', 'step'), others)).toEqual([3]);
+  const others = [
+    fakeSentMessage(1, 0, 'client>pd', 'pd.tso-request'),
+    raft(2, 1, 'a>b', 'MsgApp', { entries }),
+  ];
+  expect(chosen(fakeSentMessage(3, 2, 'b>c', 'step'), others)).toEqual([3]);
 });
 
 test('a tick sends much, of which only what names the subject is drawn', () => {
-  const others = [sentItem(2, 1, 'a>b', 'other'), sentItem(3, 1, 'a>b', 'ours', { region: 4 })];
-  expect(chosen(timerItem(1, 0, 'a', 'tick'), others)).toEqual([3]);
+  const others = [fakeSentMessage(2, 1, 'a>b', 'other'), fakeSentMessage(3, 1, 'a>b', 'ours', { region: 4 })];
+  expect(chosen(fakeFiredTimer(1, 0, 'a', 'tick'), others)).toEqual([3]);
 });
 
 test('without a chain of causes, the first message of each label that names the subject is drawn, with its reply', () => {
   const others = [
-    sentItem(1, 0, 'a>b', 'ask', { region: 4, id: 1 }),
-    sentItem(2, 0, 'a>b', 'ask', { region: 4, id: 2 }),
-    sentItem(3, 2, 'b>a', 'ask-response', { id: 2 }),
-    sentItem(4, 1, 'b>a', 'ask-response', { id: 1 }),
-    sentItem(6, 0, 'a>b', 'too-late', { region: 4 }),
+    fakeSentMessage(1, 0, 'a>b', 'ask', { region: 4, id: 1 }),
+    fakeSentMessage(2, 0, 'a>b', 'ask', { region: 4, id: 2 }),
+    fakeSentMessage(3, 2, 'b>a', 'ask-response', { id: 2 }),
+    fakeSentMessage(4, 1, 'b>a', 'ask-response', { id: 1 }),
+    fakeSentMessage(6, 0, 'a>b', 'too-late', { region: 4 }),
   ];
-  expect(chosen(timerItem(5, 0, 'c', 'tick'), others)).toEqual([1, 4]);
+  expect(chosen(fakeFiredTimer(5, 0, 'c', 'tick'), others)).toEqual([1, 4]);
 });
 
 test('an entry is drawn on its way to each replica, with the first ack and no heartbeat', () => {
@@ -81,7 +84,7 @@ test('an entry is drawn on its way to each replica, with the first ack and no he
     raft(4, 1, 'b>a', 'MsgAppResp', { index: 9 }),
     raft(5, 3, 'c>a', 'MsgAppResp', { index: 9 }),
   ];
-  expect(chosen(timerItem(6, 0, 'pd', 'tick'), others)).toEqual([1, 3, 4]);
+  expect(chosen(fakeFiredTimer(6, 0, 'pd', 'tick'), others)).toEqual([1, 3, 4]);
 });
 
 test.each([
@@ -96,7 +99,7 @@ test.each([
 ])('votes with the rejections %j are drawn until they decide', (rejects, drawn) => {
   const requests = [raft(1, 0, 'a>b', 'MsgVote'), { ...raft(1, 0, 'a>c', 'MsgVote'), seq: 2 }];
   const answers = rejects.map((reject, i) => raft(3 + i, 1 + i, `${'bc'[i]}>a`, 'MsgVoteResp', { reject }));
-  expect(chosen(timerItem(5, 0, 'pd', 'tick'), [...requests, ...answers])).toEqual(drawn);
+  expect(chosen(fakeFiredTimer(5, 0, 'pd', 'tick'), [...requests, ...answers])).toEqual(drawn);
 });
 
 test.each([
@@ -104,8 +107,8 @@ test.each([
   ['was sent all along is not drawn', 5, []],
 ])('a heartbeat that %s', (_, first, drawn) => {
   const rounds = [first, first + 10].flatMap((seq) => [
-    sentItem(seq, 0, 'b>c', 'ticdc.heartbeat'),
-    sentItem(seq + 1, seq, 'c>b', 'ticdc.heartbeat-response', { tables: [] }),
+    fakeSentMessage(seq, 0, 'b>c', 'ticdc.heartbeat'),
+    fakeSentMessage(seq + 1, seq, 'c>b', 'ticdc.heartbeat-response', { tables: [] }),
   ]);
-  expect(chosen(timerItem(50, 0, 'b', 'tick'), rounds)).toEqual(drawn);
+  expect(chosen(fakeFiredTimer(50, 0, 'b', 'tick'), rounds)).toEqual(drawn);
 });

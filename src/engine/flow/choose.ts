@@ -3,17 +3,17 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { messagePartsOf } from './parts.ts';
 import type { MessagePart } from './parts.ts';
-import type { FlowItem } from './recorder.ts';
-import type { FlowSubject } from './subject.ts';
+import type { RecordedQueueItem } from './recorder.ts';
+import type { MessageFlowScope } from './subject.ts';
 
 /**
  * Chooses the messages to draw for a command, by one rule for all kinds of action. Causal chains alone would mislead, because a store's
  * poll is caused by whichever message armed it. Matching the command's Regions, spans or key alone would include every heartbeat about
  * them. So the rule combines both.
  */
-export function chooseMessages(
-  items: readonly FlowItem[],
-  subject: FlowSubject,
+export function chooseMessagesToDraw(
+  items: readonly RecordedQueueItem[],
+  subject: MessageFlowScope,
   anchors: readonly TraceRecord[],
   from: SimTime,
   to: SimTime,
@@ -53,8 +53,8 @@ function reads(timer: string, { kind }: MessagePart): boolean {
 }
 
 class Choice {
-  private readonly items = new Map<number, FlowItem>();
-  private readonly effects = new Map<number, FlowItem[]>();
+  private readonly items = new Map<number, RecordedQueueItem>();
+  private readonly effects = new Map<number, RecordedQueueItem[]>();
   private readonly partsBySeq = new Map<number, readonly MessagePart[]>();
   private readonly all: readonly MessagePart[];
   /** The messages that name the command's Regions, spans or key, except periodic messages and Region heartbeats. */
@@ -63,8 +63,8 @@ class Choice {
   private readonly visited = new Set<number>();
 
   constructor(
-    items: readonly FlowItem[],
-    subject: FlowSubject,
+    items: readonly RecordedQueueItem[],
+    subject: MessageFlowScope,
     private readonly from: SimTime,
   ) {
     for (const item of items) {
@@ -207,7 +207,7 @@ class Choice {
    * Adds to the diagram the messages of one queue item, while following causes backwards. Returns true if the item's own cause should be
    * followed too.
    */
-  private visit(item: FlowItem, isOwn: boolean): boolean {
+  private visit(item: RecordedQueueItem, isOwn: boolean): boolean {
     const cause = this.items.get(item.cause);
     const { timer } = item;
     if (timer !== null) {
@@ -244,7 +244,7 @@ class Choice {
         this.chosen.add(sibling);
   }
 
-  private partsIn({ seq }: FlowItem): readonly MessagePart[] {
+  private partsIn({ seq }: RecordedQueueItem): readonly MessagePart[] {
     return this.partsBySeq.get(seq) ?? [];
   }
 }

@@ -1,5 +1,5 @@
-import type { MessageContent, MessageFact } from '../../model/flow.ts';
-import { formatTs, type Ts, withShortTs } from '../../model/ts.ts';
+import type { MessageContent, MessageFieldName } from '../../model/flow.ts';
+import { formatTs, type Ts, shortenTimestampsInText } from '../../model/ts.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { EtcdPeerMessage, EtcdRequest, EtcdResponse } from '../../systems/etcd/msg.ts';
@@ -120,7 +120,9 @@ export function summarizeRaftMessage(message: RaftMessage, region: readonly numb
 }
 
 function stampsIn(values: readonly unknown[]): string[] {
-  return values.flatMap((ts) => (typeof ts === 'number' && ts > 0 ? withShortTs(formatTs(ts as Ts)) : []));
+  return values.flatMap((ts) =>
+    typeof ts === 'number' && ts > 0 ? shortenTimestampsInText(formatTs(ts as Ts)) : [],
+  );
 }
 
 function raftGistOf({ type, reject, entries }: RaftMessage): Gist {
@@ -136,7 +138,7 @@ function typeOfEntry({ conf, data }: Entry): string {
 }
 
 function factsOf(values: {
-  readonly [K in MessageFact]?: readonly (number | string)[];
+  readonly [K in MessageFieldName]?: readonly (number | string)[];
 }): MessageContent['facts'] {
   const names = ['region', 'term', 'index', 'commit', 'ts', 'key'] as const;
   return names.flatMap((name) => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { FlowSpec } from '../../model/flow.ts';
+import type { MessageFlowSpec } from '../../model/flow.ts';
 import { fakeTraceRecord, stub } from '../journal/testing.ts';
-import { buildMessageFlow, flowRecordingEnd } from './flow.ts';
-import type { FlowItem, MessageFlowRecording } from './recorder.ts';
-import { sentItem, timerItem } from './testing.ts';
+import { buildMessageFlow, messageRecordingEndTime } from './flow.ts';
+import type { RecordedQueueItem, MessageFlowRecording } from './recorder.ts';
+import { fakeSentMessage, fakeFiredTimer } from './testing.ts';
 
 const ACTION = { do: 'pause', process: 'store-3' } as const;
 const PROCESSES = (
@@ -23,9 +23,9 @@ const PROCESSES = (
  * items `like`.
  */
 function flowUpTo(
-  items: readonly FlowItem[],
-  like: readonly FlowItem[] = [],
-  later: readonly FlowItem[] = [],
+  items: readonly RecordedQueueItem[],
+  like: readonly RecordedQueueItem[] = [],
+  later: readonly RecordedQueueItem[] = [],
 ) {
   const last = must(items.at(-1), 'step');
   const records = [...like, last].map(({ at, seq, cause, process }) =>
@@ -44,10 +44,11 @@ function flowUpTo(
 
 /** Builds messages numbered from 1, each of which causes the next. */
 const chain = (...messages: (readonly [way: string, kind: string])[]) =>
-  messages.map(([way, kind], i) => sentItem(i + 1, i, way, kind));
+  messages.map(([way, kind], i) => fakeSentMessage(i + 1, i, way, kind));
 
 test('a recording must reach 20 ms beyond the last step, or beyond the command', () => {
-  const until = (steps: FlowSpec['steps']) => flowRecordingEnd({ action: ACTION, from: 10, steps });
+  const until = (steps: MessageFlowSpec['steps']) =>
+    messageRecordingEndTime({ action: ACTION, from: 10, steps });
   expect([until([{ at: 90 }, { at: 50 }]), until([])]).toEqual([20_090, 20_010]);
 });
 
@@ -79,31 +80,32 @@ test('messages within a lane, of an unknown process or of a streaming cluster ar
 
 test('it counts the messages from the command to the end of its own recording', () => {
   const items = [
-    sentItem(0, -1, 'store-1>store-2', 'before'),
-    timerItem(1, 0, 'store-1', 'tick'),
-    sentItem(2, 1, 'store-1>store-2', 'own'),
+    fakeSentMessage(0, -1, 'store-1>store-2', 'before'),
+    fakeFiredTimer(1, 0, 'store-1', 'tick'),
+    fakeSentMessage(2, 1, 'store-1>store-2', 'own'),
   ];
-  const later = [2_002, 2_003].map((seq) => sentItem(seq, -1, 'store-1>store-2', 'later'));
+  const later = [2_002, 2_003].map((seq) => fakeSentMessage(seq, -1, 'store-1>store-2', 'later'));
   expect(flowUpTo(items, [], later).sent).toBe(2);
 });
 
 test('an arrow names the timer that fired within 5 ms before it, and looks through a poll', () => {
   const timerAt = (seq: number) =>
     flowUpTo([
-      timerItem(1, 0, 'store-1', 'election'),
-      timerItem(2, 1, 'store-1', 'poll'),
-      sentItem(seq, 2, 'store-1>store-2', 'vote'),
+      fakeFiredTimer(1, 0, 'store-1', 'election'),
+      fakeFiredTimer(2, 1, 'store-1', 'poll'),
+      fakeSentMessage(seq, 2, 'store-1>store-2', 'vote'),
     ]).arrows[0]?.timer;
   expect([timerAt(500), timerAt(501)]).toEqual(['election', '']);
 });
 
 test('a message that is sent more than three times is drawn once, with its count', () => {
   const counts = (times: number) => {
-    const like = Array.from({ length: times - 1 }, (_, i) => sentItem(i + 1, 0, 'store-1>store-2', 'again'));
-    return flowUpTo([sentItem(9, 0, 'store-1>store-2', 'again')], like).arrows.map(({ seq, count }) => [
-      seq,
-      count,
-    ]);
+    const like = Array.from({ length: times - 1 }, (_, i) =>
+      fakeSentMessage(i + 1, 0, 'store-1>store-2', 'again'),
+    );
+    return flowUpTo([fakeSentMessage(9, 0, 'store-1>store-2', 'again')], like).arrows.map(
+      ({ seq, count }) => [seq, count],
+    );
   };
   expect([counts(3), counts(4)]).toEqual([
     [
@@ -118,9 +120,9 @@ test('a message that is sent more than three times is drawn once, with its count
 test('above 32 arrows it follows only each step’s own record', () => {
   const arrows = (count: number) => {
     const like = Array.from({ length: count - 1 }, (_, i) =>
-      sentItem(i + 1, 0, 'store-1>store-2', `kind-${i}`),
+      fakeSentMessage(i + 1, 0, 'store-1>store-2', `kind-${i}`),
     );
-    return flowUpTo([sentItem(99, 0, 'store-1>store-2', 'own')], like).arrows.length;
+    return flowUpTo([fakeSentMessage(99, 0, 'store-1>store-2', 'own')], like).arrows.length;
   };
   expect([arrows(32), arrows(33)]).toEqual([32, 1]);
 });

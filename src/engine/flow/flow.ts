@@ -1,12 +1,12 @@
-import type { Flow, FlowArrow, FlowEvent, FlowSpec } from '../../model/flow.ts';
+import type { MessageFlow, MessageFlowArrow, MessageFlowEvent, MessageFlowSpec } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { chooseMessages } from './choose.ts';
+import { chooseMessagesToDraw } from './choose.ts';
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
 import type { MessagePart } from './parts.ts';
 import type { MessageFlowRecording } from './recorder.ts';
-import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
+import { recordsSimilarToSteps, traceRecordOfEachStep, messageFlowScopeOf } from './subject.ts';
 
 /** How long messages are still recorded after a command's last step, whose immediate effects may first wait for a disk. */
 const TAIL_US = 20_000;
@@ -20,33 +20,33 @@ const REPEATS_MAX = 3;
 /** A timer counts as the trigger of an event only if it fired less than this long before. */
 const WOKEN_US = 5_000;
 
-const lastStepAt = ({ from, steps }: FlowSpec) => Math.max(from, ...steps.map(({ at }) => at));
+const lastStepAt = ({ from, steps }: MessageFlowSpec) => Math.max(from, ...steps.map(({ at }) => at));
 
 /** The time up to which messages must be recorded to draw a command's message diagram. */
-export function flowRecordingEnd(spec: FlowSpec): SimTime {
+export function messageRecordingEndTime(spec: MessageFlowSpec): SimTime {
   return lastStepAt(spec) + TAIL_US;
 }
 
-export function buildMessageFlow(spec: FlowSpec, whole: MessageFlowRecording): Flow {
+export function buildMessageFlow(spec: MessageFlowSpec, whole: MessageFlowRecording): MessageFlow {
   // Cut the message recording at a fixed time. An earlier query may have extended it, and the diagram must not depend on that.
-  const until = flowRecordingEnd(spec);
+  const until = messageRecordingEndTime(spec);
   const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
   const recording = { ...whole, items };
-  const own = recordsOfSteps(spec, recording.records);
-  const flow = flowAlong(spec, recording, own, similarRecords(spec, own, recording.records));
+  const own = traceRecordOfEachStep(spec, recording.records);
+  const flow = flowAlong(spec, recording, own, recordsSimilarToSteps(spec, own, recording.records));
   return flow.arrows.length > ARROWS_MAX ? flowAlong(spec, recording, own, []) : flow;
 }
 
 function flowAlong(
-  spec: FlowSpec,
+  spec: MessageFlowSpec,
   recording: MessageFlowRecording,
   own: readonly (TraceRecord | null)[],
   like: readonly TraceRecord[],
-): Flow {
+): MessageFlow {
   const { action, from, steps } = spec;
   const { items } = recording;
   const to = lastStepAt(spec);
-  const subject = subjectOf(action, own, like);
+  const subject = messageFlowScopeOf(action, own, like);
   const named = 'process' in action ? (action.process ?? '') : '';
   const target = recording.processes.find(({ id }) => id === named);
   const processes = recording.processes.toSorted((a, b) => laneSortKey(a) - laneSortKey(b));
@@ -54,13 +54,13 @@ function flowAlong(
   const eventOf = eventsIn(recording);
 
   const anchors = [...own.filter((record) => record !== null), ...like];
-  const parts = chooseMessages(items, subject, anchors, from, to).filter((part) => {
+  const parts = chooseMessagesToDraw(items, subject, anchors, from, to).filter((part) => {
     const ends = [laneIds.get(part.from), laneIds.get(part.to)];
-    // Leave out the messages of streaming clusters: they name no Region, span or key, so `chooseMessages` cannot tell which belong to the
+    // Leave out the messages of streaming clusters: they name no Region, span or key, so `chooseMessagesToDraw` cannot tell which belong to the
     // command.
     return !ends.includes(undefined) && ends[0] !== ends[1] && !part.kind.startsWith('stream.');
   });
-  const arrows = folded(parts, spec, laneIds).map(([part, count]): FlowArrow => {
+  const arrows = folded(parts, spec, laneIds).map(([part, count]): MessageFlowArrow => {
     const { item, at, from: sender, to: receiver, dueAt, fate, family, content } = part;
     return {
       ...eventOf(at, item.cause),
@@ -103,7 +103,7 @@ function flowAlong(
 /** Collapses repeated messages. Returns each message that is drawn, with the number of messages that it represents. */
 function folded(
   parts: readonly MessagePart[],
-  { steps }: FlowSpec,
+  { steps }: MessageFlowSpec,
   laneIds: ReadonlyMap<ProcessId, string>,
 ): (readonly [MessagePart, number])[] {
   const keyOf = ({ at, from, to, label }: MessagePart) =>
@@ -124,7 +124,7 @@ function folded(
  * Returns a function that finds the timer, if any, that triggered an event during the queue item `seq`. A store's poll timer does not
  * count, since it only passes work on.
  */
-function eventsIn({ items }: MessageFlowRecording): (at: SimTime, seq: number) => FlowEvent {
+function eventsIn({ items }: MessageFlowRecording): (at: SimTime, seq: number) => MessageFlowEvent {
   const bySeq = new Map(items.map((item) => [item.seq, item]));
   return (at, seq) => {
     let item = bySeq.get(seq);

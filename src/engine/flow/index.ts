@@ -3,5 +3,5 @@
  * opened.
  */
 export { summarizeMessage } from './content.ts';
-export { buildMessageFlow, flowRecordingEnd } from './flow.ts';
+export { buildMessageFlow, messageRecordingEndTime } from './flow.ts';
 export { MessageFlowRecorder } from './recorder.ts';

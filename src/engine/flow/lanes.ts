@@ -1,4 +1,4 @@
-import type { FlowEvent, FlowLane, FlowRole } from '../../model/flow.ts';
+import type { MessageFlowEvent, MessageFlowLane, MessageFlowRole } from '../../model/flow.ts';
 import type { ProcessRow } from '../../model/frame.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
@@ -7,7 +7,7 @@ import { serverTraitsOf } from '../../model/servers.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { SpanState, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { MessageFlowRecording } from './recorder.ts';
-import type { FlowSubject } from './subject.ts';
+import type { MessageFlowScope } from './subject.ts';
 
 type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
 
@@ -17,7 +17,7 @@ type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
  */
 export function laneIdOf(
   { id, kind, cluster }: Process,
-  { isPd }: FlowSubject,
+  { isPd }: MessageFlowScope,
   target: Process | undefined,
 ): string {
   if (cluster === 'recovery' && (kind === 'store' || kind === 'pd'))
@@ -37,14 +37,14 @@ export function laneSortKey({ kind, cluster }: Process): number {
 export function processRolesOverTime(
   process: ProcessId,
   { before, records }: MessageFlowRecording,
-  subject: Pick<FlowSubject, 'regions' | 'spans'>,
+  subject: Pick<MessageFlowScope, 'regions' | 'spans'>,
   [from, to]: readonly [SimTime, SimTime],
-  eventOf: (record: TraceRecord) => FlowEvent,
-): FlowLane['roles'] {
+  eventOf: (record: TraceRecord) => MessageFlowEvent,
+): MessageFlowLane['roles'] {
   const store = before.stores.find((row) => row.process === process)?.id;
   const health = before.processes.find(({ id }) => id === process)?.health ?? 'down';
   const spans = new Map<string, SpanState>();
-  let role: FlowRole = {
+  let role: MessageFlowRole = {
     ...NO_ROLE,
     health,
     leads: subject.regions.filter((id) =>
@@ -52,7 +52,7 @@ export function processRolesOverTime(
     ),
     isOwner: subject.spans.length > 0 && before.captures.some((row) => row.process === process && row.owner),
   };
-  const after = (event: TraceEvent, isOwn: boolean): FlowRole => {
+  const after = (event: TraceEvent, isOwn: boolean): MessageFlowRole => {
     if (event.kind === 'span.state-changed' && subject.spans.includes(event.span)) {
       const holder = event.to === 'Absent' ? null : (event.secondary ?? event.primary);
       if (holder !== null && processOfCapture(holder) === process) spans.set(event.span, event.to);
@@ -74,15 +74,19 @@ export function processRolesOverTime(
   return roles;
 }
 
-const NO_ROLE: FlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };
+const NO_ROLE: MessageFlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };
 
-function afterSignal(role: FlowRole, { kind }: TraceEvent): FlowRole {
+function afterSignal(role: MessageFlowRole, { kind }: TraceEvent): MessageFlowRole {
   if (kind === 'process.crashed') return { ...NO_ROLE, health: 'down' };
   if (kind === 'process.paused') return { ...role, health: 'paused' };
   return kind === 'process.started' || kind === 'process.resumed' ? { ...role, health: 'up' } : role;
 }
 
-function afterElection(role: FlowRole, event: TraceEvent, regions: readonly RegionId[]): FlowRole {
+function afterElection(
+  role: MessageFlowRole,
+  event: TraceEvent,
+  regions: readonly RegionId[],
+): MessageFlowRole {
   if (event.kind !== 'raft.role-changed' && event.kind !== 'region.destroyed') return role;
   const { region } = event;
   if (!regions.includes(region)) return role;

@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { raftMessageOf } from '../journal/testing.ts';
 import { messagePartsOf } from './parts.ts';
-import type { FlowSubject } from './subject.ts';
-import { sentItem, timerItem } from './testing.ts';
+import type { MessageFlowScope } from './subject.ts';
+import { fakeSentMessage, fakeFiredTimer } from './testing.ts';
 
-const REGION: FlowSubject = { regions: [2], spans: ['own'], key: null, isPd: false };
-const KEY: FlowSubject = { ...REGION, key: 'k' };
+const REGION: MessageFlowScope = { regions: [2], spans: ['own'], key: null, isPd: false };
+const KEY: MessageFlowScope = { ...REGION, key: 'k' };
 
 const append = (data: object | null) =>
   raftMessageOf('MsgApp', { entries: [{ index: 1, conf: null, data }] });
 const partOf = (kind: string, fields: object, subject = REGION) =>
-  must(messagePartsOf(sentItem(1, 0, 'a>b', kind, fields), subject)[0], 'part');
+  must(messagePartsOf(fakeSentMessage(1, 0, 'a>b', kind, fields), subject)[0], 'part');
 
 test('a timer has no part, a message one, and a Raft batch one for each of its messages', () => {
   const items = [2, 4].map((region) => ({ region, message: raftMessageOf('MsgVote') }));
-  expect(messagePartsOf(timerItem(1, 0, 'a', 'tick'), REGION)).toEqual([]);
+  expect(messagePartsOf(fakeFiredTimer(1, 0, 'a', 'tick'), REGION)).toEqual([]);
   expect(partOf('pd.tso', { id: 7 })).toMatchObject({
     from: 'a',
     to: 'b',
@@ -24,13 +24,13 @@ test('a timer has no part, a message one, and a Raft batch one for each of its m
     call: 7,
     raft: null,
   });
-  expect(messagePartsOf(sentItem(1, 0, 'a>b', 'raft.batch', { items }), REGION)).toMatchObject([
+  expect(messagePartsOf(fakeSentMessage(1, 0, 'a>b', 'raft.batch', { items }), REGION)).toMatchObject([
     { raft: { group: 2 }, names: 'subject' },
     { raft: { group: 4 }, names: 'other-region' },
   ]);
 });
 
-test.each<[object, FlowSubject, string]>([
+test.each<[object, MessageFlowScope, string]>([
   [{ regions: [4, 2] }, REGION, 'subject'],
   [{ tables: [{ span: 'other' }, { span: 'own' }] }, REGION, 'subject'],
   [{ region: 4, key: 'k' }, KEY, 'subject'],
@@ -54,9 +54,9 @@ test('the workload’s messages are about other keys, unless the flow is about a
     'subject',
     'other-key',
   ]);
-  expect(messagePartsOf(sentItem(1, 0, 'a>b', 'kv.get', { region: 2 }, 'client'), REGION)[0]?.names).toBe(
-    'other-key',
-  );
+  expect(
+    messagePartsOf(fakeSentMessage(1, 0, 'a>b', 'kv.get', { region: 2 }, 'client'), REGION)[0]?.names,
+  ).toBe('other-key');
 });
 
 test('etcd’s votes are the subject only where PD elects', () => {
@@ -86,7 +86,7 @@ test('Raft’s heartbeats are silent, and other messages that the clock sends ar
 });
 
 test('a message ends when it is handled, unless it still waits', () => {
-  const item = { ...sentItem(1, 0, 'a>b', 'pd.tso'), at: 99 };
+  const item = { ...fakeSentMessage(1, 0, 'a>b', 'pd.tso'), at: 99 };
   const dueAt = (fate: 'arrives' | 'waits') =>
     messagePartsOf({ ...item, sent: { ...must(item.sent, 'message'), fate } }, REGION)[0]?.dueAt;
   expect([dueAt('arrives'), dueAt('waits')]).toEqual([99, 15]);

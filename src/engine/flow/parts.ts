@@ -1,12 +1,12 @@
-import type { FlowArrow, MessageContent } from '../../model/flow.ts';
+import type { MessageFlowArrow, MessageContent } from '../../model/flow.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { EtcdRaft } from '../../systems/etcd/msg.ts';
 import { raftBatchOf } from '../frames/inspect-message.ts';
 import { summarizeMessage, summarizeRaftMessage } from './content.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
 import type { NamedEntities } from './names.ts';
-import type { FlowItem } from './recorder.ts';
-import type { FlowSubject } from './subject.ts';
+import type { RecordedQueueItem } from './recorder.ts';
+import type { MessageFlowScope } from './subject.ts';
 
 /** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
 const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
@@ -19,8 +19,11 @@ const ROUTINE =
 const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;
 
 /** A message, or one message of a Raft batch, with the properties that decide whether a command's message diagram draws it. */
-export interface MessagePart extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'> {
-  readonly item: FlowItem;
+export interface MessagePart extends Pick<
+  MessageFlowArrow,
+  'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'
+> {
+  readonly item: RecordedQueueItem;
   readonly kind: string;
   readonly content: MessageContent;
   /** Messages with the same label are drawn with the same text. */
@@ -37,7 +40,7 @@ export interface MessagePart extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'due
   readonly isRoutine: boolean;
 }
 
-export function messagePartsOf(item: FlowItem, subject: FlowSubject): MessagePart[] {
+export function messagePartsOf(item: RecordedQueueItem, subject: MessageFlowScope): MessagePart[] {
   if (item.sent === null) return [];
   const { delivery, family, fate } = item.sent;
   const { from, to, sentAt: at, message } = delivery;
@@ -76,7 +79,7 @@ export function messagePartsOf(item: FlowItem, subject: FlowSubject): MessagePar
   });
 }
 
-function relation({ regions, spans, keys }: NamedEntities, subject: FlowSubject): MessagePart['names'] {
+function relation({ regions, spans, keys }: NamedEntities, subject: MessageFlowScope): MessagePart['names'] {
   const isOfRegion = regions.some((id) => subject.regions.includes(id));
   if (subject.key !== null && keys.includes(subject.key)) return 'subject';
   if (keys.length === 0 && (isOfRegion || spans.some((id) => subject.spans.includes(id)))) return 'subject';

@@ -1,4 +1,4 @@
-import type { FlowArrow } from '../../model/flow.ts';
+import type { MessageFlowArrow } from '../../model/flow.ts';
 import type { MessageFamily, Frame } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -15,7 +15,7 @@ import { messageFamilyOf } from '../servers/flights.ts';
 const ITEMS_MAX = 100_000;
 
 /** A queue item that was handled at the time `at`, or a message that is still in flight. */
-export interface FlowItem {
+export interface RecordedQueueItem {
   readonly seq: number;
   readonly cause: number;
   readonly at: SimTime;
@@ -25,7 +25,7 @@ export interface FlowItem {
   readonly sent: {
     readonly delivery: Pick<Delivery, 'from' | 'to' | 'sentAt' | 'dueAt' | 'message'>;
     readonly family: MessageFamily;
-    readonly fate: FlowArrow['fate'];
+    readonly fate: MessageFlowArrow['fate'];
   } | null;
 }
 
@@ -34,14 +34,14 @@ export interface MessageFlowRecording {
   readonly before: Frame;
   /** All processes, including those started after the command. */
   readonly processes: Frame['processes'];
-  readonly items: readonly FlowItem[];
+  readonly items: readonly RecordedQueueItem[];
   readonly records: readonly TraceRecord[];
 }
 
 /** Replays a copy of the run from just before a command, and keeps every item with its payload. */
 export class MessageFlowRecorder {
   private readonly before: Frame;
-  private readonly items: FlowItem[] = [];
+  private readonly items: RecordedQueueItem[] = [];
   private readonly records: TraceRecord[] = [];
   private hasEnded = false;
 
@@ -81,7 +81,7 @@ export class MessageFlowRecorder {
     return { before: this.before, processes, items: [...this.items, ...onTheirWay], records: this.records };
   }
 
-  private messageOf(delivery: Delivery, prospect: DeliveryForecast, at: SimTime): FlowItem {
+  private messageOf(delivery: Delivery, prospect: DeliveryForecast, at: SimTime): RecordedQueueItem {
     const { seq, cause, to: process } = delivery;
     const kept = prospect === 'waits' ? 'waits' : 'arrives';
     const family = messageFamilyOf(delivery, this.run.world);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { FlowSpec } from '../../model/flow.ts';
+import type { MessageFlowSpec } from '../../model/flow.ts';
 import { fakeTraceRecord } from '../journal/testing.ts';
-import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
+import { recordsSimilarToSteps, traceRecordOfEachStep, messageFlowScopeOf } from './subject.ts';
 
 const PUT = { do: 'put', key: 'k', value: 'v' } as const;
 const SPLIT = { do: 'splitRegion', region: 2, key: 'k' } as const;
@@ -12,8 +12,8 @@ test('a step has the record that it names, else the one with the command’s key
     fakeTraceRecord(0, { kind: 'command.applied' }),
     ...['a', 'k', 'z'].map((key, n) => fakeTraceRecord(10, { kind: 'sink.wrote', key }, { n: n + 1 })),
   ];
-  const numbers = (action: FlowSpec['action']) =>
-    recordsOfSteps(
+  const numbers = (action: MessageFlowSpec['action']) =>
+    traceRecordOfEachStep(
       { action, from: 0, steps: [{ at: 0 }, { at: 10, record: 1 }, { at: 10 }, { at: 20 }] },
       records,
     ).map((record) => record?.n);
@@ -34,8 +34,8 @@ test('the records like a step’s own have its kind and role, lie after the step
     own,
     change(60),
   ];
-  const like = (action: FlowSpec['action']) =>
-    similarRecords(
+  const like = (action: MessageFlowSpec['action']) =>
+    recordsSimilarToSteps(
       { action, from: 0, steps: [{ at: 10 }, { at: 50, record: 50 }] },
       [first, own],
       records,
@@ -56,6 +56,11 @@ test('the subject is what the command and its steps name, without lists of Regio
     fakeTraceRecord(3, { kind: 'span.state-changed', span: 's' }),
     fakeTraceRecord(4, { kind: 'pd.elected' }),
   ];
-  expect(subjectOf(SPLIT, own, like)).toEqual({ regions: [2, 4], spans: ['s'], key: null, isPd: true });
-  expect(subjectOf(PUT, own, [])).toEqual({ regions: [4], spans: [], key: 'k', isPd: false });
+  expect(messageFlowScopeOf(SPLIT, own, like)).toEqual({
+    regions: [2, 4],
+    spans: ['s'],
+    key: null,
+    isPd: true,
+  });
+  expect(messageFlowScopeOf(PUT, own, [])).toEqual({ regions: [4], spans: [], key: 'k', isPd: false });
 });

@@ -1,10 +1,10 @@
-import type { FlowSpec } from '../../model/flow.ts';
+import type { MessageFlowSpec } from '../../model/flow.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
 
 /** What a command's message diagram is about: the Regions, spans and key named by the command and by the events of its steps. */
-export interface FlowSubject {
+export interface MessageFlowScope {
   readonly regions: readonly RegionId[];
   readonly spans: readonly string[];
   readonly key: string | null;
@@ -13,8 +13,8 @@ export interface FlowSubject {
 }
 
 /** Returns the trace record of each step of a command; null for a step at the time of the command, or at a time without records. */
-export function recordsOfSteps(
-  { action, from, steps }: FlowSpec,
+export function traceRecordOfEachStep(
+  { action, from, steps }: MessageFlowSpec,
   records: readonly TraceRecord[],
 ): (TraceRecord | null)[] {
   const key = keyOf(action);
@@ -34,12 +34,12 @@ export function recordsOfSteps(
  * A narrated step of a command, such as "captures follow it", points to the last of several similar trace records. Returns all those
  * records since the previous step.
  */
-export function similarRecords(
-  { action, from, steps }: FlowSpec,
+export function recordsSimilarToSteps(
+  { action, from, steps }: MessageFlowSpec,
   own: readonly (TraceRecord | null)[],
   records: readonly TraceRecord[],
 ): TraceRecord[] {
-  const { regions } = subjectOf(action, own, []);
+  const { regions } = messageFlowScopeOf(action, own, []);
   const isAbout = ({ event }: TraceRecord) =>
     entitiesNamedIn(action).regions.length === 0 ||
     entitiesNamedIn(event).regions.some((id) => regions.includes(id));
@@ -58,11 +58,11 @@ export function similarRecords(
   });
 }
 
-export function subjectOf(
-  action: FlowSpec['action'],
+export function messageFlowScopeOf(
+  action: MessageFlowSpec['action'],
   own: readonly (TraceRecord | null)[],
   like: readonly TraceRecord[],
-): FlowSubject {
+): MessageFlowScope {
   const events = [...own, ...like].flatMap((record) => record?.event ?? []);
   // An event with a list of Regions, such as a resolved ts, is about none of them in particular.
   const names = [action, ...events.filter((event) => !('regions' in event))].map(entitiesNamedIn);
@@ -75,7 +75,7 @@ export function subjectOf(
 }
 
 /** The key that a command is about; null if it also names a Region, since the key is then only a boundary. */
-function keyOf(action: FlowSpec['action']): string | null {
+function keyOf(action: MessageFlowSpec['action']): string | null {
   const { regions, keys } = entitiesNamedIn(action);
   return regions.length === 0 ? (keys[0] ?? null) : null;
 }

@@ -1,19 +1,19 @@
-import type { CardArrow, EventCard, Fork } from '../../model/fork.ts';
+import type { ExplanationArrow, ExplanationCard, ForkExplanation } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { FAULT_EVENT_KINDS, type ExplainingEvents } from './choose.ts';
-import { messagesSentByItem, messagesLeadingToItem } from './messages.ts';
+import { messagesSentWhileHandling, causalMessageChainTo } from './messages.ts';
 import { processesAffectedBy } from './relevance.ts';
-import type { StepSearchResult } from './search.ts';
-import { recordsOfKind, type CardRecord } from './lookups.ts';
+import type { DecisiveStepSearchResult } from './search.ts';
+import { recordsOfKind, type ExplainingRecord } from './lookups.ts';
 
 const TOGETHER_MAX = 3;
 const PLAIN = { isStep: false, healedAt: null, appliedAt: null, messages: [] };
 
 /** Builds the cards that explain a violation, one per chosen event, and the arrows for the messages between the cards. */
 export function buildExplanationCards(
-  { broken: { records, items }, step }: StepSearchResult,
+  { broken: { records, items }, step }: DecisiveStepSearchResult,
   { history, instead }: ExplainingEvents,
-): Pick<Fork, 'cards' | 'arrows' | 'instead'> {
+): Pick<ForkExplanation, 'cards' | 'arrows' | 'instead'> {
   const actor = step?.by ?? '';
   const placed = history
     .filter(({ item }) => item !== step?.item)
@@ -25,16 +25,18 @@ export function buildExplanationCards(
   }
 
   const sources = placed.map(({ item }) => item);
-  const arrows: CardArrow[] = [];
-  const cards = placed.map(({ item, card }, to): EventCard => {
-    const { source: from, messages } = messagesLeadingToItem(items, item, sources);
+  const arrows: ExplanationArrow[] = [];
+  const cards = placed.map(({ item, card }, to): ExplanationCard => {
+    const { source: from, messages } = causalMessageChainTo(items, item, sources);
     if (from >= 0 && messages.length > 0) arrows.push({ from, to, messages });
     return { ...card, messages };
   });
   // Match `cdc.resolved` messages to events by their timestamp. Following causes would miss them, because a capture acts on a resolved ts
   // only at its next tick.
   for (const [from, item] of sources.entries())
-    for (const message of messagesSentByItem(items, item).filter(({ kind }) => kind === 'cdc.resolved')) {
+    for (const message of messagesSentWhileHandling(items, item).filter(
+      ({ kind }) => kind === 'cdc.resolved',
+    )) {
       const to = cards.findIndex(
         (card) =>
           card.process === message.to &&
@@ -47,13 +49,13 @@ export function buildExplanationCards(
   return { cards, arrows, instead: instead.map((record) => cardOf(record, [], actor)) };
 }
 
-function watermarkOf(card: EventCard | undefined): number | null {
+function watermarkOf(card: ExplanationCard | undefined): number | null {
   const event = card?.events[0];
   if (event?.kind === 'changefeed.checkpoint') return event.checkpoint;
   return event?.kind === 'cdc.resolved' || event?.kind === 'puller.resolved' ? event.ts : null;
 }
 
-function cardOf(record: CardRecord, records: readonly TraceRecord[], actor: string): EventCard {
+function cardOf(record: ExplainingRecord, records: readonly TraceRecord[], actor: string): ExplanationCard {
   const { at, event } = record;
   const ends = processesAffectedBy(record);
   const card = { ...PLAIN, at, process: ends.includes(actor) ? actor : (ends[0] ?? ''), events: [event] };
@@ -65,7 +67,7 @@ function cardOf(record: CardRecord, records: readonly TraceRecord[], actor: stri
     return { ...card, appliedAt: applied?.at ?? null };
   }
   if (!FAULT_EVENT_KINDS.includes(event.kind)) return card;
-  const healOf = ({ n, event: fault }: CardRecord) =>
+  const healOf = ({ n, event: fault }: ExplainingRecord) =>
     records.find(
       (each) =>
         each.n > n && each.event.kind === 'fault.healed' && 'id' in fault && each.event.id === fault.id,

@@ -1,15 +1,20 @@
-import type { CardEventKind, TimedViolation } from '../../model/fork.ts';
+import type { ExplanationEventKind, TimedViolation } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { RuleEventKinds } from './rule-events.ts';
-import { unrelatedEventTest, isNotableEvent, RULE_STEP_BONUS, eventRelevanceScorer } from './relevance.ts';
-import type { StepSearchResult } from './search.ts';
-import { writeNamedInViolation, recordsOfKind, type CardRecord } from './lookups.ts';
-import { evidenceLookupsOf } from './evidence.ts';
+import {
+  unrelatedEventPredicate,
+  isNotableEvent,
+  DECISIVE_STEP_SCORE_BONUS,
+  eventRelevanceScorer,
+} from './relevance.ts';
+import type { DecisiveStepSearchResult } from './search.ts';
+import { violatingWriteFinder, recordsOfKind, type ExplainingRecord } from './lookups.ts';
+import { evidenceFindersOf } from './evidence.ts';
 
 /** The maximum number of event cards that explain a violation, including the card of the step at which the disabled rule matters. */
 const CARDS_MAX = 6;
 
-export const FAULT_EVENT_KINDS: readonly CardEventKind[] = [
+export const FAULT_EVENT_KINDS: readonly ExplanationEventKind[] = [
   'fault.began',
   'process.crashed',
   'process.paused',
@@ -20,8 +25,8 @@ export interface ExplainingEvents {
    * The events chosen to explain the violation, from the run with the protocol rule off, in trace order. Events of the step at which the
    * rule matters are shown together.
    */
-  readonly history: readonly CardRecord[];
-  readonly instead: readonly CardRecord[];
+  readonly history: readonly ExplainingRecord[];
+  readonly instead: readonly ExplainingRecord[];
 }
 
 /**
@@ -29,36 +34,42 @@ export interface ExplainingEvents {
  * then the faults needed to cause it.
  */
 export function chooseExplainingEvents(
-  { broken, step, saved }: StepSearchResult,
+  { broken, step, saved }: DecisiveStepSearchResult,
   origin: TimedViolation,
   concerns: RuleEventKinds,
   areFaultsNeeded: boolean,
 ): ExplainingEvents {
   const past = recordsBeforeViolation(broken.records, origin);
-  const witnesses = evidenceLookupsOf(origin.says);
-  const evidence = (witnesses.length > 0 ? witnesses : [writeNamedInViolation(origin.says)]).flatMap(
+  const witnesses = evidenceFindersOf(origin.says);
+  const evidence = (witnesses.length > 0 ? witnesses : [violatingWriteFinder(origin.says)]).flatMap(
     (witness) => witness(past),
   );
   const relevance = eventRelevanceScorer(evidence, step?.by ?? '');
-  const isElsewhere = unrelatedEventTest(evidence, past);
+  const isElsewhere = unrelatedEventPredicate(evidence, past);
   const isOfStep = ({ item }: TraceRecord) => item === step?.item;
   const isAfter = (record: TraceRecord) => record.n >= (step?.n ?? Infinity) && !isOfStep(record);
   const before = past.filter((record) => !isAfter(record)).reverse();
   const after = past.filter(isAfter);
 
-  const chosen = new Set<CardRecord>();
-  const add = (record: CardRecord | undefined) => {
+  const chosen = new Set<ExplainingRecord>();
+  const add = (record: ExplainingRecord | undefined) => {
     const cards = [...chosen].filter((each) => !isOfStep(each)).length + Number(step !== null);
     if (record !== undefined && (isOfStep(record) || cards < CARDS_MAX)) chosen.add(record);
   };
   /** Returns the most relevant record of these kinds. `records` is ordered nearest first, so the nearest wins a tie. */
-  const best = (records: readonly TraceRecord[], kinds: readonly CardEventKind[]) => {
-    const score = (record: CardRecord) => relevance(record) + (isOfStep(record) ? RULE_STEP_BONUS : 0);
+  const best = (records: readonly TraceRecord[], kinds: readonly ExplanationEventKind[]) => {
+    const score = (record: ExplainingRecord) =>
+      relevance(record) + (isOfStep(record) ? DECISIVE_STEP_SCORE_BONUS : 0);
     return records
-      .filter((record): record is CardRecord => (kinds as readonly string[]).includes(record.event.kind))
+      .filter((record): record is ExplainingRecord =>
+        (kinds as readonly string[]).includes(record.event.kind),
+      )
       .filter((record) => !chosen.has(record) && isNotableEvent(record))
       .filter((record) => isOfStep(record) || !isElsewhere(record))
-      .reduce<CardRecord | undefined>((a, b) => (a === undefined || score(b) > score(a) ? b : a), undefined);
+      .reduce<ExplainingRecord | undefined>(
+        (a, b) => (a === undefined || score(b) > score(a) ? b : a),
+        undefined,
+      );
   };
 
   evidence.forEach(add);
@@ -79,7 +90,7 @@ export function chooseExplainingEvents(
     concerns.instead && (best(own, [concerns.instead]) ?? best(rest, [concerns.instead])),
     sameRead(evidence, rest),
   ];
-  const inOrder = (records: Iterable<CardRecord | undefined>) =>
+  const inOrder = (records: Iterable<ExplainingRecord | undefined>) =>
     [...records].filter((record) => record !== undefined).sort((a, b) => a.n - b.n);
   return { history: inOrder(chosen), instead: inOrder(instead) };
 }
@@ -96,7 +107,10 @@ export function recordsBeforeViolation(
 }
 
 /** Finds the read that returned a wrong value, in the rerun with the protocol rule on. Returns its record only if the value differs there. */
-function sameRead(evidence: readonly CardRecord[], records: readonly TraceRecord[]): CardRecord | undefined {
+function sameRead(
+  evidence: readonly ExplainingRecord[],
+  records: readonly TraceRecord[],
+): ExplainingRecord | undefined {
   const read = recordsOfKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
   return recordsOfKind(records, 'client.acked').find(
     ({ event }) =>

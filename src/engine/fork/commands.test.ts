@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ms, parseTestTrace } from '../../model/fork-testing.ts';
 import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { commandsNotOnCards, ddlCommandIndexesOf, withoutUnneededFaults } from './commands.ts';
+import { commandsNotInExplanation, ddlCommandIndexesOf, withoutUnneededFaults } from './commands.ts';
 import { recordTimesMs } from './testing.ts';
 
 /** Commands as for `--do`, at 10 ms, 20 ms and so on. */
@@ -37,7 +37,7 @@ test('the crashes and restarts of commands that are not needed leave the trace, 
 describe('a needed command is listed beside the cards', () => {
   const isListed = (command: string, trace: string) => {
     const { cards, records } = parseTestTrace(`10#1 - command.applied id=c1\n${trace}`);
-    return commandsNotOnCards(cards, records, commandsOf(command), [0]).length > 0;
+    return commandsNotInExplanation(cards, records, commandsOf(command), [0]).length > 0;
   };
 
   test('unless a card has its crash', () => {

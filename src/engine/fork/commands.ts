@@ -1,6 +1,6 @@
 import { isDeepEqual } from '../../base/same.ts';
 import { actionStatement } from '../../model/actions/index.ts';
-import type { EventCard, CardEvent } from '../../model/fork.ts';
+import type { ExplanationCard, ExplanationEvent } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -35,8 +35,8 @@ export function withoutUnneededFaults(
 }
 
 /** Returns the indexes of the commands that a violation needs but that no card of its explanation shows. */
-export function commandsNotOnCards(
-  cards: readonly EventCard[],
+export function commandsNotInExplanation(
+  cards: readonly ExplanationCard[],
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],
   kept: readonly number[],
@@ -74,7 +74,7 @@ export function ddlCommandIndexesOf(
   });
 }
 
-function isResultOf(command: ScenarioCommand, event: CardEvent, at: SimTime): boolean {
+function isResultOf(command: ScenarioCommand, event: ExplanationEvent, at: SimTime): boolean {
   if (command.do === 'heal') return event.kind === 'fault.began' && event.id === command.id;
   if (at < command.at) return false;
   switch (command.do) {

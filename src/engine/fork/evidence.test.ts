@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseTestEvent, testViolation } from '../../model/fork-testing.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { evidenceLookupsOf } from './evidence.ts';
+import { evidenceFindersOf } from './evidence.ts';
 
 /**
  * Each case has a violation and a trace. A line with `-` must not be chosen. Every other line must be, and its fields before `|`
@@ -465,7 +465,7 @@ test.each(CASES.map(([shows, says, trace]) => [says[0], shows, says, trace] as c
       event,
     }));
     const chosen = new Set(
-      evidenceLookupsOf(testViolation(0, ...says).says).flatMap((witness) => witness(past)),
+      evidenceFindersOf(testViolation(0, ...says).says).flatMap((witness) => witness(past)),
     );
     expect([...chosen].map(({ n }) => n - misses.length).sort((a, b) => a - b)).toEqual(
       trace.flatMap((line, i) => (isWanted(line) ? i : [])),

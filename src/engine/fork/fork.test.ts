@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { withRuleSwitched } from '../../scenario/rules/index.ts';
-import { findFork, findRuleBehindViolation, rerunWithRuleOn } from './index.ts';
-import { runSlicedWork } from './testing.ts';
+import { buildForkExplanation, findRuleBehindViolation, rerunWithRuleOn } from './index.ts';
+import { runTimeSlicedTask } from './testing.ts';
 
 /** The searches run a cluster, so these tests use one of the smallest stories: two writes around a leader transfer, and a read. */
 const RULE = 'R-FLUSH-LEADER';
@@ -12,7 +12,7 @@ const withFlush = (isOn: boolean) => ({ ...STORY, rules: withRuleSwitched(STORY.
 const BROKEN = withFlush(false);
 
 /** The first violation of each check, with a rule that does not help. */
-const violations = runSlicedWork(rerunWithRuleOn(BROKEN, 'R-PREVOTE')).result.remaining;
+const violations = runTimeSlicedTask(rerunWithRuleOn(BROKEN, 'R-PREVOTE')).result.remaining;
 const harm = must(
   violations.find(({ check }) => check === 'causality'),
   'a violation',
@@ -20,7 +20,7 @@ const harm = must(
 
 describe('the search for a rule', () => {
   test('finds the one that was switched off at its first try', () => {
-    expect(runSlicedWork(findRuleBehindViolation(BROKEN)).result).toMatchObject({
+    expect(runTimeSlicedTask(findRuleBehindViolation(BROKEN)).result).toMatchObject({
       first: violations[0],
       rule: RULE,
       tried: [RULE],
@@ -30,7 +30,7 @@ describe('the search for a rule', () => {
   });
 
   test('finds nothing in a run that holds', () => {
-    expect(runSlicedWork(findRuleBehindViolation(withFlush(true))).result).toMatchObject({
+    expect(runTimeSlicedTask(findRuleBehindViolation(withFlush(true))).result).toMatchObject({
       first: null,
       rule: null,
       tried: [],
@@ -46,7 +46,7 @@ describe('the search for a rule', () => {
 
 describe('a fork', () => {
   const search = (rule: string | null) =>
-    runSlicedWork(findFork({ scenario: BROKEN, rule, harm, violations }));
+    runTimeSlicedTask(buildForkExplanation({ scenario: BROKEN, rule, harm, violations }));
 
   test('has its step on the new leader, between the two writes, and ends clean with the rule', () => {
     const { result, progress } = search(RULE);

@@ -1,19 +1,19 @@
-import type { Fork, TimedViolation } from '../../model/fork.ts';
+import type { ForkExplanation, TimedViolation } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { buildExplanationCards } from './cards.ts';
 import { chooseExplainingEvents, recordsBeforeViolation } from './choose.ts';
-import { commandsNotOnCards, ddlCommandIndexesOf, withoutUnneededFaults } from './commands.ts';
+import { commandsNotInExplanation, ddlCommandIndexesOf, withoutUnneededFaults } from './commands.ts';
 import { EVENT_KINDS_BY_RULE } from './rule-events.ts';
-import { buildRaceHistory } from './history/index.ts';
-import { findNeededCommands } from './needs.ts';
-import { checksToHold, rootViolationOf } from './origin.ts';
+import { buildRaceDiagram } from './history/index.ts';
+import { minimiseFailingCommands } from './needs.ts';
+import { checksThatMustPass, rootViolationOf } from './origin.ts';
 import { createFailureRerun } from './retrials.ts';
 import { findStepWhereRuleMatters, recordRunUntilViolation } from './search.ts';
-import { evidenceLookupsOf } from './evidence.ts';
-import { withProgressRange, type SlicedWork } from './work.ts';
+import { evidenceFindersOf } from './evidence.ts';
+import { withProgressRange, type TimeSlicedTask } from './work.ts';
 
 export { findRuleBehindViolation, rerunWithRuleOn } from './rule.ts';
-export type { SlicedWork } from './work.ts';
+export type { TimeSlicedTask } from './work.ts';
 
 export interface ViolationToExplain {
   /** The scenario of the failing run, with the protocol rule off. */
@@ -29,17 +29,22 @@ export interface ViolationToExplain {
  * Explains a violation by rerunning variations of the run. Finds the simulation step at which the disabled protocol rule matters, and the
  * commands needed to cause the violation.
  */
-export function* findFork({ scenario, rule, harm, violations }: ViolationToExplain): SlicedWork<Fork> {
+export function* buildForkExplanation({
+  scenario,
+  rule,
+  harm,
+  violations,
+}: ViolationToExplain): TimeSlicedTask<ForkExplanation> {
   const origin = rootViolationOf(harm, violations);
   const search =
     rule === null
       ? recordRunUntilViolation(scenario, origin)
-      : findStepWhereRuleMatters(scenario, rule, checksToHold(origin, harm), origin);
+      : findStepWhereRuleMatters(scenario, rule, checksThatMustPass(origin, harm), origin);
   const whole = yield* withProgressRange([0, 0.5], search);
   const past = recordsBeforeViolation(whole.broken.records, origin);
-  const evidence = evidenceLookupsOf(origin.says).flatMap((witness) => witness(past));
+  const evidence = evidenceFindersOf(origin.says).flatMap((witness) => witness(past));
   const witnessed = ddlCommandIndexesOf(evidence, past, scenario.commands);
-  const needed = findNeededCommands(scenario, origin, witnessed, createFailureRerun(scenario, origin));
+  const needed = minimiseFailingCommands(scenario, origin, witnessed, createFailureRerun(scenario, origin));
   const { kept, isProved } = yield* withProgressRange([0.5, 1], needed);
   const records = withoutUnneededFaults(whole.broken.records, scenario.commands, kept);
   const found = { ...whole, broken: { items: whole.broken.items, leases: whole.broken.leases, records } };
@@ -49,8 +54,8 @@ export function* findFork({ scenario, rule, harm, violations }: ViolationToExpla
   );
   const needs = {
     all: kept,
-    commands: commandsNotOnCards(drawn.cards, records, scenario.commands, kept),
+    commands: commandsNotInExplanation(drawn.cards, records, scenario.commands, kept),
     isProved,
   };
-  return { ...drawn, needs, history: buildRaceHistory(whole, drawn, origin), origin, ending: found.ending };
+  return { ...drawn, needs, history: buildRaceDiagram(whole, drawn, origin), origin, ending: found.ending };
 }

@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest';
 import { parseTestTrace } from '../../model/fork-testing.ts';
 import type { Ts } from '../../model/ts.ts';
 import {
-  collectedTombstone,
-  writesWithInvertedTs,
-  writeNamedInViolation,
-  outOfOrderDdl,
-  resolvedTsBeforeWrite,
-  type EvidenceLookup,
+  collectedTombstoneFinder,
+  invertedTsWritesFinder,
+  violatingWriteFinder,
+  findOutOfOrderDdl,
+  prematureResolvedTsFinder,
+  type EvidenceFinder,
 } from './lookups.ts';
 import { recordTimesMs } from './testing.ts';
 
-const found = (witness: EvidenceLookup, trace: string) =>
+const found = (witness: EvidenceFinder, trace: string) =>
   recordTimesMs(witness(parseTestTrace(trace).records));
 
 describe('a write that hides later ones', () => {
@@ -20,17 +20,17 @@ describe('a write that hides later ones', () => {
     tss.map((ts, i) => `${i + 1} store-1 raw.proposed cluster=upstream key=a ts=${ts}`).join('\n');
 
   test('is the one with the highest timestamp, shown with the last write that it hides', () => {
-    expect(found(writesWithInvertedTs('a'), writes(10, 50, 20, 30, 60))).toEqual([2, 4]);
+    expect(found(invertedTsWritesFinder('a'), writes(10, 50, 20, 30, 60))).toEqual([2, 4]);
   });
 
   test('is shown with as many hidden writes as were asked for, and only those after it', () => {
-    expect(found(writesWithInvertedTs('a', 2), writes(10, 50, 20, 30, 40, 60))).toEqual([2, 4, 5]);
-    expect(found(writesWithInvertedTs('a', 3), writes(10, 50, 20))).toEqual([2, 3]);
+    expect(found(invertedTsWritesFinder('a', 2), writes(10, 50, 20, 30, 40, 60))).toEqual([2, 4, 5]);
+    expect(found(invertedTsWritesFinder('a', 3), writes(10, 50, 20))).toEqual([2, 3]);
   });
 
   test('gives way to the last two writes if the timestamps only rise', () => {
-    expect(found(writesWithInvertedTs('a'), writes(10, 20, 30))).toEqual([2, 3]);
-    expect(found(writesWithInvertedTs('a'), '')).toEqual([]);
+    expect(found(invertedTsWritesFinder('a'), writes(10, 20, 30))).toEqual([2, 3]);
+    expect(found(invertedTsWritesFinder('a'), '')).toEqual([]);
   });
 });
 
@@ -39,7 +39,7 @@ test('a violation names a write by both its key and its timestamp', () => {
     1 store-1 raw.proposed key=a ts=40
     2 store-1 raw.proposed key=a ts=50
     3 store-1 raw.proposed key=b ts=40`;
-  expect(found(writeNamedInViolation(['any', 'a', 40]), trace)).toEqual([1]);
+  expect(found(violatingWriteFinder(['any', 'a', 40]), trace)).toEqual([1]);
 });
 
 test('a broken promise is the last resolved ts of the Region that covered a write before it was proposed', () => {
@@ -51,7 +51,7 @@ test('a broken promise is the last resolved ts of the Region that covered a writ
     5 store-1 cdc.resolved regions=[1] ts=70
     6 store-2 raw.proposed region=1 key=b ts=40
     7 store-2 raw.proposed region=1 key=a ts=80`;
-  expect(found(resolvedTsBeforeWrite('a', 40 as Ts), trace)).toEqual([1]);
+  expect(found(prematureResolvedTsFinder('a', 40 as Ts), trace)).toEqual([1]);
 });
 
 describe('a version is lost to garbage collection', () => {
@@ -65,18 +65,18 @@ describe('a version is lost to garbage collection', () => {
     7 store-1 gc.collected store=1 safePoint=60`;
 
   test('by the first collection on that store that passes a later delete', () => {
-    expect(found(collectedTombstone('a', 40 as Ts), trace('null'))).toEqual([1, 6]);
+    expect(found(collectedTombstoneFinder('a', 40 as Ts), trace('null'))).toEqual([1, 6]);
   });
 
   test('not by a later put, nor by its own delete', () => {
-    expect(found(collectedTombstone('a', 40 as Ts), trace('x'))).toEqual([]);
-    expect(found(collectedTombstone('a', 50 as Ts), trace('null'))).toEqual([]);
+    expect(found(collectedTombstoneFinder('a', 40 as Ts), trace('x'))).toEqual([]);
+    expect(found(collectedTombstoneFinder('a', 50 as Ts), trace('null'))).toEqual([]);
   });
 });
 
 test('schema changes that commit in the order of their versions overtake nothing', () => {
   const jobs = (...versions: number[]) =>
     versions.map((version, i) => `${i + 1} tidb-1 ddl.done ts=${i + 1} version=${version}`).join('\n');
-  expect(found(outOfOrderDdl, jobs(1, 2, 3))).toEqual([]);
-  expect(found(outOfOrderDdl, jobs(1, 3, 4, 2))).toEqual([2, 4]);
+  expect(found(findOutOfOrderDdl, jobs(1, 2, 3))).toEqual([]);
+  expect(found(findOutOfOrderDdl, jobs(1, 3, 4, 2))).toEqual([2, 4]);
 });

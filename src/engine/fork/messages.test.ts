@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { testMessage } from '../../model/fork-testing.ts';
-import { messagesSentByItem, messagesLeadingToItem } from './messages.ts';
+import { messagesSentWhileHandling, causalMessageChainTo } from './messages.ts';
 import { fakeDeliveryItem, queueItemMap, fakeWorkItem } from './testing.ts';
 
 const REQUEST = testMessage('request', 'a>b', 10, 11);
@@ -13,18 +13,18 @@ const EXCHANGE = {
 
 describe('the messages that lead to a queue item', () => {
   const leadingTo4 = (item: ReturnType<typeof fakeWorkItem>, more = {}) =>
-    messagesLeadingToItem(queueItemMap({ ...EXCHANGE, 4: item, ...more }), 4, [1]);
+    causalMessageChainTo(queueItemMap({ ...EXCHANGE, 4: item, ...more }), 4, [1]);
 
   test('are listed oldest first, back to the nearest source', () => {
-    expect(messagesLeadingToItem(queueItemMap(EXCHANGE), 3, [9, 1])).toEqual({
+    expect(causalMessageChainTo(queueItemMap(EXCHANGE), 3, [9, 1])).toEqual({
       source: 1,
       messages: [REQUEST, REPLY],
     });
-    expect(messagesLeadingToItem(queueItemMap(EXCHANGE), 3, [1, 2])).toEqual({
+    expect(causalMessageChainTo(queueItemMap(EXCHANGE), 3, [1, 2])).toEqual({
       source: 1,
       messages: [REPLY],
     });
-    expect(messagesLeadingToItem(queueItemMap(EXCHANGE), 3, [])).toEqual({
+    expect(causalMessageChainTo(queueItemMap(EXCHANGE), 3, [])).toEqual({
       source: -1,
       messages: [REQUEST, REPLY],
     });
@@ -54,7 +54,7 @@ describe('the messages that lead to a queue item', () => {
 });
 
 test('the messages of a queue item are the deliveries that it caused', () => {
-  expect(messagesSentByItem(queueItemMap({ ...EXCHANGE, 4: fakeWorkItem(1, 15, 'a') }), 1)).toEqual([
+  expect(messagesSentWhileHandling(queueItemMap({ ...EXCHANGE, 4: fakeWorkItem(1, 15, 'a') }), 1)).toEqual([
     REQUEST,
   ]);
 });

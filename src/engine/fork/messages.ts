@@ -11,7 +11,7 @@ const MESSAGES_MAX = 2;
  * Returns the last few messages that led to the queue item `last`, oldest first, going back no further than the nearest item in `sources`.
  * `source` is that item's index, or −1 if the chain ends before it reaches one.
  */
-export function messagesLeadingToItem(
+export function causalMessageChainTo(
   items: ReadonlyMap<number, HandledQueueItem>,
   last: number,
   sources: readonly number[],
@@ -37,7 +37,7 @@ export function messagesLeadingToItem(
 }
 
 /** Returns the delivered messages that a queue item sent. */
-export function messagesSentByItem(
+export function messagesSentWhileHandling(
   items: ReadonlyMap<number, HandledQueueItem>,
   source: number,
 ): readonly SentMessage[] {

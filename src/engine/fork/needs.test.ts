@@ -3,8 +3,8 @@ import { ms, testViolation } from '../../model/fork-testing.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { commandAt, tinyScenario } from '../causes/testing.ts';
-import { findNeededCommands } from './needs.ts';
-import { runSlicedWork } from './testing.ts';
+import { minimiseFailingCommands } from './needs.ts';
+import { runTimeSlicedTask } from './testing.ts';
 
 const VIOLATION = testViolation(100, 'linearizability.read', 'a');
 const put = (time: number, key: string) => commandAt(ms(time), `put key=${key} value=x`);
@@ -17,12 +17,17 @@ function search(
   { witnessed = [] as number[], events = 1 } = {},
 ) {
   const runs: (readonly ScenarioCommand[])[] = [];
-  const { result, progress } = runSlicedWork(
-    findNeededCommands({ ...tinyScenario(), commands }, VIOLATION, witnessed, function* (scenario, share) {
-      yield share;
-      runs.push(scenario.commands);
-      return { fails: causes.every((i) => scenario.commands.some((each) => each === commands[i])), events };
-    }),
+  const { result, progress } = runTimeSlicedTask(
+    minimiseFailingCommands(
+      { ...tinyScenario(), commands },
+      VIOLATION,
+      witnessed,
+      function* (scenario, share) {
+        yield share;
+        runs.push(scenario.commands);
+        return { fails: causes.every((i) => scenario.commands.some((each) => each === commands[i])), events };
+      },
+    ),
   );
   return { ...result, runs, progress };
 }

@@ -3,14 +3,14 @@ import { Shrinker } from '../../hunt/shrink.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { TimedViolation } from '../../model/fork.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { FailureRerun } from './retrials.ts';
-import type { SlicedWork } from './work.ts';
+import type { TimeSlicedTask } from './work.ts';
 
 const NO_PRINT = { steps: 0, digits: [] };
 
-export interface NeededCommands {
+export interface MinimalFailingCommands {
   /** The indexes of the document's commands that suffice to reproduce the violation. */
   readonly kept: readonly number[];
   /** True if leaving out any one of the kept commands avoids the violation. False if the search reached its bound first. */
@@ -21,21 +21,23 @@ export interface NeededCommands {
  * Finds the commands needed to cause a violation, by leaving some out and asking `retry` whether the same failure still occurs. The
  * commands at the indexes `witnessed` are always kept, because the violation's explanation shows their results.
  */
-export function* findNeededCommands(
+export function* minimiseFailingCommands(
   scenario: ScenarioDoc,
   harm: TimedViolation,
   witnessed: readonly number[],
   retry: FailureRerun,
-): SlicedWork<NeededCommands> {
+): TimeSlicedTask<MinimalFailingCommands> {
   const { at, check, says } = harm;
-  const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinueRun(each) ? i : []));
+  const places = scenario.commands.flatMap((each, i) =>
+    each.at <= at && !isContinueRunCommand(each) ? i : [],
+  );
   const ends = faultEndingCommands(scenario.commands).filter((_, i) => places.includes(i));
   // Never leave out `continueRun`, without which the load differs, or commands after the violation, without which the run may end too
   // early. Postpone the latter until after the rerun, so that none can stand in for a command that is left out.
   const fixed = scenario.commands
     .filter((_, i) => !places.includes(i))
     .map((each) =>
-      isContinueRun(each) || ends.includes(each)
+      isContinueRunCommand(each) || ends.includes(each)
         ? each
         : { ...each, at: Math.max(each.at, at + VIOLATION_GRACE_US + 1) },
     );

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { testViolation } from '../../model/fork-testing.ts';
-import { checksToHold, rootViolationOf } from './origin.ts';
+import { checksThatMustPass, rootViolationOf } from './origin.ts';
 
 const LATE_WRITE = testViolation(1, 'resolved-ts-safety.late-write');
 const PASSED = testViolation(2, 'checkpoint-soundness.lacks');
@@ -20,7 +20,7 @@ test('tables that differ are explained by the checkpoint that passed a write, or
 });
 
 test('a rule must keep the checks of both violations, and must not lose a committed entry in silence', () => {
-  expect(checksToHold(PASSED, TABLES)).toEqual(['checkpoint-soundness', 'downstream-equality']);
+  expect(checksThatMustPass(PASSED, TABLES)).toEqual(['checkpoint-soundness', 'downstream-equality']);
   const diverged = testViolation(1, 'state-machine-safety.other-command');
-  expect(checksToHold(diverged, diverged)).toContain('leader-completeness');
+  expect(checksThatMustPass(diverged, diverged)).toContain('leader-completeness');
 });

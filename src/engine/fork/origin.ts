@@ -1,5 +1,5 @@
 import type { TimedViolation } from '../../model/fork.ts';
-import { evidenceLookupsOf } from './evidence.ts';
+import { evidenceFindersOf } from './evidence.ts';
 
 /** The violations that compare whole tables, and so are reported long after the event that caused them. */
 const OF_TOTALS = [
@@ -17,7 +17,7 @@ const OF_TOTALS = [
 export function rootViolationOf(harm: TimedViolation, violations: readonly TimedViolation[]): TimedViolation {
   const first = violations.find(({ check }) => check === harm.check) ?? harm;
   if (!OF_TOTALS.some((start) => harm.says[0].startsWith(start))) return first;
-  const earlier = violations.filter(({ at, says }) => at <= first.at && evidenceLookupsOf(says).length > 0);
+  const earlier = violations.filter(({ at, says }) => at <= first.at && evidenceFindersOf(says).length > 0);
   return earlier.find(({ check }) => check === 'checkpoint-soundness') ?? earlier[0] ?? first;
 }
 
@@ -25,7 +25,7 @@ export function rootViolationOf(harm: TimedViolation, violations: readonly Timed
  * Returns the checks that must hold for a violation to count as prevented. Diverged logs add `leader-completeness`, since a committed entry
  * is lost even if no store goes on to apply another.
  */
-export function checksToHold(origin: TimedViolation, harm: TimedViolation): readonly string[] {
+export function checksThatMustPass(origin: TimedViolation, harm: TimedViolation): readonly string[] {
   return [
     origin.check,
     harm.check,

@@ -6,7 +6,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { RaftBatch } from '../../systems/tikv/msg.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
-import type { RuleTrialRun } from './trial.ts';
+import type { RunWithRuleSwitch } from './trial.ts';
 
 /** A queue item that the simulator has handled, with its cause. */
 export interface HandledQueueItem {
@@ -20,7 +20,7 @@ export interface HandledQueueItem {
 }
 
 /** A simulation step in which a process checked whether the rule is on. */
-export interface RuleCheck {
+export interface RuleFlagRead {
   readonly step: number;
   readonly at: SimTime;
   readonly by: ProcessId;
@@ -43,16 +43,16 @@ export interface LeaseChange {
 const KEPT_MAX = 400_000;
 
 /** Records a rerun's trace, its queue items, and each time that a server checks the switched protocol rule, from now until a given time. */
-export class TrialRecording {
+export class RuleTrialRecording {
   readonly records: TraceRecord[] = [];
   items = new Map<number, HandledQueueItem>();
-  readonly consultations: RuleCheck[] = [];
+  readonly consultations: RuleFlagRead[] = [];
 
   readonly leases: LeaseChange[] = [];
   private readonly leased = new Map<ProcessId, ReadonlyMap<RegionId, SimTime>>();
 
   /** The trace has no record of a leader lease, so with `probesLeases` each store is asked for its leases after each of its queue items. */
-  constructor(trial: RuleTrialRun, until: SimTime, probesLeases = false) {
+  constructor(trial: RunWithRuleSwitch, until: SimTime, probesLeases = false) {
     const { run } = trial;
     const { world } = run;
     let [next, handled, n] = [world.nextItem(), world.handled, world.traceLength];

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { parseTestTrace } from '../../model/fork-testing.ts';
 import {
-  unrelatedEventTest,
+  unrelatedEventPredicate,
   isNotableEvent,
   processesAffectedBy,
   eventRelevanceScorer,
@@ -55,7 +55,7 @@ describe('relevance', () => {
 
 describe('an event is about something else than the evidence', () => {
   const isElsewhere = (line: string, past = '', evidence = [WRITE]) =>
-    unrelatedEventTest(evidence, parseTestTrace(past).records)(recordOf(`store-1 ${line}`));
+    unrelatedEventPredicate(evidence, parseTestTrace(past).records)(recordOf(`store-1 ${line}`));
 
   test.each([
     ['txn.locked key=b region=1', true],

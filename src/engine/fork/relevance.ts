@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { CardRecord } from './lookups.ts';
+import type { ExplainingRecord } from './lookups.ts';
 
 /** The fields that relate two events, with their weights: a shared transaction or key counts more than a shared Region. */
 const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
@@ -21,7 +21,7 @@ const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
  * The relevance bonus for an event of the step at which the disabled rule matters. It is less than the weight of a shared key, timestamp or
  * transaction.
  */
-export const RULE_STEP_BONUS = 7;
+export const DECISIVE_STEP_SCORE_BONUS = 7;
 
 /**
  * Events that hand a role over: changes of leadership, and merges. When these are ranked for a violation's explanation, the newest matters
@@ -39,7 +39,10 @@ function valuesOf(event: TraceRecord['event'], fields: readonly string[]): unkno
 }
 
 /** Returns the processes that an event happens to. By default the event is drawn on the lane of the first. */
-export function processesAffectedBy({ by, event }: Pick<CardRecord, 'by' | 'event'>): readonly ProcessId[] {
+export function processesAffectedBy({
+  by,
+  event,
+}: Pick<ExplainingRecord, 'by' | 'event'>): readonly ProcessId[] {
   if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
   const [name, first, second] = event.says;
   if (name === 'fault.zone-cut-off') return [];
@@ -53,9 +56,9 @@ export function processesAffectedBy({ by, event }: Pick<CardRecord, 'by' | 'even
  * `evidence`, or concerns `actor`, the process that checked the disabled rule.
  */
 export function eventRelevanceScorer(
-  evidence: readonly CardRecord[],
+  evidence: readonly ExplainingRecord[],
   actor: ProcessId,
-): (record: CardRecord) => number {
+): (record: ExplainingRecord) => number {
   const harmed = TIES.map(([weight, ...fields]) => {
     // Use only fields with a single value: an event about many keys or Regions does not tell which of them the violation is about.
     const named = evidence
@@ -75,10 +78,10 @@ export function eventRelevanceScorer(
 }
 
 /** Returns a test that is true for an event about other keys or Regions than `evidence`, with no transaction or timestamp in common. */
-export function unrelatedEventTest(
-  evidence: readonly CardRecord[],
+export function unrelatedEventPredicate(
+  evidence: readonly ExplainingRecord[],
   past: readonly TraceRecord[],
-): (record: CardRecord) => boolean {
+): (record: ExplainingRecord) => boolean {
   const harmed = (fields: readonly string[]) => {
     const lists = evidence.flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])));
     return new Set(lists.filter(({ length }) => length === 1).flat());
@@ -101,7 +104,7 @@ export function unrelatedEventTest(
  * False for routine events that the explanation of a violation should not show, such as a peer becoming a follower, or a process's first
  * start.
  */
-export function isNotableEvent({ at, by, event }: CardRecord): boolean {
+export function isNotableEvent({ at, by, event }: ExplainingRecord): boolean {
   switch (event.kind) {
     case 'raft.role-changed':
       return event.role === 'leader' && !by.startsWith('r-');

@@ -1,4 +1,4 @@
-import type { CardEventKind } from '../../model/fork.ts';
+import type { ExplanationEventKind } from '../../model/fork.ts';
 
 /**
  * The kinds of event to show in the explanation of a violation caused by one disabled rule, besides the events that the violation names. A
@@ -6,11 +6,11 @@ import type { CardEventKind } from '../../model/fork.ts';
  */
 export interface RuleEventKinds {
   /** The kinds of event that a violation's explanation shows from the time up to and including the step at which the disabled rule matters. */
-  readonly before?: readonly CardEventKind[];
+  readonly before?: readonly ExplanationEventKind[];
   /** The kinds of event that a violation's explanation shows from between the step at which the disabled rule matters and the violation. */
-  readonly after?: readonly CardEventKind[];
+  readonly after?: readonly ExplanationEventKind[];
   /** The kind of event that shows the protocol rule at work, in the rerun with the rule on. */
-  readonly instead?: CardEventKind;
+  readonly instead?: ExplanationEventKind;
 }
 
 /**

@@ -2,10 +2,10 @@ import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { TimedViolation, PreventingRuleResult } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { withRuleSwitched } from '../../scenario/rules/index.ts';
-import { candidateRules, rulesNeededTogether } from './candidates.ts';
-import { runTrial } from './search.ts';
-import { RuleTrialRun } from './trial.ts';
-import type { SlicedWork } from './work.ts';
+import { suspectDisabledRules, rulesNeededToPrevent } from './candidates.ts';
+import { advanceRuleTrial } from './search.ts';
+import { RunWithRuleSwitch } from './trial.ts';
+import type { TimeSlicedTask } from './work.ts';
 
 /** The maximum number of rules to try, since each costs a whole run. */
 const CANDIDATES_MAX = 12;
@@ -14,11 +14,11 @@ const CANDIDATES_MAX = 12;
  * Finds the rule whose absence causes a run's first violation, by repeating the run with one disabled rule after another switched on, for
  * at most `CANDIDATES_MAX` rules.
  */
-export function* findRuleBehindViolation(scenario: ScenarioDoc): SlicedWork<PreventingRuleResult> {
+export function* findRuleBehindViolation(scenario: ScenarioDoc): TimeSlicedTask<PreventingRuleResult> {
   const harms = yield* firstHarms(scenario);
   const [first] = harms;
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
-  const off = candidateRules(scenario.rules, first.check);
+  const off = suspectDisabledRules(scenario.rules, first.check);
   const tried = off.slice(0, CANDIDATES_MAX);
   const untried = off.length - tried.length;
   const hasIt = (found: readonly TimedViolation[]) =>
@@ -26,23 +26,23 @@ export function* findRuleBehindViolation(scenario: ScenarioDoc): SlicedWork<Prev
   const harmed = { first, forfeited: harms.filter(({ isForfeited }) => isForfeited) };
   for (const [i, rule] of tried.entries()) {
     const remaining = yield* firstViolations(
-      RuleTrialRun.of(scenario, rule, true, first),
+      RunWithRuleSwitch.of(scenario, rule, true, first),
       hasIt,
       (i + 1) / (tried.length + 1),
     );
     if (!hasIt(remaining)) return { ...harmed, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
   }
-  const together = yield* rulesNeededTogether(tried, function* (ids) {
+  const together = yield* rulesNeededToPrevent(tried, function* (ids) {
     const rules = ids.reduce((all, id) => withRuleSwitched(all, id, true), scenario.rules);
-    const trial = RuleTrialRun.of({ ...scenario, rules }, '', false, first);
+    const trial = RunWithRuleSwitch.of({ ...scenario, rules }, '', false, first);
     return !hasIt(yield* firstViolations(trial, hasIt, tried.length / (tried.length + 1)));
   });
   return { ...harmed, rule: null, remaining: [], tried, untried, together };
 }
 
 /** Runs a scenario with a rule switched on, and returns the checks that still fail. */
-export function* rerunWithRuleOn(scenario: ScenarioDoc, rule: string): SlicedWork<PreventingRuleResult> {
-  const remaining = yield* firstViolations(RuleTrialRun.of(scenario, rule, true, {}), () => false, 0);
+export function* rerunWithRuleOn(scenario: ScenarioDoc, rule: string): TimeSlicedTask<PreventingRuleResult> {
+  const remaining = yield* firstViolations(RunWithRuleSwitch.of(scenario, rule, true, {}), () => false, 0);
   return { first: null, rule, remaining, tried: [rule], untried: 0 };
 }
 
@@ -50,26 +50,26 @@ export function* rerunWithRuleOn(scenario: ScenarioDoc, rule: string): SlicedWor
  * Returns the run's first violation. If it has none, returns each check's first finding against a guarantee that a user's command had
  * voided.
  */
-function* firstHarms(scenario: ScenarioDoc): SlicedWork<TimedViolation[]> {
-  const trial = RuleTrialRun.of(scenario, '', false, {});
+function* firstHarms(scenario: ScenarioDoc): TimeSlicedTask<TimedViolation[]> {
+  const trial = RunWithRuleSwitch.of(scenario, '', false, {});
   const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
   if (violations.length > 0 || !trial.hasDamage) return violations.slice(0, 1);
   const forfeited = { isForfeited: true };
-  const damage = yield* firstViolations(RuleTrialRun.of(scenario, '', false, forfeited), () => false, 0);
+  const damage = yield* firstViolations(RunWithRuleSwitch.of(scenario, '', false, forfeited), () => false, 0);
   return damage.map((each) => ({ ...each, ...forfeited }));
 }
 
 /** Returns the first violation of each check in a trial, which runs to its end or until `isEnough` holds. */
 function* firstViolations(
-  trial: RuleTrialRun,
+  trial: RunWithRuleSwitch,
   isEnough: (found: readonly TimedViolation[]) => boolean,
   share: number,
-): SlicedWork<TimedViolation[]> {
+): TimeSlicedTask<TimedViolation[]> {
   const found: TimedViolation[] = [];
   trial.run.listener = ({ at, event }) => {
     if (event.kind === 'check.violated' && !found.some(({ check }) => check === event.check))
       found.push({ at, check: event.check, says: event.says });
   };
-  yield* runTrial(trial, Infinity, () => isEnough(found), share);
+  yield* advanceRuleTrial(trial, Infinity, () => isEnough(found), share);
   return found;
 }

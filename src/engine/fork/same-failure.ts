@@ -1,9 +1,13 @@
 import type { TimedViolation } from '../../model/fork.ts';
-import { matchViolation, violationCase, type ViolationCase } from '../../model/words/violations/cases.ts';
+import {
+  matchViolation,
+  violationCase,
+  type ViolationMatchCase,
+} from '../../model/words/violations/cases.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
 /** For each kind of schema violation, the schema change or table that it is about. */
-const SCHEMA_SUBJECTS: readonly ViolationCase<string>[] = [
+const SCHEMA_SUBJECTS: readonly ViolationMatchCase<string>[] = [
   violationCase(['ddl-once.again', 'ddl-once.piled-up'], ([, , verb, table]) => `${verb} ${table}`),
   violationCase(['ddl-complete.lost'], ([, , , verb, table]) => `${verb} ${table}`),
   violationCase(['ddl-order.row-early', 'ddl-order.row-late'], (says) => `${says[4]} ${says[5]}`),

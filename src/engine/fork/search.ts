@@ -3,20 +3,20 @@ import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isLeaseCheck } from './history/states.ts';
-import { TrialRecording, type RuleCheck } from './recording.ts';
-import { RuleTrialRun } from './trial.ts';
-import { findLastPassing, type SlicedWork } from './work.ts';
+import { RuleTrialRecording, type RuleFlagRead } from './recording.ts';
+import { RunWithRuleSwitch } from './trial.ts';
+import { gallopToLastPassing, type TimeSlicedTask } from './work.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
-import type { Fork, TimedViolation } from '../../model/fork.ts';
+import type { ForkExplanation, TimedViolation } from '../../model/fork.ts';
 
-export interface StepSearchResult {
+export interface DecisiveStepSearchResult {
   /** The recording of the run with the protocol rule off, up to the violation. */
-  readonly broken: Pick<TrialRecording, 'records' | 'items' | 'leases'>;
+  readonly broken: Pick<RuleTrialRecording, 'records' | 'items' | 'leases'>;
   /** The simulation step at which switching the protocol rule on prevents the violation; null if no such step was confirmed. */
-  readonly step: RuleCheck | null;
+  readonly step: RuleFlagRead | null;
   /** The recording of the rerun with the protocol rule switched on from `step`. If `step` is null, the recording has nothing after time 0. */
-  readonly saved: Pick<TrialRecording, 'records' | 'leases'>;
-  readonly ending: Fork['ending'];
+  readonly saved: Pick<RuleTrialRecording, 'records' | 'leases'>;
+  readonly ending: ForkExplanation['ending'];
 }
 
 const PORTION_ITEMS = 256;
@@ -26,12 +26,12 @@ const KEYFRAMES = 12;
  * Advances a rerun up to a time, or until `isDone` holds. The rerun also ends if a server's assertion fails, which a disabled protocol rule
  * can cause.
  */
-export function* runTrial(
-  trial: RuleTrialRun,
+export function* advanceRuleTrial(
+  trial: RunWithRuleSwitch,
   until: SimTime,
   isDone: () => boolean,
   share: number,
-): SlicedWork<void> {
+): TimeSlicedTask<void> {
   try {
     while (!isDone() && trial.run.state === 'running' && !trial.advance(until, PORTION_ITEMS)) yield share;
   } catch (error) {
@@ -44,10 +44,10 @@ export function* runTrial(
 export function* recordRunUntilViolation(
   scenario: ScenarioDoc,
   harm: TimedViolation,
-): SlicedWork<StepSearchResult> {
+): TimeSlicedTask<DecisiveStepSearchResult> {
   const { at: harmAt, check } = harm;
-  const trial = RuleTrialRun.of(scenario, '', false, harm);
-  const broken = new TrialRecording(trial, harmAt, isLeaseCheck(check));
+  const trial = RunWithRuleSwitch.of(scenario, '', false, harm);
+  const broken = new RuleTrialRecording(trial, harmAt, isLeaseCheck(check));
   while (!trial.advance(harmAt, PORTION_ITEMS)) yield trial.run.world.now / harmAt;
   return { broken, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
 }
@@ -62,12 +62,12 @@ export function* findStepWhereRuleMatters(
   rule: string,
   checks: readonly string[],
   origin: TimedViolation,
-): SlicedWork<StepSearchResult & { readonly broken: TrialRecording }> {
+): TimeSlicedTask<DecisiveStepSearchResult & { readonly broken: RuleTrialRecording }> {
   const harmAt = origin.at;
-  const first = RuleTrialRun.of(scenario, rule, false, origin);
+  const first = RunWithRuleSwitch.of(scenario, rule, false, origin);
   const probesLeases = checks.some(isLeaseCheck);
-  const broken = new TrialRecording(first, harmAt, probesLeases);
-  const keyframes: RuleTrialRun[] = [];
+  const broken = new RuleTrialRecording(first, harmAt, probesLeases);
+  const keyframes: RunWithRuleSwitch[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
     // Drop the last snapshot if no process has checked the protocol rule since it was taken, because no rerun would start from it.
     if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
@@ -77,7 +77,7 @@ export function* findStepWhereRuleMatters(
   }
 
   let left = 0.6;
-  function* isSaved(trial: RuleTrialRun, until: SimTime, store?: StoreId): SlicedWork<boolean> {
+  function* isSaved(trial: RunWithRuleSwitch, until: SimTime, store?: StoreId): TimeSlicedTask<boolean> {
     left *= 0.85;
     try {
       while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
@@ -89,7 +89,7 @@ export function* findStepWhereRuleMatters(
     }
     return !trial.violates(checks, store);
   }
-  const forkAt = ({ step }: RuleCheck) =>
+  const forkAt = ({ step }: RuleFlagRead) =>
     must(
       keyframes.findLast(({ steps }) => steps <= step),
       'keyframe',
@@ -99,7 +99,9 @@ export function* findStepWhereRuleMatters(
    * Finds the step at which the rule matters on the store that the violation blames. If several stores lack the rule and each violates the
    * check, the step that prevents all the violations may be on another store.
    */
-  function* stepOfCulprit(step: RuleCheck): SlicedWork<Pick<StepSearchResult, 'step' | 'saved'> | null> {
+  function* stepOfCulprit(
+    step: RuleFlagRead,
+  ): TimeSlicedTask<Pick<DecisiveStepSearchResult, 'step' | 'saved'> | null> {
     const store = first.culprit(checks);
     const later = broken.consultations.filter((each) => each.step > step.step && isOfStore(each, store));
     if (later.length === 0 || isOfStore(step, store)) return null;
@@ -108,25 +110,25 @@ export function* findStepWhereRuleMatters(
     if (!isOfStore(step, without.culprit(checks))) return null;
     const own =
       later[
-        yield* findLastPassing(later, (each) => isSaved(forkAt(each), harmAt + VIOLATION_GRACE_US, store))
+        yield* gallopToLastPassing(later, (each) => isSaved(forkAt(each), harmAt + VIOLATION_GRACE_US, store))
       ];
     if (own === undefined) return null;
     const trial = forkAt(own);
-    const saved = new TrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
+    const saved = new RuleTrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
     yield* isSaved(trial, harmAt + VIOLATION_GRACE_US, store);
     return { step: own, saved };
   }
 
   let candidates = broken.consultations;
-  let putOff: Pick<StepSearchResult, 'step' | 'saved'> | null = null;
+  let putOff: Pick<DecisiveStepSearchResult, 'step' | 'saved'> | null = null;
   // First search with short reruns, which nearly always find the step at which the rule matters. If switching the rule on there only delays
   // the violation, search the earlier steps with full runs.
   for (const until of [harmAt + VIOLATION_GRACE_US, Infinity]) {
-    const index = yield* findLastPassing(candidates, (each) => isSaved(forkAt(each), until));
+    const index = yield* gallopToLastPassing(candidates, (each) => isSaved(forkAt(each), until));
     const step = candidates[index];
     if (step === undefined) break;
     const trial = forkAt(step);
-    const saved = new TrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
+    const saved = new RuleTrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
     if (yield* isSaved(trial, Infinity)) {
       const own = yield* stepOfCulprit(step);
       return own === null
@@ -136,8 +138,8 @@ export function* findStepWhereRuleMatters(
     putOff ??= { step, saved };
     candidates = candidates.slice(0, index);
   }
-  const always = RuleTrialRun.of(scenario, rule, true, origin);
-  const saved = new TrialRecording(always, 0);
+  const always = RunWithRuleSwitch.of(scenario, rule, true, origin);
+  const saved = new RuleTrialRecording(always, 0);
   const failed = { broken, step: null, saved, ending: 'harmed' } as const;
   if (!(yield* isSaved(always, harmAt + VIOLATION_GRACE_US))) return failed;
   if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
@@ -145,6 +147,6 @@ export function* findStepWhereRuleMatters(
   return { ...failed, ...putOff, ending: 'later' };
 }
 
-const isOfStore = ({ by }: RuleCheck, store: StoreId) => by.endsWith(`store-${store}`);
+const isOfStore = ({ by }: RuleFlagRead, store: StoreId) => by.endsWith(`store-${store}`);
 
-const endingOf = ({ isClean }: RuleTrialRun) => (isClean ? 'clean' : 'spared');
+const endingOf = ({ isClean }: RunWithRuleSwitch) => (isClean ? 'clean' : 'spared');

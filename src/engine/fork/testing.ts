@@ -4,13 +4,15 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { RaceDiagramScope } from './history/scope.ts';
 import type { HandledQueueItem } from './recording.ts';
-import type { StepSearchResult } from './search.ts';
-import type { SlicedWork } from './work.ts';
+import type { DecisiveStepSearchResult } from './search.ts';
+import type { TimeSlicedTask } from './work.ts';
 
 /** Test helpers that build queue items and search results. All times are given in ms. */
 
-export const raceScopeOfTrace = ({ cards, records }: TestTrace, origin: TimedViolation): RaceDiagramScope =>
-  new RaceDiagramScope(cards, origin, records);
+export const raceDiagramScopeOfTrace = (
+  { cards, records }: TestTrace,
+  origin: TimedViolation,
+): RaceDiagramScope => new RaceDiagramScope(cards, origin, records);
 
 /** Builds a fake queue item that delivers a message, sent while the item `cause` was handled. */
 export function fakeDeliveryItem(cause: number, { to, at, ...message }: SentMessage): HandledQueueItem {
@@ -36,7 +38,10 @@ export const recordTimesMs = (records: readonly Pick<TraceRecord, 'at'>[]): numb
   records.map(({ at }) => at / US_PER_MS);
 
 /** Runs a time-sliced computation to its end, and returns its result with the progress values that it reported. */
-export function runSlicedWork<Result>(work: SlicedWork<Result>): { result: Result; progress: number[] } {
+export function runTimeSlicedTask<Result>(work: TimeSlicedTask<Result>): {
+  result: Result;
+  progress: number[];
+} {
   const progress: number[] = [];
   for (let next = work.next(); ; next = work.next()) {
     if (next.done === true) return { result: next.value, progress };
@@ -52,7 +57,7 @@ export function fakeSearchResult(
   broken: string,
   saved = '',
   items: Readonly<Record<number, HandledQueueItem>> = {},
-): StepSearchResult & TestTrace {
+): DecisiveStepSearchResult & TestTrace {
   const trace = parseTestTrace(broken);
   const [event] = trace.cards.find(({ isStep }) => isStep)?.events ?? [];
   const record = trace.records.find((each) => each.event === event);

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts';
-import type { RuleSwitch, RunRules } from '../../model/config.ts';
+import type { MidRunRuleSwitch, RunRules } from '../../model/config.ts';
 import type { TimedViolation } from '../../model/fork.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -11,7 +11,7 @@ import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 
 /** Turns one protocol rule on or off in mid-run. A run shares the switch with its copies, so each copy sets it whenever it advances. */
-class Switch implements RuleSwitch {
+class Switch implements MidRunRuleSwitch {
   wasConsulted = false;
 
   constructor(
@@ -29,13 +29,13 @@ class Switch implements RuleSwitch {
  * Which findings a trial run counts as violations. With `isForfeited`, findings against guarantees that a user's command has voided count
  * too.
  */
-export type ViolationScope = Pick<TimedViolation, 'isForfeited'>;
+export type CountedViolationFilter = Pick<TimedViolation, 'isForfeited'>;
 
 /**
  * A checked run in which one protocol rule is switched on only from a given simulation step. A step is a queue item, a command or a metric
  * sample.
  */
-export class RuleTrialRun {
+export class RunWithRuleSwitch {
   /** Called after each simulation step, with the step's number and whether a process checked the switched protocol rule during it. */
   onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
 
@@ -70,25 +70,25 @@ export class RuleTrialRun {
     scenario: ScenarioDoc,
     rule: string,
     isOn: boolean,
-    { isForfeited = false }: ViolationScope,
-  ): RuleTrialRun {
+    { isForfeited = false }: CountedViolationFilter,
+  ): RunWithRuleSwitch {
     const live = new Switch(rule, isOn);
     const rules: RunRules = { ...scenario.rules, switch: live };
     const started = startRun({ ...scenario, rules, stopOnViolation: false }, false);
     assert(started.ok, 'a run that has failed can be built');
     const judges = createCheckRunner(scenario);
     judges.isStrict = isForfeited;
-    return new RuleTrialRun(started.value, judges, live, isOn ? 0 : Infinity, 0);
+    return new RunWithRuleSwitch(started.value, judges, live, isOn ? 0 : Infinity, 0);
   }
 
   /** Returns a copy of this run in which the switched protocol rule is on from the simulation step `onFrom`. */
-  fork(onFrom: number): RuleTrialRun {
+  fork(onFrom: number): RunWithRuleSwitch {
     this.setSwitch();
-    return new RuleTrialRun(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
+    return new RunWithRuleSwitch(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
   }
 
   /** Returns a copy of this run that continues with another scenario's commands, which must be the same up to now. */
-  withCommandsOf(scenario: ScenarioDoc): RuleTrialRun {
+  withCommandsOf(scenario: ScenarioDoc): RunWithRuleSwitch {
     const copy = this.fork(this.onFrom);
     copy.run.scenario = { ...copy.run.scenario, commands: scenario.commands };
     return copy;

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { runSlicedWork } from './testing.ts';
-import { findLastPassing, withProgressRange } from './work.ts';
+import { runTimeSlicedTask } from './testing.ts';
+import { gallopToLastPassing, withProgressRange } from './work.ts';
 
 test('the progress of a part is scaled to its range of the whole', () => {
   function* part() {
     yield* [0, 0.5, 1];
     return 'done';
   }
-  expect(runSlicedWork(withProgressRange([0.25, 0.75], part()))).toEqual({
+  expect(runTimeSlicedTask(withProgressRange([0.25, 0.75], part()))).toEqual({
     result: 'done',
     progress: [0.25, 0.5, 0.75],
   });
@@ -15,8 +15,8 @@ test('the progress of a part is scaled to its range of the whole', () => {
 
 /** Searches 0 to `length` − 1, of which those up to `last` pass. The progress lists the elements that were tried. */
 const searched = (length: number, last: number) =>
-  runSlicedWork(
-    findLastPassing([...Array(length).keys()], function* (each) {
+  runTimeSlicedTask(
+    gallopToLastPassing([...Array(length).keys()], function* (each) {
       yield each;
       return each <= last;
     }),

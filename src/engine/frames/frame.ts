@@ -2,9 +2,9 @@ import type { Cause } from '../../model/cause.ts';
 import { CauseSearchContext } from '../causes/run-moment.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import type { ChangefeedPosition } from '../outcome/positions.ts';
-import { readsRow } from '../reads/index.ts';
+import { readClientsStateOf } from '../reads/index.ts';
 import { rehearsalProgressOf } from '../run/rehearsal.ts';
-import { targetRows } from '../servers/targets.ts';
+import { sinkTargetRows } from '../servers/targets.ts';
 import type {
   ChangefeedRow,
   Frame,
@@ -25,10 +25,10 @@ import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureStatus } from '../../systems/ticdc/index.ts';
 import type { LedRegion, StoreStatus } from '../../systems/tikv/index.ts';
-import { backlogRows, inFlightMessageRows } from '../servers/flights.ts';
+import { connectionBacklogRows, inFlightMessageRows } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
-import { captureActor, captureClusters, captureRows, captures } from '../servers/captures.ts';
-import { clients } from '../servers/clients.ts';
+import { captureActor, capturesByCluster, captureRows, captureProcesses } from '../servers/captures.ts';
+import { clientActors } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
@@ -48,9 +48,9 @@ import {
 } from './late.ts';
 import { pendingTimersAndQuorums } from './waits.ts';
 import { hasReadWorkloads, hasTransactions } from '../../scenario/workloads/traits.ts';
-import { whyImpossible } from '../actions/index.ts';
+import { whyActionIsImpossible } from '../actions/index.ts';
 import { undoProgressOf } from '../recovery/index.ts';
-import { relayingRowOf } from './relaying.ts';
+import { followerRelayRowOf } from './relaying.ts';
 
 /** Builds the snapshot of a run that the UI draws (a frame) at the current time: plain rows, made from each server's status. */
 export function frameOf(run: Run): Frame {
@@ -82,20 +82,20 @@ export function frameOf(run: Run): Frame {
     regions:
       waiting.size === 0 ? regions : markLateRegions(regions, (row) => causeOver(row, waiting, run), present),
     ...inFlightMessageRows(world),
-    backlogs: backlogRows(world),
+    backlogs: connectionBacklogRows(world),
     pd: pdRows(world),
     pdCause: pdOutageCause(present),
     etcd: etcdRow(world),
     captures: markLateCaptures(captureRows(world), waiting, present),
-    targets: targetRows(run, standing.targets),
-    tables: tablesRow(run, standing),
+    targets: sinkTargetRows(run, standing.targets),
+    tables: sqlTablesRowOf(run, standing),
     changefeeds: markLateChangefeeds(changefeeds, waiting, present),
     streams:
       scenario.cluster.streaming === undefined
         ? []
         : markLateViews(streamRows(scenario, world), outcome.delivery),
-    workloads: clients(world).flatMap((client) => client.status()),
-    reads: hasReadWorkloads(scenario) ? readsRow(run, present) : null,
+    workloads: clientActors(world).flatMap((client) => client.status()),
+    reads: hasReadWorkloads(scenario) ? readClientsStateOf(run, present) : null,
     transactions: hasTransactions(scenario) ? transactionsForFrame(world) : null,
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
@@ -121,7 +121,7 @@ export function frameOf(run: Run): Frame {
         : {
             copies: sent.copies,
             usdPerMonth: usdPerMonth(sent.acrossZonesPerS, scenario),
-            ...(relayed && { relaying: relayingRowOf(world, relayed) }),
+            ...(relayed && { relaying: followerRelayRowOf(world, relayed) }),
           },
   };
 }
@@ -130,7 +130,7 @@ export function frameOf(run: Run): Frame {
  * The SQL tables in a snapshot of the run; null without `cluster.tables`. The committed state comes from the checks, so it dates from their
  * last sample.
  */
-export function tablesRow(
+export function sqlTablesRowOf(
   run: Run,
   standing: CheckResults = run.witness?.standing(run) ?? NO_CHECK_RESULTS,
 ): TablesRow | null {
@@ -375,7 +375,7 @@ function processRows({ world, scenario, conductor }: Run): ProcessRow[] {
     const { id, kind, cluster, zone, health } = process;
     const isGone =
       health === 'down' &&
-      whyImpossible({ do: 'restart', process: id }, conductor.situation(scenario, world)) !== null;
+      whyActionIsImpossible({ do: 'restart', process: id }, conductor.situation(scenario, world)) !== null;
     rows.push({
       id,
       kind,
@@ -396,13 +396,13 @@ export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
     const us = tsLagUs(pdNowUs, ts);
     return us < 0 ? null : us;
   };
-  return captureClusters(world).flatMap((cluster, i): ChangefeedRow[] => {
+  return capturesByCluster(world).flatMap((cluster, i): ChangefeedRow[] => {
     let owned: CaptureStatus['changefeeds'] = null;
     for (const process of cluster) {
       if (process.health !== 'down') owned = captureActor(process).status().changefeeds ?? owned;
     }
     owned ??= [...watch.positions.changefeeds]
-      .filter(([id]) => captures(world, id)[0] === cluster[0])
+      .filter(([id]) => captureProcesses(world, id)[0] === cluster[0])
       .map(([id, position]) => ownerless(id, position));
     return owned.map((row) => ({
       ...row,

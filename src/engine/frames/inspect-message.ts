@@ -1,10 +1,10 @@
 import type { InspectionFact } from '../../model/inspection.ts';
-import type { Phrase } from '../../model/words/index.ts';
+import type { TextOrStatement } from '../../model/words/index.ts';
 import type { InspectorLabelId } from '../../model/words/inspection.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch } from '../../systems/tikv/msg.ts';
-import { inspectorFact, inspectorLabel, verbatim } from './inspection.ts';
+import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
 
 /** The most Raft messages shown of one batch; the rest are only counted. */
 const SHOWN_MAX = 8;
@@ -18,7 +18,7 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const item of batch.items.slice(0, SHOWN_MAX)) {
     const { message, region, epoch, fromPeer, fromStore, toPeer } = item;
-    const group = verbatim(`Region ${region}: ${message.type}`);
+    const group = untranslatedText(`Region ${region}: ${message.type}`);
     facts.push(
       inspectorFact(group, 'from', ['inspect.peer-on', fromPeer, fromStore], 'peer'),
       inspectorFact(group, 'to', `peer ${toPeer}`, 'peer'),
@@ -31,7 +31,7 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
   return facts;
 }
 
-type Field = readonly [name: InspectorLabelId, value: Phrase | number, term?: string];
+type Field = readonly [name: InspectorLabelId, value: TextOrStatement | number, term?: string];
 
 /** Describes the fields of a Raft message. Their meaning depends on the message's type. */
 function fields(message: RaftMessage): Field[] {
@@ -105,11 +105,11 @@ function fields(message: RaftMessage): Field[] {
 }
 
 /** Describes a heartbeat's context: the number of the newest waiting read, which the response echoes. */
-function readsWords(context: string): Phrase {
+function readsWords(context: string): TextOrStatement {
   return context === '' ? inspectorLabel('none') : ['inspect.reads-up-to', context];
 }
 
-function entriesWords(entries: readonly Entry[]): Phrase {
+function entriesWords(entries: readonly Entry[]): TextOrStatement {
   const first = entries[0];
   const last = entries[entries.length - 1];
   if (first === undefined || last === undefined) return inspectorLabel('none');

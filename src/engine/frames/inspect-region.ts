@@ -7,7 +7,7 @@ import type {
   LogMatrixRow,
   OfferedAction,
 } from '../../model/inspection.ts';
-import type { Phrase, Statement } from '../../model/words/index.ts';
+import type { TextOrStatement, Statement } from '../../model/words/index.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { formatDuration } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
@@ -15,12 +15,18 @@ import type { Process } from '../../sim/process.ts';
 import type { PeerDetail } from '../../systems/tikv/index.ts';
 import { safeTsFacts } from '../reads/index.ts';
 import { frameOf } from './frame.ts';
-import { inspectorFact, inspectorLabel, importedClusterFacts, verbatim, yesOrNo } from './inspection.ts';
+import {
+  inspectorFact,
+  inspectorLabel,
+  importedClusterFacts,
+  untranslatedText,
+  yesOrNo,
+} from './inspection.ts';
 import { storeIds, storeProcess, storeActor } from '../servers/stores.ts';
 import { defaultMergeTarget } from '../actions/regions.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
-import { offerAction } from './offer.ts';
+import { buildOfferedAction } from './offer.ts';
 
 /** How many log entries the inspector shows side by side, which is what fits its panel. */
 const COLUMNS = 24;
@@ -102,7 +108,11 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   if (detail !== null)
     facts.push(...detailFacts(detail, shown.role === 'leader'), ...relayFacts(detail, run));
   const actions = [
-    offerAction(`lead Region ${region} from store ${store}`, { do: 'transferLeader', region, store }, run),
+    buildOfferedAction(
+      `lead Region ${region} from store ${store}`,
+      { do: 'transferLeader', region, store },
+      run,
+    ),
   ];
   return {
     ref: `peer:${region}@${store}`,
@@ -120,7 +130,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
 /** Lists a Region's voters and learners, with both configurations during joint consensus. */
 function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
   const { config } = status;
-  const names = (ids: readonly number[]): Phrase =>
+  const names = (ids: readonly number[]): TextOrStatement =>
     ids.length === 0
       ? inspectorLabel('nobody')
       : ids
@@ -163,7 +173,7 @@ function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
         pendingSnapshot,
         recentActive,
       ];
-      return inspectorFact('progress', verbatim(`store ${store}`), says, 'Progress');
+      return inspectorFact('progress', untranslatedText(`store ${store}`), says, 'Progress');
     });
 }
 
@@ -174,7 +184,11 @@ function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionF
   return status.progress
     .filter((pr) => pr.id !== peer)
     .map((pr) =>
-      inspectorFact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), sourceOf(pr, storeOf(pr.agent))),
+      inspectorFact(
+        'getsEntries',
+        untranslatedText(`store ${storeOf(pr.id)}`),
+        sourceOf(pr, storeOf(pr.agent)),
+      ),
     );
 }
 
@@ -193,7 +207,7 @@ function voteFacts({ region, status }: PeerDetail): InspectionFact[] {
     const store = region.peers.find((each) => each.id === id)?.storeId ?? 0;
     return inspectorFact(
       'votes',
-      verbatim(`store ${store}`),
+      untranslatedText(`store ${store}`),
       inspectorLabel(granted ? 'for' : 'against'),
       'vote',
     );
@@ -232,7 +246,7 @@ function detailFacts(detail: PeerDetail, leads: boolean): InspectionFact[] {
 function idleFacts(id: RegionId, { world }: Run): InspectionFact[] {
   return pdOf(world)
     .state.idleAbout(id, world.now)
-    .map(([name, why]) => inspectorFact('nothingToDo', verbatim(name), why));
+    .map(([name, why]) => inspectorFact('nothingToDo', untranslatedText(name), why));
 }
 
 function regionFacts(row: RegionRow): InspectionFact[] {
@@ -261,7 +275,12 @@ function regionFacts(row: RegionRow): InspectionFact[] {
   for (const { lock, key, ts, sinceUs } of row.inFlight.slice(0, 5)) {
     const [group, term] = IN_FLIGHT[lock];
     facts.push(
-      inspectorFact(group, verbatim(key), ['inspect.lock', formatTs(ts), formatDuration(sinceUs)], term),
+      inspectorFact(
+        group,
+        untranslatedText(key),
+        ['inspect.lock', formatTs(ts), formatDuration(sinceUs)],
+        term,
+      ),
     );
   }
   return facts;
@@ -295,21 +314,25 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
   }
   for (const { store, peer } of details) {
     const { term, vote } = peer.status;
-    facts.push(inspectorFact('votes', verbatim(`store ${store}`), ['inspect.vote', vote, term], 'vote'));
+    facts.push(
+      inspectorFact('votes', untranslatedText(`store ${store}`), ['inspect.vote', vote, term], 'vote'),
+    );
   }
   return facts;
 }
 
 function regionActions(row: RegionRow, run: Run): OfferedAction[] {
   const { id } = row;
-  const actions = [offerAction(`split Region ${id} in the middle`, { do: 'splitRegion', region: id }, run)];
+  const actions = [
+    buildOfferedAction(`split Region ${id} in the middle`, { do: 'splitRegion', region: id }, run),
+  ];
   const rows = pdOf(run.world).state.regions();
   const at = rows.findIndex(({ region }) => region.id === id);
   const before = rows[at - 1]?.region;
   const after = defaultMergeTarget(id, run.world);
   if (after !== null)
     actions.push(
-      offerAction(
+      buildOfferedAction(
         `merge into Region ${after.id}, the next one`,
         { do: 'mergeRegion', region: id, target: after.id },
         run,
@@ -317,7 +340,7 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
     );
   if (at > 0 && before !== undefined) {
     actions.push(
-      offerAction(
+      buildOfferedAction(
         `merge into Region ${before.id}, the one before`,
         { do: 'mergeRegion', region: id, target: before.id },
         run,
@@ -326,20 +349,30 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
   }
   for (const store of row.stores) {
     actions.push(
-      offerAction(`transfer the leader to store ${store}`, { do: 'transferLeader', region: id, store }, run),
+      buildOfferedAction(
+        `transfer the leader to store ${store}`,
+        { do: 'transferLeader', region: id, store },
+        run,
+      ),
     );
   }
   const stores = storeIds(run.world);
   for (const to of stores.filter((store) => !row.stores.includes(store))) {
-    actions.push(offerAction(`add a replica on store ${to}`, { do: 'addPeer', region: id, store: to }, run));
+    actions.push(
+      buildOfferedAction(`add a replica on store ${to}`, { do: 'addPeer', region: id, store: to }, run),
+    );
     for (const from of row.stores) {
       const words = `move the replica on store ${from} to store ${to}`;
-      actions.push(offerAction(words, { do: 'movePeer', region: id, from, to }, run));
+      actions.push(buildOfferedAction(words, { do: 'movePeer', region: id, from, to }, run));
     }
   }
   for (const store of row.stores)
     actions.push(
-      offerAction(`remove the replica from store ${store}`, { do: 'removePeer', region: id, store }, run),
+      buildOfferedAction(
+        `remove the replica from store ${store}`,
+        { do: 'removePeer', region: id, store },
+        run,
+      ),
     );
   return actions;
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { ACCOUNTS_ONLY_HISTORY, withCommittedJob } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE, withCommittedJob } from '../../model/catalogue.ts';
 import { ACCOUNTS_TABLE, encodeRow } from '../../model/table-row.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
-import { rowFacts, cdcRowBatchOf } from './inspect-rows.ts';
+import { cdcRowFacts, cdcRowBatchOf } from './inspect-rows.ts';
 
 const ROW: CdcTxnRow = {
   phase: 'prewrite',
@@ -30,8 +30,8 @@ function batch(over: Partial<CdcEventBatch>): CdcEventBatch {
   };
 }
 
-function words(message: CdcEventBatch, catalogue = ACCOUNTS_ONLY_HISTORY): string[] {
-  return rowFacts(message, catalogue).map(({ group, name, value }) =>
+function words(message: CdcEventBatch, catalogue = ACCOUNTS_ONLY_CATALOGUE): string[] {
+  return cdcRowFacts(message, catalogue).map(({ group, name, value }) =>
     [group, name, value]
       .map((each) => (typeof each === 'string' ? each : formatStatement(each, english)))
       .join(' | '),
@@ -67,7 +67,7 @@ test('a row gets the schema from just before its commit ts', () => {
   const fee = { id: 4, name: 'fee', type: 'int', default: 7 } as const;
   const after = { ...ACCOUNTS_TABLE, columns: [...ACCOUNTS_TABLE.columns, fee] };
   const job = { version: 1, op: 'addColumn', column: 'fee', before: ACCOUNTS_TABLE, after } as const;
-  const catalogue = withCommittedJob(ACCOUNTS_ONLY_HISTORY, job, composeTs(6, 0));
+  const catalogue = withCommittedJob(ACCOUNTS_ONLY_CATALOGUE, job, composeTs(6, 0));
   const lastAt = (logical: number) =>
     words(batch({ txns: [{ ...ROW, phase: 'committed', commitTs: composeTs(6, logical) }] }), catalogue).at(
       -1,

@@ -1,13 +1,13 @@
-import { ACCOUNTS_ONLY_HISTORY, lastTableDefinition, tableAt } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE, lastTableDefinition, tableAt } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import type { InspectionFact } from '../../model/inspection.ts';
-import type { Phrase, Statement } from '../../model/words/index.ts';
+import type { TextOrStatement, Statement } from '../../model/words/index.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { decodeRow, isEncodedRow, readableValue, storedColumns } from '../../model/table-row.ts';
 import { formatTs, TS_MAX } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
-import { inspectorFact, inspectorLabel, verbatim } from './inspection.ts';
+import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
 
 /** The most raw rows, and the most rows of transactions, shown of one message; the rest are only counted. */
 const SHOWN_MAX = 12;
@@ -22,14 +22,18 @@ export function cdcRowBatchOf(message: Message): CdcEventBatch | null {
 }
 
 /** Describes the first rows of a batch for the inspector, including the old value of a transaction's row. */
-export function rowFacts(
+export function cdcRowFacts(
   { rows, txns = [] }: CdcEventBatch,
-  catalogue = ACCOUNTS_ONLY_HISTORY,
+  catalogue = ACCOUNTS_ONLY_CATALOGUE,
 ): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const { key, value, ts } of rows.slice(0, SHOWN_MAX))
     facts.push(
-      inspectorFact('rows', verbatim(key), ['inspect.value-at', valueWords(key, value), formatTs(ts)]),
+      inspectorFact('rows', untranslatedText(key), [
+        'inspect.value-at',
+        valueWords(key, value),
+        formatTs(ts),
+      ]),
     );
   for (const row of txns.slice(0, SHOWN_MAX)) facts.push(...txnFacts(row, catalogue));
   const more = Math.max(0, rows.length - SHOWN_MAX) + Math.max(0, txns.length - SHOWN_MAX);
@@ -94,7 +98,7 @@ function mountingFacts(
   ];
 }
 
-function valueWords(key: string, value: string | null): Phrase {
+function valueWords(key: string, value: string | null): TextOrStatement {
   const words = readableValue(key, value);
   if (words === null) return inspectorLabel('deleted');
   return words.length > VALUE_CHARS_MAX ? `${words.slice(0, VALUE_CHARS_MAX)}…` : words;

@@ -10,8 +10,8 @@ import { captureActor } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
 import { embeddedEtcd, pdOf } from '../servers/pd.ts';
-import { frameOf, tablesRow } from './frame.ts';
-import { inspectorFact, inspectorLabel, verbatim, yesOrNo } from './inspection.ts';
+import { frameOf, sqlTablesRowOf } from './frame.ts';
+import { inspectorFact, inspectorLabel, untranslatedText, yesOrNo } from './inspection.ts';
 import { isReadClient } from '../../model/reads.ts';
 
 const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
@@ -22,7 +22,7 @@ export function clientFacts(process: Process, run: Run): InspectionFact[] {
   return [
     ...(isReadClient(process.id) ? readerFacts(process, run) : []),
     ...TOTALS.map((name) => inspectorFact('operations', name, totals[name])),
-    ...client.status().map(({ id, says }) => inspectorFact('workloads', verbatim(id), says)),
+    ...client.status().map(({ id, says }) => inspectorFact('workloads', untranslatedText(id), says)),
   ];
 }
 
@@ -34,11 +34,11 @@ export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
     inspectorFact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
     ...embeddedEtcdFacts(process, world),
     ...gcFacts(process, world),
-    ...row.operators.map((says, i) => inspectorFact('operators', verbatim(i + 1), says, 'operator')),
+    ...row.operators.map((says, i) => inspectorFact('operators', untranslatedText(i + 1), says, 'operator')),
     ...(row.leader
       ? pdOf(world, process.id)
           .state.idle(world.now)
-          .map(([name, why]) => inspectorFact('nothingToDo', verbatim(name), why))
+          .map(([name, why]) => inspectorFact('nothingToDo', untranslatedText(name), why))
       : []),
   ];
 }
@@ -60,7 +60,7 @@ export function gcFacts(process: Process, world: World): InspectionFact[] {
     ...services.map(({ service, ts }) =>
       inspectorFact(
         'serviceSafePoints',
-        verbatim(service),
+        untranslatedText(service),
         ts === TS_ZERO ? inspectorLabel('keepsAll') : formatTs(ts),
         'safe point',
       ),
@@ -103,10 +103,10 @@ export function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
   if (kind === 'stream-frontend')
     return [inspectorFact('process', 'statement', row.running || inspectorLabel('none'))];
   if (kind === 'stream-meta')
-    return row.views.map(({ name, process }) => inspectorFact('views', verbatim(name), process));
+    return row.views.map(({ name, process }) => inspectorFact('views', untranslatedText(name), process));
   return row.views
     .filter(({ process }) => process === id)
-    .map(({ name, sql }) => inspectorFact('views', verbatim(name), sql));
+    .map(({ name, sql }) => inspectorFact('views', untranslatedText(name), sql));
 }
 
 function embeddedEtcdFacts({ id, health }: Process, world: World): InspectionFact[] {
@@ -134,9 +134,9 @@ export function captureFacts(process: Process, run: Run): InspectionFact[] {
     inspectorFact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
     inspectorFact('capture', 'rowsPerSecond', capture.eventsPerS),
   ];
-  const catalogue = tablesRow(run)?.catalogue;
+  const catalogue = sqlTablesRowOf(run)?.catalogue;
   for (const span of capture.spans) {
-    const group = verbatim(`${span.changefeed} ${nameOfSpan(catalogue, span.span) ?? span.span}`);
+    const group = untranslatedText(`${span.changefeed} ${nameOfSpan(catalogue, span.span) ?? span.span}`);
     facts.push(
       inspectorFact(group, 'state', span.tableState, 'replication set'),
       inspectorFact(

@@ -7,8 +7,8 @@ import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { hasDisk, storeActor } from '../servers/stores.ts';
-import { inspectorFact, inspectorLabel, importedClusterFacts, verbatim } from './inspection.ts';
-import { offerAction } from './offer.ts';
+import { inspectorFact, inspectorLabel, importedClusterFacts, untranslatedText } from './inspection.ts';
+import { buildOfferedAction } from './offer.ts';
 
 /** The most Regions for which the inspector explains why they are still on a leaving store. The first few are enough. */
 const REGIONS_MAX = 5;
@@ -62,7 +62,7 @@ function standingFacts(process: Process, { world, scenario }: Run): InspectionFa
   for (const { region } of left.slice(0, REGIONS_MAX))
     for (const [name, why] of pd.idleAbout(region.id, world.now))
       if (name === 'rule-checker')
-        facts.push(inspectorFact('stillThere', verbatim(`Region ${region.id}`), why));
+        facts.push(inspectorFact('stillThere', untranslatedText(`Region ${region.id}`), why));
   return facts;
 }
 
@@ -70,11 +70,11 @@ export function offeredStoreActions(store: StoreId, run: Run): OfferedAction[] {
   const standing = pdOf(run.world).state.storeStanding(store);
   return [
     standing?.state === 'Offline'
-      ? offerAction(`keep store ${store} in service`, { do: 'cancelDeleteStore', store }, run)
-      : offerAction(`take store ${store} out of service`, { do: 'deleteStore', store }, run),
+      ? buildOfferedAction(`keep store ${store} in service`, { do: 'cancelDeleteStore', store }, run)
+      : buildOfferedAction(`take store ${store} out of service`, { do: 'deleteStore', store }, run),
     standing?.evicted === true
-      ? offerAction(`let store ${store} lead again`, { do: 'evictLeader', store, state: 'off' }, run)
-      : offerAction(`evict leaders from store ${store}`, { do: 'evictLeader', store }, run),
-    offerAction(`lose the disk of store ${store}`, { do: 'loseDisk', store }, run),
+      ? buildOfferedAction(`let store ${store} lead again`, { do: 'evictLeader', store, state: 'off' }, run)
+      : buildOfferedAction(`evict leaders from store ${store}`, { do: 'evictLeader', store }, run),
+    buildOfferedAction(`lose the disk of store ${store}`, { do: 'loseDisk', store }, run),
   ];
 }

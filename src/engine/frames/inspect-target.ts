@@ -4,7 +4,7 @@ import type { Statement } from '../../model/words/index.ts';
 import type { Process } from '../../sim/process.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../recovery/index.ts';
-import { inspectorFact, verbatim } from './inspection.ts';
+import { inspectorFact, untranslatedText } from './inspection.ts';
 
 /** How many of a partition's newest messages, or of a target's transactions, the inspector shows. */
 const SHOWN_MAX = 12;
@@ -18,9 +18,9 @@ export function brokerFacts(process: Process): InspectionFact[] {
   for (const [topic, logs] of brokerActor(process).status())
     for (const [partition, log] of logs.entries()) {
       const from = Math.max(0, log.length - SHOWN_MAX);
-      const group = verbatim(`${topic}, partition ${partition}`);
+      const group = untranslatedText(`${topic}, partition ${partition}`);
       log.slice(from).forEach(({ key, value }, i) => {
-        facts.push(inspectorFact(group, verbatim(`offset ${from + i}`), printable(key + value)));
+        facts.push(inspectorFact(group, untranslatedText(`offset ${from + i}`), printable(key + value)));
       });
     }
   return facts;
@@ -31,7 +31,7 @@ export function objectStoreFacts(process: Process): InspectionFact[] {
   const store = objectStoreActor(process);
   return store
     .paths()
-    .map((path) => inspectorFact('files', verbatim(path), printable(store.bodyOf(path) ?? '')));
+    .map((path) => inspectorFact('files', untranslatedText(path), printable(store.bodyOf(path) ?? '')));
 }
 
 /** Lists a database's newest transactions as SQL, and each table's definition and first rows. */
@@ -41,17 +41,17 @@ export function sqlServerFacts(process: Process): InspectionFact[] {
   const txns = server.log
     .slice(from)
     .map(({ statements }, i) =>
-      inspectorFact('transactions', verbatim(from + i + 1), printable(statements.join(';\n'))),
+      inspectorFact('transactions', untranslatedText(from + i + 1), printable(statements.join(';\n'))),
     );
   const rows = server.status().flatMap((table) => [
-    ...tableDefinitionFacts(verbatim(`DESCRIBE ${table.name}`), table),
+    ...tableDefinitionFacts(untranslatedText(`DESCRIBE ${table.name}`), table),
     ...server
       .rows(table.name)
       .slice(0, ROWS_MAX)
       .map(({ id, cells }) =>
         inspectorFact(
-          verbatim(table.name),
-          verbatim(id),
+          untranslatedText(table.name),
+          untranslatedText(id),
           cells
             .slice(1)
             .map((cell) => cell ?? 'NULL')
@@ -78,7 +78,9 @@ export function undoFacts(process: Process): InspectionFact[] {
   const txns = undoSqlOf(process)
     .split('BEGIN;\n')
     .slice(1, 1 + SHOWN_MAX);
-  return txns.map((statements, i) => inspectorFact('transactions', verbatim(i + 1), printable(statements)));
+  return txns.map((statements, i) =>
+    inspectorFact('transactions', untranslatedText(i + 1), printable(statements)),
+  );
 }
 
 /** Makes bytes printable: replaces control characters such as length prefixes with `·`, keeps line breaks, and shortens long text. */

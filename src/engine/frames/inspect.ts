@@ -1,5 +1,5 @@
 import type { EntityRef, Inspection, InspectionFact } from '../../model/inspection.ts';
-import type { Phrase } from '../../model/words/index.ts';
+import type { TextOrStatement } from '../../model/words/index.ts';
 import { formatDuration, formatTimeToUs } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
@@ -7,14 +7,14 @@ import { changefeedLagCause } from '../causes/changefeed.ts';
 import { CauseSearchContext } from '../causes/run-moment.ts';
 import { changefeedLagUs } from '../outcome/delivery.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
-import { targetRows } from '../servers/targets.ts';
-import { changefeedRows, tablesRow } from './frame.ts';
+import { sinkTargetRows } from '../servers/targets.ts';
+import { changefeedRows, sqlTablesRowOf } from './frame.ts';
 import { messageFamilyOf, messageSeqOfRowId, messageLabelOf } from '../servers/flights.ts';
-import { inspectorFact, inspectorLabel, verbatim } from './inspection.ts';
+import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
 import { offeredStoreActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
 import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
-import { rowFacts, cdcRowBatchOf } from './inspect-rows.ts';
+import { cdcRowFacts, cdcRowBatchOf } from './inspect-rows.ts';
 import { tableDefinitionFacts } from './inspect-target.ts';
 import { storeProcess, isStore, storeActor } from '../servers/stores.ts';
 import type { Run } from '../run/run.ts';
@@ -22,7 +22,7 @@ import { captureActor } from '../servers/captures.ts';
 import { RECOVERY_PD } from '../servers/members.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { gcFacts } from './inspect-servers.ts';
-import { offerAction } from './offer.ts';
+import { buildOfferedAction } from './offer.ts';
 import { SERVER_INSPECTORS } from './servers.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
@@ -74,22 +74,22 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
     facts.push(inspectorFact('disk', 'lastFsync', formatDuration(process.fsyncUs), 'fsync'));
   if (process.disk.depth > 0) facts.push(inspectorFact('disk', 'writesWaiting', process.disk.depth));
   for (const [lane, { depth, asideDepth }] of process.lanes)
-    facts.push(inspectorFact('lanes', verbatim(lane), ['inspect.lane', depth, asideDepth]));
+    facts.push(inspectorFact('lanes', untranslatedText(lane), ['inspect.lane', depth, asideDepth]));
   if (process.held.length > 0) facts.push(inspectorFact('process', 'heldWhilePaused', process.held.length));
   facts.push(...SERVER_INSPECTORS[kind].facts(process, run));
   const store = isStore(process) ? storeActor(process).status(world.now).store.id : null;
   const name = store === null ? id : `store ${store}`;
   const actions = [
-    offerAction(`kill ${name}`, { do: 'kill', process: id }, run),
-    offerAction(`restart ${name}`, { do: 'restart', process: id }, run),
-    offerAction(`pause ${name}`, { do: 'pause', process: id }, run),
-    offerAction(`resume ${name}`, { do: 'resume', process: id }, run),
+    buildOfferedAction(`kill ${name}`, { do: 'kill', process: id }, run),
+    buildOfferedAction(`restart ${name}`, { do: 'restart', process: id }, run),
+    buildOfferedAction(`pause ${name}`, { do: 'pause', process: id }, run),
+    buildOfferedAction(`resume ${name}`, { do: 'resume', process: id }, run),
     ...(store !== null && cluster === 'upstream' ? offeredStoreActions(store, run) : []),
   ];
   if (kind === 'pd' && cluster === 'upstream')
-    actions.push(offerAction('make the leader of PD resign', { do: 'resignPd' }, run));
+    actions.push(buildOfferedAction('make the leader of PD resign', { do: 'resignPd' }, run));
   if (kind === 'capture' && captureActor(process).status().capture.owner)
-    actions.push(offerAction('make the owner resign', { do: 'resignOwner' }, run));
+    actions.push(buildOfferedAction('make the owner resign', { do: 'resignOwner' }, run));
   return {
     ref,
     title: store === null ? id : `Store ${store}`,
@@ -105,7 +105,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
 function inspectChangefeed(id: string, run: Run): Inspection | null {
   const row = changefeedRows(run).find((each) => each.id === id);
   if (row === undefined) return null;
-  const catalogue = tablesRow(run)?.catalogue;
+  const catalogue = sqlTablesRowOf(run)?.catalogue;
   // A changefeed keeps its state in etcd while it has no owner.
   const state = stateOfChangefeed(id, run.world) || 'creating';
   const lagUs = changefeedLagUs(run, id);
@@ -123,12 +123,12 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
       ? [inspectorFact('serviceSafePoints', 'updatedEvery', formatDuration(config.ticdc.gcUpdateUs))]
       : []),
     ...(cause === null ? [] : [...cause.chain, cause.says]).map((held, i) =>
-      inspectorFact('heldBy', verbatim(i + 1), held),
+      inspectorFact('heldBy', untranslatedText(i + 1), held),
     ),
     ...row.spans.map(({ span, state: spanState, primary, checkpointTs }) =>
       inspectorFact(
         'spans',
-        verbatim(nameOfSpan(catalogue, span) ?? span),
+        untranslatedText(nameOfSpan(catalogue, span) ?? span),
         ['inspect.span', spanState, primary, formatTs(checkpointTs)],
         'span',
       ),
@@ -141,18 +141,18 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     subtitle: ['inspect.changefeed', state, row.spans.length],
     facts,
     log: null,
-    actions: [offerAction('make the owner resign', { do: 'resignOwner' }, run)],
+    actions: [buildOfferedAction('make the owner resign', { do: 'resignOwner' }, run)],
   };
 }
 
 function inspectTable(name: string, run: Run): Inspection | null {
-  const tables = tablesRow(run);
+  const tables = sqlTablesRowOf(run);
   const table = tables && tablesAt(tables.catalogue, Infinity).find((each) => each.name === name);
   if (!table) return null;
   const { id, columns, indexes = [], changedTs } = table;
   const names = columns.map((column) => column.name);
-  const downstream = targetRows(run, []).flatMap(({ process, tables: held = [] }) =>
-    held.flatMap((each) => (each.name === name ? tableDefinitionFacts(verbatim(process), each) : [])),
+  const downstream = sinkTargetRows(run, []).flatMap(({ process, tables: held = [] }) =>
+    held.flatMap((each) => (each.name === name ? tableDefinitionFacts(untranslatedText(process), each) : [])),
   );
   return {
     ref: `table:${name}`,
@@ -192,11 +192,11 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   const batch = raftBatchOf(message);
   if (batch !== null) facts.push(...raftMessageFacts(batch));
   const rows = cdcRowBatchOf(message);
-  if (rows !== null) facts.push(...rowFacts(rows, tablesRow(run)?.catalogue));
+  if (rows !== null) facts.push(...cdcRowFacts(rows, sqlTablesRowOf(run)?.catalogue));
   for (const [name, value] of Object.entries(message)) {
     if (name === 'kind' || name === 'bytes' || value === undefined || batch !== null) continue;
     if (rows !== null && (name === 'rows' || name === 'txns')) continue;
-    facts.push(inspectorFact('content', verbatim(name), short(value)));
+    facts.push(inspectorFact('content', untranslatedText(name), short(value)));
   }
   return {
     ref: `message:${id}`,
@@ -208,7 +208,7 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   };
 }
 
-function arrives(flight: Delivery, world: World): Phrase {
+function arrives(flight: Delivery, world: World): TextOrStatement {
   if (flight.fate === 'lost' || flight.fate === 'discarded') return inspectorLabel('getsLost');
   const prospect = world.prospect(flight);
   if (prospect === 'waits') return inspectorLabel('hasToWait');
@@ -222,7 +222,7 @@ function short(value: unknown): string {
   return text.length > CONTENT_CHARS_MAX ? `${text.slice(0, CONTENT_CHARS_MAX)}…` : text;
 }
 
-function offset(us: number): Phrase {
+function offset(us: number): TextOrStatement {
   return us === 0
     ? inspectorLabel('clockRight')
     : ['inspect.clock-offset', formatDuration(Math.abs(us)), us > 0];

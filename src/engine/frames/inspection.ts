@@ -1,5 +1,5 @@
 import type { InspectionFact } from '../../model/inspection.ts';
-import type { Phrase, Statement } from '../../model/words/index.ts';
+import type { TextOrStatement, Statement } from '../../model/words/index.ts';
 import type { InspectorLabelId } from '../../model/words/inspection.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { InspectorLabelId } from '../../model/words/inspection.ts';
 export function inspectorFact(
   group: InspectorLabelId | Statement,
   name: InspectorLabelId | Statement,
-  value: Phrase | number,
+  value: TextOrStatement | number,
   term = '',
 ): InspectionFact {
   return {
@@ -25,7 +25,7 @@ export const inspectorLabel = (id: InspectorLabelId): Statement => ['inspect.lab
 export const yesOrNo = (isSo: boolean): Statement => inspectorLabel(isSo ? 'yes' : 'no');
 
 /** Wraps a name that is data, such as a key or a path, and so is the same in every language. */
-export const verbatim = (text: string | number): Statement => ['inspect.verbatim', String(text)];
+export const untranslatedText = (text: string | number): Statement => ['inspect.verbatim', String(text)];
 
 /** Lists what a store or Region corresponds to in the imported cluster: its real id, and how many it represents. */
 export function importedClusterFacts(

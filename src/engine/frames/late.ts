@@ -1,4 +1,4 @@
-import { blocksUntilAction, innermostChainLink } from '../../model/cause.ts';
+import { blocksUntilUserActs, innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { CaptureRow, ChangefeedRow, RegionRow } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -61,7 +61,7 @@ export function markLateChangefeeds(
       ...row,
       // The owner considers a DDL statement running once it is sent. Do not show it as running while it is blocked.
       ...(row.ddl !== undefined &&
-        blocksUntilAction(cause) &&
+        blocksUntilUserActs(cause) &&
         innermostChainLink(cause, 'via.ddl') !== undefined && {
           ddl: { ...row.ddl, pending: row.ddl.pending.map((each) => ({ ...each, runningUs: null })) },
         }),

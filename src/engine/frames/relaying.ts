@@ -5,7 +5,7 @@ import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { storeActor, storeOf, storeProcess } from '../servers/stores.ts';
 
 /** What the leader of one Region, and the followers that relay its entries within their zones (agents), are doing now. */
-export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): FollowerRelayRow {
+export function followerRelayRowOf(world: World, { id, leader, stores }: RegionRow): FollowerRelayRow {
   const idOf = (process: string) => storeActor(world.process(process)).storeId;
   const messages = world
     .flights()

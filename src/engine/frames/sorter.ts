@@ -2,7 +2,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import { rangeContains } from '../../model/region.ts';
-import { balanceOf, shortSql, type ReadableChange } from '../../model/short-sql.ts';
+import { parseAccountBalance, shortSql, type FormattedRowChange } from '../../model/short-sql.ts';
 import type { SentCommit, SorterRow, SorterView } from '../../model/sorter-view.ts';
 import { readableValue } from '../../model/table-row.ts';
 import { maxTs, TS_ZERO, type Ts } from '../../model/ts.ts';
@@ -10,8 +10,8 @@ import type { World } from '../../sim/world.ts';
 import type { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { TraceFilter, TraceWindow } from '../api.ts';
 import type { Run } from '../run/run.ts';
-import { captureActor, captures } from '../servers/captures.ts';
-import { tablesRow } from './frame.ts';
+import { captureActor, captureProcesses } from '../servers/captures.ts';
+import { sqlTablesRowOf } from './frame.ts';
 
 type Table = NonNullable<ReturnType<CaptureActor['tableAt']>>;
 
@@ -38,7 +38,7 @@ const ROWS_MAX = 4;
  */
 const HOLDS_ROWS = /^held\.(table-|sink-|rows-|redo|syncpoint)/;
 
-interface Change extends ReadableChange {
+interface Change extends FormattedRowChange {
   readonly ts: Ts;
   readonly state: SorterRow['state'] | 'written';
 }
@@ -98,7 +98,7 @@ export function sorterViewOf(
   const [by] = table.status(at).heldBy;
   const held = ready > 0 && by !== undefined && HOLDS_ROWS.test(by[0]) ? { rows: ready, by } : null;
   const isSql = /^(mysql|tidb)/.test(table.sinkUri);
-  const catalogue = tablesRow(run)?.catalogue;
+  const catalogue = sqlTablesRowOf(run)?.catalogue;
   // Strip the key from the displayed value, since a workload's values begin with their key.
   const textOf = (change: Change) =>
     (isSql ? shortSql(change, catalogue) : null) ??
@@ -127,7 +127,7 @@ export function sorterViewOf(
  * it has lost it.
  */
 function holderOf(world: World, changefeed: ChangefeedId, key: string) {
-  return captures(world, changefeed)
+  return captureProcesses(world, changefeed)
     .flatMap((process) => {
       const table = process.health === 'down' ? undefined : captureActor(process).tableAt(changefeed, key);
       if (table === undefined) return [];
@@ -194,7 +194,11 @@ function rowsOf(changes: readonly Change[], streamOf: (change: Change) => number
     const { key, state, value, oldValue = null } = change;
     if (state === 'written') continue;
     const group = changes.length > ROWS_MAX ? `${streamOf(change)} ${state}` : key;
-    const [known, after, before] = [rows.get(group), balanceOf(value), balanceOf(oldValue)];
+    const [known, after, before] = [
+      rows.get(group),
+      parseAccountBalance(value),
+      parseAccountBalance(oldValue),
+    ];
     const amount = after === null || before === null ? null : after - before;
     rows.set(
       group,

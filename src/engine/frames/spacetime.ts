@@ -1,10 +1,15 @@
 import type { MessageContent } from '../../model/flow.ts';
 import type { RegionId } from '../../model/ids.ts';
-import type { SpaceTime, SpaceTimeItem, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
+import type {
+  SpaceTimeDiagramData,
+  SpaceTimeItem,
+  SpaceTimeMessage,
+  SpaceTimeNote,
+} from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
-import type { Delivery, QueueItem } from '../../sim/item.ts';
+import type { Delivery, EventQueueItem } from '../../sim/item.ts';
 import { isLossForecast, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import {
@@ -12,7 +17,7 @@ import {
   messageLabelOf,
   raftBatchPartForRegion,
   regionOfMessage,
-  messageShapeOf,
+  messageIconShapeOf,
 } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
 
@@ -76,7 +81,7 @@ export function buildSpaceTimeDiagram(
   to: SimTime,
   known: SimTime,
   view: MessageDisplayOptions,
-): SpaceTime {
+): SpaceTimeDiagramData {
   if (from > 0 && run.world.now < from) run.advance(from - 1, Infinity);
   const items: SpaceTimeItem[] = [];
   const notes: SpaceTimeNote[] = [];
@@ -84,7 +89,7 @@ export function buildSpaceTimeDiagram(
     if (NOTABLE.has(record.event.kind)) notes.push(noteOf(record));
   };
   const until = Math.min(to, known);
-  const note = (item: QueueItem, prospect: DeliveryForecast) =>
+  const note = (item: EventQueueItem, prospect: DeliveryForecast) =>
     items.push(itemOf(item, run.world, prospect, view));
   while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNextQueueItem(run, note));
   const cut = items.length >= SPACETIME_ITEMS_MAX;
@@ -108,7 +113,7 @@ export function buildSpaceTimeDiagram(
 /** Takes one step of a run, and passes the queue item that it handled, if any, to `note`. False once the run has ended. */
 export function handleNextQueueItem(
   run: Run,
-  note: (item: QueueItem, prospect: DeliveryForecast) => void,
+  note: (item: EventQueueItem, prospect: DeliveryForecast) => void,
 ): boolean {
   const { world } = run;
   const next = world.nextAt === run.nextAt ? world.nextItem() : null;
@@ -121,7 +126,7 @@ export function handleNextQueueItem(
 }
 
 function itemOf(
-  item: QueueItem,
+  item: EventQueueItem,
   world: World,
   prospect: DeliveryForecast,
   view: MessageDisplayOptions,
@@ -159,7 +164,7 @@ function messageOf(
     dueAt,
     label: messageLabelOf(message),
     family: messageFamilyOf(flight, world),
-    shape: messageShapeOf(message),
+    shape: messageIconShapeOf(message),
     region: regionOfMessage(message),
     bytes: message.bytes,
     dropped: isLossForecast(prospect),

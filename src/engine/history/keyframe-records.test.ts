@@ -4,7 +4,7 @@ import { makeEntry } from '../../raft/index.ts';
 import type { Entry } from '../../raft/index.ts';
 import type { CdcRow } from '../../systems/tikv/msg.ts';
 import type { Ts } from '../../model/ts.ts';
-import { KeyframeRecords, SHARED_RECORD_SHAPES } from './keyframe-records.ts';
+import { KeyframeRecordPool, DEDUPLICATED_OBJECT_FIELDS } from './keyframe-records.ts';
 
 function entryOf(index: number): Entry {
   const text = `key ${index % 37}=${index}`.padEnd(120, '.');
@@ -12,8 +12,8 @@ function entryOf(index: number): Entry {
 }
 
 test('entries of many keyframes come back in any order, and take little because they are alike', () => {
-  const kept = new KeyframeRecords();
-  kept.writtenBy(new GraphCodec(kept, SHARED_RECORD_SHAPES));
+  const kept = new KeyframeRecordPool();
+  kept.writtenBy(new GraphCodec(kept, DEDUPLICATED_OBJECT_FIELDS));
   const count = 2_000;
   for (let index = 0; index < count; index++) {
     expect(kept.add(entryOf(index), 0)).toBe(index);
@@ -33,8 +33,8 @@ test('entries of many keyframes come back in any order, and take little because 
 });
 
 test('an entry tells its term, also a large one, and a row is written down beside the entry that made it', () => {
-  const kept = new KeyframeRecords();
-  kept.writtenBy(new GraphCodec(kept, SHARED_RECORD_SHAPES));
+  const kept = new KeyframeRecordPool();
+  kept.writtenBy(new GraphCodec(kept, DEDUPLICATED_OBJECT_FIELDS));
   const row = { key: 'k', value: 'v'.repeat(100), ts: 7 as Ts };
   const ids = [3, 255, 256, 70_000].map((term) => kept.add(makeEntry(term, 1, 'normal', null, null), 0));
   const rowId = kept.add(row, 1);

@@ -16,7 +16,7 @@ const ROW_FIELDS: readonly (keyof CdcRow)[] = ['key', 'value', 'ts'];
  * The kinds of object that are stored once for all state snapshots (keyframes): Raft log entries and CDC rows. Each kind is recognised by
  * its field names, in order of creation.
  */
-export const SHARED_RECORD_SHAPES: readonly (readonly string[])[] = [ENTRY_FIELDS, ROW_FIELDS];
+export const DEDUPLICATED_OBJECT_FIELDS: readonly (readonly string[])[] = [ENTRY_FIELDS, ROW_FIELDS];
 const ENTRY = 0;
 const ROW_OF_CHANGES = 1;
 /** The placeholder Raft term of a stored CDC row, which has no term. It is never read. */
@@ -55,7 +55,7 @@ interface Unpacked {
  * snapshots: a log keeps hundreds of entries for seconds, three peers share them, and their data waits in sorters. They are unpacked on
  * demand, because a replay reads only the newest.
  */
-export class KeyframeRecords implements RecordStorage {
+export class KeyframeRecordPool implements RecordStorage {
   private readonly blocks: Block[] = [];
   private readonly unpacked = new Map<Block, Unpacked>();
   /** A cache of record objects, indexed by id modulo its size. */
@@ -190,7 +190,7 @@ abstract class Kept<T extends object = object> {
   private read: T | null = null;
 
   constructor(
-    readonly keeper: KeyframeRecords,
+    readonly keeper: KeyframeRecordPool,
     readonly id: number,
   ) {}
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { oneSection } from '../../base/sections.ts';
-import { PackedStates } from './packed-states.ts';
+import { DeltaCompressedStates } from './packed-states.ts';
 
 /** Yields states that each differ a little from the one before. */
 function* moments(rng: Rng): Generator<Uint8Array, never> {
@@ -15,7 +15,7 @@ function* moments(rng: Rng): Generator<Uint8Array, never> {
 
 test('each state comes back, whichever others are dropped or forgotten meanwhile', () => {
   const rng = Rng.fromSeed(7);
-  const states = new PackedStates<number>(2);
+  const states = new DeltaCompressedStates<number>(2);
   const twin: { readonly about: number; readonly bytes: Uint8Array }[] = [];
   let about = 0;
   for (const bytes of moments(rng)) {

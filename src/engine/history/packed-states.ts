@@ -13,10 +13,10 @@ const GROUP_SIZE = 1_024;
 const ANCHOR_EVERY = 16;
 
 /** A compressed state, with metadata (`about`) that can be read without unpacking it. */
-export interface PackedState<About> {
+export interface CompressedState<About> {
   readonly about: About;
   /** The state that this one is a delta from; null if it is stored in full. */
-  base: PackedState<About> | null;
+  base: CompressedState<About> | null;
   packed: PackedDelta;
   /** This serialised state's index within its group of delta-compressed states. It does not change when other states are dropped. */
   readonly place: number;
@@ -30,20 +30,20 @@ export interface PackedState<About> {
  *     ├──────────────▶┘                       │
  *     └──────────────────────────────────────▶┘
  */
-export class PackedStates<About> {
-  private readonly kept: PackedState<About>[] = [];
+export class DeltaCompressedStates<About> {
+  private readonly kept: CompressedState<About>[] = [];
   private packedBytes = 0;
   /** Caches the state that was unpacked last: reads tend to stay close together, and the next state is stored as a delta from it. */
-  private unpacked: { readonly of: PackedState<About>; readonly state: SectionedBytes } | null = null;
+  private unpacked: { readonly of: CompressedState<About>; readonly state: SectionedBytes } | null = null;
   /** An LRU cache of the unpacked states that are stored in full; the most recently used is last. */
-  private readonly wholes = new Map<PackedState<About>, SectionedBytes>();
+  private readonly wholes = new Map<CompressedState<About>, SectionedBytes>();
   private readonly room = new ScratchBuffer();
   private readonly packer = new DeltaPacker();
 
   /** `wholesMax` is how many of the states that are stored in full are cached decompressed. Reading any delta needs one of them. */
   constructor(private readonly wholesMax: number) {}
 
-  get all(): readonly PackedState<About>[] {
+  get all(): readonly CompressedState<About>[] {
     return this.kept;
   }
 
@@ -51,7 +51,7 @@ export class PackedStates<About> {
     return this.packedBytes;
   }
 
-  get newest(): PackedState<About> | null {
+  get newest(): CompressedState<About> | null {
     return this.kept[this.kept.length - 1] ?? null;
   }
 
@@ -67,7 +67,7 @@ export class PackedStates<About> {
   }
 
   /** Returns the bytes that {@link push} was given for `state`. They are valid until the next call. */
-  unpack(state: PackedState<About> | null): SectionedBytes {
+  unpack(state: CompressedState<About> | null): SectionedBytes {
     if (state === null) return NO_SECTIONS;
     if (state.base === null) return this.wholeOf(state);
     if (this.unpacked?.of !== state)
@@ -93,7 +93,7 @@ export class PackedStates<About> {
     for (const other of others) this.rebase(other, heir);
   }
 
-  private rebase(state: PackedState<About>, base: PackedState<About> | null): void {
+  private rebase(state: CompressedState<About>, base: CompressedState<About> | null): void {
     const { bytes, ends } = this.unpack(state);
     // Copy the state's bytes, because unpacking its new delta base reuses the same buffer.
     const target = { bytes: bytes.slice(), ends };
@@ -103,7 +103,7 @@ export class PackedStates<About> {
     this.packedBytes += state.packed.bytes.length;
   }
 
-  private wholeOf(state: PackedState<About>): SectionedBytes {
+  private wholeOf(state: CompressedState<About>): SectionedBytes {
     const { wholes } = this;
     const whole = wholes.get(state) ?? unpackDelta(state.packed, NO_SECTIONS, new ScratchBuffer());
     wholes.delete(state);
@@ -117,7 +117,7 @@ export class PackedStates<About> {
 }
 
 /** Returns the state against which the next state, at index `place` of its group, is delta-encoded; null if it is stored in full. */
-function baseFor<About>(place: number, newest: PackedState<About>): PackedState<About> | null {
+function baseFor<About>(place: number, newest: CompressedState<About>): CompressedState<About> | null {
   if (place === 0) return null;
   // The lowest set bit of the index `place` is the distance back to the state that serves as its delta base.
   const wanted = place % ANCHOR_EVERY === 0 ? 0 : place - (place & -place);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PlayedRun, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, storyVariantOf } from '../recovery/testing.ts';
 
 const SHORT_LIVES = ['config.pd.gcLifeTimeUs=1s', 'config.store.gcPollUs=250ms'];
 
@@ -190,7 +190,7 @@ const FOUND: Readonly<Record<string, readonly [string, readonly string[], number
 
 test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
   const commands = script.map((line) => `at=${line}`);
-  const { engine } = new PlayedRun(
+  const { engine } = new QueryableTestRun(
     { ...storyVariantOf(story, commands, set), stopWhenDrained: false },
     seconds,
   );
@@ -208,7 +208,7 @@ test('a transaction sends its next heartbeat only when the last one is answered'
   const set = ['keepAlive=true', 'lockTtlMs=4', 'threads=1', 'asyncCommit=false', 'endAtUs=2s'].map(
     (each) => `workload[0].${each}`,
   );
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     storyVariantOf('async-commit', script, [...set, 'cluster.splitKeys=[]', 'cluster.changefeeds=[]']),
     3,
   );
@@ -233,14 +233,17 @@ test('a compare-and-swap that comes before a hybrid clock is set goes on once it
     'cluster.changefeeds=[]',
     'cluster.leaderAz=az-1',
   ];
-  const run = new PlayedRun({ ...storyVariantOf('nemesis-tikv', script, set), stopWhenDrained: false }, 1.9);
+  const run = new QueryableTestRun(
+    { ...storyVariantOf('nemesis-tikv', script, set), stopWhenDrained: false },
+    1.9,
+  );
   expect(run.all('client.acked').map(({ key }) => key)).toEqual(['a']);
 });
 
 test('a Region still splits after so many failovers of PD that its ids have passed the downstream cluster’s', () => {
   const failovers = Array.from({ length: 12 }, (_, i) => `at=${1 + 3 * i}s resignPd`);
   const script = [...failovers, 'at=40s splitRegion region=1 key=b', 'at=42s splitRegion region=1 key=d'];
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     { ...storyVariantOf('first-light', script, ['workload=[]']), stopWhenDrained: false },
     44,
   );

@@ -2,12 +2,12 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { AssertionError } from '../../base/assert.ts';
 import { EngineCore } from '../core.ts';
 import { storyWithoutCommands } from '../outcome/testing.ts';
-import { doHuntJob } from './job.ts';
+import { runFailureSearchJob } from './job.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
 function noticedIn(scenario = storyWithoutCommands('first-light', 1)) {
-  const played = doHuntJob({
+  const played = runFailureSearchJob({
     scenario,
     goal: { on: 'violation' },
     nemesis: false,

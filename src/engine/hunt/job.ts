@@ -23,7 +23,7 @@ const ROUND_END_US = 100 * US_PER_MS;
  * Does one job of the random search for failures: plays the run, and if it fails and the job has `control` rules, a control run with those
  * rules. A job with `toEnd` only plays the run to its end.
  */
-export function doHuntJob(job: HuntJob): HuntJobResult {
+export function runFailureSearchJob(job: HuntJob): HuntJobResult {
   if (job.toEnd === true) return playToEnd(job);
   const answer = play(job);
   if (!answer.ok || job.control === null) return answer;

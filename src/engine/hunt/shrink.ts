@@ -1,7 +1,7 @@
 import { Shrinker } from '../../hunt/shrink.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { TrialFailure } from '../sweep/trial.ts';
-import { doHuntJob } from './job.ts';
+import { runFailureSearchJob } from './job.ts';
 
 export interface ShrinkResult {
   readonly scenario: ScenarioDoc;
@@ -16,12 +16,12 @@ export function shrinkFailingScenario(
   checks?: readonly string[],
 ): ShrinkResult {
   const judged = { goal: { on: 'violation' }, checks, control: null } as const;
-  const first = doHuntJob({ ...judged, scenario, nemesis: false });
+  const first = runFailureSearchJob({ ...judged, scenario, nemesis: false });
   if (!first.ok || first.value.finding?.check !== failure.id) return { scenario, failure, tries: 1 };
   const shrinker = new Shrinker({ ...first.value, finding: first.value.finding }, judged);
   for (const jobs of shrinker.steps())
     for (const [i, job] of jobs.entries()) {
-      const answer = doHuntJob(job);
+      const answer = runFailureSearchJob(job);
       if (answer.ok && !shrinker.hear(answer.value, i)) break;
     }
   const { finding, tries } = shrinker.best;

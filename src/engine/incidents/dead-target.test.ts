@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from '../recovery/testing.ts';
 
 /** Plays a light bank workload on one capture, whose changefeed gives up after eight seconds of errors. */
 function played(
@@ -8,17 +8,17 @@ function played(
   commands: readonly string[],
   untilS: number,
   more: readonly string[] = [],
-): PlayedRun {
+): QueryableTestRun {
   const set = [
     ...['cluster.captures=[{"az":"az-1"}]', `cluster.changefeeds[0].sink=${sink}`, 'untilUs=100s'],
     ...['workload[0].threads=1', 'workload[0].thinkUs=300ms', 'workload[0].endAtUs=3s'],
     'config.ticdc.changefeedErrorStuckUs=8s',
     ...more,
   ];
-  return new PlayedRun(storyVariantOf('mq-consumer', commands, set), untilS);
+  return new QueryableTestRun(storyVariantOf('mq-consumer', commands, set), untilS);
 }
 
-const statesOf = (run: PlayedRun) => run.all('changefeed.state-changed').map(({ state }) => state);
+const statesOf = (run: QueryableTestRun) => run.all('changefeed.state-changed').map(({ state }) => state);
 
 test.each([
   ['kafka-1', 'kafka://kafka-1/bank?protocol=canal-json'],
@@ -30,7 +30,7 @@ test.each([
   const moved = run
     .all('changefeed.checkpoint')
     .find((each, _, all) => each.checkpoint === all.at(-1)?.checkpoint);
-  expect(((failed?.at ?? 0) - (moved?.at ?? 0)) / S).toBeCloseTo(8, 0);
+  expect(((failed?.at ?? 0) - (moved?.at ?? 0)) / SECOND_US).toBeCloseTo(8, 0);
   expect(run.all('span.table-state').filter(({ state }) => state === 'Replicating')).toHaveLength(1);
   expect(run.all('sink.sent').filter(({ at }) => at > (warned?.at ?? 0)).length).toBeGreaterThan(1);
 
@@ -67,8 +67,8 @@ test('a failure counts once for the backoff, however long etcd takes to store it
     tries(1),
   );
   const [, pending, restarted] = run.all('changefeed.state-changed');
-  expect(pending?.at).toBeGreaterThan(8.3 * S);
-  expect(restarted).toMatchObject({ state: 'warning', at: expect.closeTo(8.8 * S, -6) as number });
+  expect(pending?.at).toBeGreaterThan(8.3 * SECOND_US);
+  expect(restarted).toMatchObject({ state: 'warning', at: expect.closeTo(8.8 * SECOND_US, -6) as number });
   expect([run.engine.drained, run.violated]).toEqual([true, []]);
 });
 
@@ -79,7 +79,7 @@ test('a row that exceeds max-message-bytes fails the changefeed in the end (tifl
 });
 
 test('no alert of TiCDC 8.5 fires while the queue of alerts-fire is down', () => {
-  const run = new PlayedRun(storyVariantOf('alerts-fire', null), 9.9);
+  const run = new QueryableTestRun(storyVariantOf('alerts-fire', null), 9.9);
   const status = run.engine.scrape().samples.filter(({ name }) => name === 'ticdc_owner_status');
   expect(status.map(({ labels, value }) => [labels['changefeed'], value])).toContainEqual(['cf-queue', 6]);
   expect(run.engine.frame().alerts).toEqual([]);

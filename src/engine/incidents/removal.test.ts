@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from '../recovery/testing.ts';
 
 const REMOVE = 'removeChangefeed changefeed=cf-1';
 const CREATE = 'createChangefeed changefeed=cf-1';
@@ -10,23 +10,26 @@ function play(
   untilS: number,
   script: readonly string[],
   off: readonly string[] = [],
-): PlayedRun {
+): QueryableTestRun {
   const commands = script.map((line) => `at=${line}`);
   const scenario = storyVariantOf(story, commands, [], off);
-  const run = new PlayedRun({ ...scenario, untilUs: untilS * S, stopWhenDrained: false }, untilS);
+  const run = new QueryableTestRun(
+    { ...scenario, untilUs: untilS * SECOND_US, stopWhenDrained: false },
+    untilS,
+  );
   expect(run.engine.refusals).toEqual([]);
   return run;
 }
 
-const states = (run: PlayedRun) => run.all('changefeed.state-changed').map(({ state }) => state);
-const newestCheckpointAt = (run: PlayedRun) => run.all('changefeed.checkpoint').at(-1)?.at ?? 0;
+const states = (run: QueryableTestRun) => run.all('changefeed.state-changed').map(({ state }) => state);
+const newestCheckpointAt = (run: QueryableTestRun) => run.all('changefeed.checkpoint').at(-1)?.at ?? 0;
 
 describe('a removed changefeed owes nothing', () => {
   test('the run drains only after it is gone', () => {
     const scenario = storyVariantOf('rawkv-case-3-1-split', null);
     const removal = storyVariantOf('rawkv-case-3-1-split', [`at=1500ms ${REMOVE}`]).commands;
     const commands = [...scenario.commands, ...removal].toSorted((a, b) => a.at - b.at);
-    const run = new PlayedRun({ ...scenario, commands }, 10);
+    const run = new QueryableTestRun({ ...scenario, commands }, 10);
     expect(run.violated).toEqual([]);
     expect(states(run).at(-1)).toBe('removed');
     expect(run.engine.drained).toBe(true);
@@ -41,7 +44,7 @@ describe('a removed changefeed owes nothing', () => {
   ])('%s: nor does its successor owe the gap (%s)', (story, create) => {
     const run = play(story, 7, [`2s ${REMOVE}`, `3s ${create}`]);
     expect(run.violated).toEqual([]);
-    expect(newestCheckpointAt(run)).toBeGreaterThan(6 * S);
+    expect(newestCheckpointAt(run)).toBeGreaterThan(6 * SECOND_US);
   });
 
   test('a removal outlasts the death of the owner', () => {
@@ -76,7 +79,7 @@ describe('a changefeed that is made again under its name is a new one', () => {
   test('it does not inherit the checkpoint', () => {
     const run = play('first-light', 6, [`2s ${REMOVE}`, `2.1s ${CREATE}`]);
     expect(run.violated).toEqual([]);
-    expect(newestCheckpointAt(run)).toBeGreaterThan(5 * S);
+    expect(newestCheckpointAt(run)).toBeGreaterThan(5 * SECOND_US);
   });
 });
 

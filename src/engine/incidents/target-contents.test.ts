@@ -3,7 +3,7 @@ import type { ObjectResponse } from '../../systems/object-store/msg.ts';
 import { Matcher } from '../../systems/ticdc/matcher.ts';
 import { ServerSink } from '../../systems/ticdc/sinks/server-sink.ts';
 import type { CdcRow } from '../../systems/tikv/msg.ts';
-import { PlayedRun, S, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from '../recovery/testing.ts';
 import { engineOf } from '../testing.ts';
 
 const CANAL = 'kafka://kafka-1/canal?protocol=canal-json';
@@ -33,10 +33,11 @@ function bank(
   );
 }
 
-const checkOf = (run: PlayedRun) => run.engine.report().checks.find(({ id }) => id === 'target-contents');
+const checkOf = (run: QueryableTestRun) =>
+  run.engine.report().checks.find(({ id }) => id === 'target-contents');
 
 /** The changefeeds in whose target the check found something. */
-const blamed = (run: PlayedRun) =>
+const blamed = (run: QueryableTestRun) =>
   [...new Set(run.engine.violations.map(({ says }) => String(says[1])))].toSorted();
 
 /** Injects a bug between the stores and every sink, which alters each row with `spoil`. */
@@ -51,7 +52,7 @@ function plant(spoil: (row: CdcRow) => CdcRow): void {
 afterEach(() => vi.restoreAllMocks());
 
 test.each([0, 17_000])('every format reads back as upstream wrote it, with notes of %i bytes', (bytes) => {
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     bank(ALL, [], [`workload[0].noteBytes=${bytes}`, 'workload[0].thinkUs=500ms']),
     8,
   );
@@ -69,7 +70,7 @@ test('raw keys read back with their deletes, expiry and UTF-8', () => {
     ),
     'at=1.6s delete key=zz2',
   ];
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     storyVariantOf('mq-consumer', commands, ['workload=[]', 'cluster.changefeeds=[]']),
     3,
   );
@@ -78,21 +79,21 @@ test('raw keys read back with their deletes, expiry and UTF-8', () => {
 
 test('updates that arrive as inserts are caught in every queue and file', () => {
   plant((row) => ({ ...row, oldValue: null }));
-  const run = new PlayedRun(bank([CANAL, OPEN, CSV, JSON_FILES]), 4);
+  const run = new QueryableTestRun(bank([CANAL, OPEN, CSV, JSON_FILES]), 4);
   expect([run.violated, blamed(run)]).toEqual([['target-contents'], ['cf-1', 'cf-2', 'cf-3', 'cf-4']]);
   expect(checkOf(run)?.first?.words).toMatch(/wrote INSERT t1_r\d to kafka-1, but upstream .* UPDATE$/);
 });
 
 test('a wrong old value is caught where the format has one', () => {
   plant((row) => ({ ...row, oldValue: row.oldValue === null ? null : row.value }));
-  const run = new PlayedRun(bank([CANAL, OPEN, JSON_FILES]), 4);
+  const run = new QueryableTestRun(bank([CANAL, OPEN, JSON_FILES]), 4);
   expect(blamed(run)).toEqual(['cf-1', 'cf-2', 'cf-3']);
   expect(checkOf(run)?.first?.words).toContain('its old value');
 });
 
 test('sinks that write the old row are caught in every format', () => {
   plant((row) => ({ ...row, value: row.oldValue ?? row.value }));
-  const run = new PlayedRun(bank(ALL), 4);
+  const run = new QueryableTestRun(bank(ALL), 4);
   expect([run.violated, blamed(run).length]).toEqual([['target-contents'], ALL.length]);
 });
 
@@ -111,7 +112,7 @@ test("a new writer that reuses the newest file's number is caught, although the 
     return receive.call(this, from, isRows ? spoilt : message, context);
   });
   const restart = ['at=4s pauseChangefeed changefeed=cf-1', 'at=4.5s resumeChangefeed changefeed=cf-1'];
-  const run = new PlayedRun(bank([CSV], restart, ['workload[0].endAtUs=4s']), 9);
+  const run = new QueryableTestRun(bank([CSV], restart, ['workload[0].endAtUs=4s']), 9);
   expect(run.violated).toEqual(['target-contents']);
   expect(checkOf(run)?.first?.words).toMatch(/^s3 lacks \d+ of .* overwrote b\/csv\/.*CDC0+1\.csv at /);
 });
@@ -127,7 +128,7 @@ test('a former writer’s transaction that lands late is reported with the money
   const set = ['untilUs=11s', 'stopWhenDrained=false', 'workload[0].endAtUs=4s'];
   // A capture that notices the loss of its session sends no more statements.
   const engine = engineOf(bank([MYSQL], trouble, set, ['R-SUICIDE']), true);
-  engine.advance(11 * S);
+  engine.advance(11 * SECOND_US);
   const { ok, checks, incidents } = engine.report();
   const balances = engine.frame().targets[0]?.balances;
   expect([ok, balances?.sum === balances?.expected]).toEqual([false, false]);
@@ -137,9 +138,9 @@ test('a former writer’s transaction that lands late is reported with the money
     ),
   );
   // An action in the past makes the checks resume from a saved copy.
-  engine.seek(8 * S);
+  engine.seek(8 * SECOND_US);
   expect(engine.act({ do: 'get', key: 'a' }).ok).toBe(true);
-  engine.advance(11 * S);
+  engine.advance(11 * SECOND_US);
   const words = (all: typeof checks) =>
     all.find(({ violations }) => violations > 0)?.first?.words.split('. ')[0];
   expect(words(engine.report().checks)).toBe(words(checks));
@@ -166,7 +167,7 @@ test.each([
     /^at=\S+ fault .*kafka-1 lacks \d+ of the changes/,
   ],
 ])('%s is damage that names its action', (_, commands, words) => {
-  const { ok, damage } = new PlayedRun(
+  const { ok, damage } = new QueryableTestRun(
     bank([], commands, ['workload[0].accounts=40', 'workload[0].endAtUs=4s']),
     6,
   ).engine.report();
@@ -175,7 +176,7 @@ test.each([
 });
 
 test('a put that the document’s changefeed cannot carry is named as the cause', () => {
-  const { damage } = new PlayedRun(bank([MYSQL], ['at=1s put key=a value=1']), 2.5).engine.report();
+  const { damage } = new QueryableTestRun(bank([MYSQL], ['at=1s put key=a value=1']), 2.5).engine.report();
   expect(damage).toMatchObject([{ cause: 'at=1s put key=a value="1"', size: 1, unit: 'changes' }]);
 });
 
@@ -185,7 +186,7 @@ test('two changefeeds of a document that overwrite each other’s files do damag
     { id: 'high', startKey: 't1_r5', sink: CSV },
   ];
   // With this seed both changefeeds flush at once. Otherwise the second finds the first one's file, and takes the next number.
-  const { ok, damage } = new PlayedRun(
+  const { ok, damage } = new QueryableTestRun(
     bank([], [], [`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'seed=1']),
     8,
   ).engine.report();
@@ -194,18 +195,18 @@ test('two changefeeds of a document that overwrite each other’s files do damag
 });
 
 test('changes beyond the checkpoint are not judged once the changefeed is removed or stops following', () => {
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     bank([CSV, JSON_FILES], ['at=2s removeChangefeed changefeed=cf-1'], ['untilUs=2900ms']),
     2.8,
   );
-  const unjudged = ({ engine }: PlayedRun) =>
+  const unjudged = ({ engine }: QueryableTestRun) =>
     engine.report().notJudged.map(({ why, words }) => (why === 'check' ? words.split(' ')[1] : why));
   expect(unjudged(run)).toEqual(['cf-1']);
-  run.engine.advance(3 * S);
+  run.engine.advance(3 * SECOND_US);
   // A running changefeed is always a little behind.
   expect(unjudged(run)).toEqual(['cf-1', 'rest']);
   expect(run.engine.frame().caveats).toHaveLength(2);
 
   const paused = bank([CSV, JSON_FILES], ['at=2s pauseChangefeed changefeed=cf-2'], ['untilUs=2900ms']);
-  expect(unjudged(new PlayedRun(paused, 3))).toEqual(['cf-2', 'rest']);
+  expect(unjudged(new QueryableTestRun(paused, 3))).toEqual(['cf-2', 'rest']);
 });

@@ -3,8 +3,8 @@ import type { Cause } from '../../model/cause.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { WaitCauseTrack } from './cause-log.ts';
-import { HEALTHY_CHECKPOINT_STEPS, fakeWaitCause, sampledLag } from './testing.ts';
-import type { SampledCause, CheckpointStep } from './testing.ts';
+import { HEALTHY_CHECKPOINT_STEPS, fakeWaitCause, fakeLagHistory } from './testing.ts';
+import type { FakeWaitCausePeriod, CheckpointStep } from './testing.ts';
 
 const DOWN = ['cause.down', 'a'] as const;
 const SCAN = ['cause.scan', 'b', 2] as const;
@@ -20,7 +20,7 @@ function holdOf(cause: Cause) {
 }
 
 describe('holds', () => {
-  const track = () => sampledLag(900, [], [100, 300, DOWN], [300, 500, SCAN], [600, 800, SCAN]).track;
+  const track = () => fakeLagHistory(900, [], [100, 300, DOWN], [300, 500, SCAN], [600, 800, SCAN]).track;
 
   test('samples that find the same cause in a row are one hold', () => {
     expect(stretches(track())).toEqual([
@@ -32,7 +32,7 @@ describe('holds', () => {
   });
 
   test('causes that are found together have a hold each', () => {
-    expect(stretches(sampledLag(500, [], [100, 400, DOWN], [200, 500, SCAN]).track)).toEqual([
+    expect(stretches(fakeLagHistory(500, [], [100, 400, DOWN], [200, 500, SCAN]).track)).toEqual([
       ['cause.down', 100, 400],
       ['cause.scan', 200, 500],
     ]);
@@ -82,8 +82,8 @@ describe('the usual lag', () => {
   /** Builds a checkpoint step for every second, such that the lag peaks at these heights from 2 s on. */
   const peaking = (...peaksMs: number[]) =>
     [...peaksMs, 1_500].map((ms, i): CheckpointStep => [(i + 1) * 1_000, ms - 1_000]);
-  const usualMs = (atMs: number, steps: readonly CheckpointStep[], ...holds: SampledCause[]) =>
-    sampledLag(20_000, steps, ...holds).track.usualUs(atMs * MS) / MS;
+  const usualMs = (atMs: number, steps: readonly CheckpointStep[], ...holds: FakeWaitCausePeriod[]) =>
+    fakeLagHistory(20_000, steps, ...holds).track.usualUs(atMs * MS) / MS;
 
   test('is the median of the peaks, so one high or low peak does not move it', () => {
     expect(usualMs(4_000, peaking(1_500, 2_400, 1_100))).toBe(1_500);
@@ -126,7 +126,7 @@ describe('the usual lag', () => {
   });
 
   test('forgets what was learnt after the moment that the run goes back to', () => {
-    const { track } = sampledLag(5_000, HEALTHY_CHECKPOINT_STEPS, [1_200, 1_400, SCAN]);
+    const { track } = fakeLagHistory(5_000, HEALTHY_CHECKPOINT_STEPS, [1_200, 1_400, SCAN]);
     const backTo = (ms: number) => {
       track.truncate(ms * MS);
       return [track.knowsUsual(5_000 * MS), track.isStarting({ at: 900 * MS, us: 0 })];

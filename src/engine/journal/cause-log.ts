@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { lastIndexWhere } from '../../base/bisect.ts';
-import { haveSameRoot, blocksUntilAction, waitNeedsUserAction, rootCausesOf } from '../../model/cause.ts';
+import { haveSameRoot, blocksUntilUserActs, waitNeedsUserAction, rootCausesOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { LagPoint } from '../../model/journal.ts';
@@ -69,7 +69,7 @@ export class WaitCauseTrack {
       fault !== null ||
       waitNeedsUserAction(cause) ||
       rootCausesOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
-    const blocksSince = blocksUntilAction(cause) ? sinceMs * US_PER_MS : Infinity;
+    const blocksSince = blocksUntilUserActs(cause) ? sinceMs * US_PER_MS : Infinity;
     const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
     const hold = { says, chain, from, isFailure, blocksSince, blocksUntil, ...known, to: now };
     this.holds.push(...lasting.filter((each) => each !== known), hold);

@@ -3,20 +3,21 @@ import type { Disruption } from '../../model/disruption.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { outagesOf, lagSpikesOf } from './costs.ts';
-import { HEALTHY_CHECKPOINT_STEPS, sampledLag } from './testing.ts';
-import type { SampledCause, CheckpointStep } from './testing.ts';
+import { HEALTHY_CHECKPOINT_STEPS, fakeLagHistory } from './testing.ts';
+import type { FakeWaitCausePeriod, CheckpointStep } from './testing.ts';
 
 const DOWN = ['cause.down', 'a'] as const;
 const PAUSED = ['cause.paused', 'b'] as const;
 const TAKEOVER = ['cause.takeover', 'a'] as const;
 
 /** Builds a sampled lag and a way to get its spikes. Times are in ms. */
-function sampled(until: number, steps: readonly CheckpointStep[], ...holds: SampledCause[]) {
-  const { track, log } = sampledLag(until, steps, ...holds);
+function sampled(until: number, steps: readonly CheckpointStep[], ...holds: FakeWaitCausePeriod[]) {
+  const { track, log } = fakeLagHistory(until, steps, ...holds);
   return { track, spikes: (from = 0) => lagSpikesOf(track, log, from * MS, until * MS) };
 }
 
-const outages = (...holds: SampledCause[]) => outagesOf(sampledLag(9_000, [], ...holds).track, 0, 9_000 * MS);
+const outages = (...holds: FakeWaitCausePeriod[]) =>
+  outagesOf(fakeLagHistory(9_000, [], ...holds).track, 0, 9_000 * MS);
 
 const named = (costs: readonly Disruption[]) =>
   costs.map(({ causes }) => causes.map(({ says }) => says.join(' ')));
@@ -43,7 +44,12 @@ test('a step that explains little of a rise is not its cause', () => {
 
 test('a failure that came and went during an older stop has no share', () => {
   const since = (ms: number) => {
-    const paused: SampledCause = [8_000, 11_000, ['cause.paused', 'b'], { end: 'resume', sinceMs: ms }];
+    const paused: FakeWaitCausePeriod = [
+      8_000,
+      11_000,
+      ['cause.paused', 'b'],
+      { end: 'resume', sinceMs: ms },
+    ];
     return named(sampled(11_000, HEALTHY_CHECKPOINT_STEPS, [4_500, 8_000, DOWN], paused).spikes()).at(-1);
   };
   expect(since(4_200)).toEqual(['cause.paused b']);
@@ -51,7 +57,7 @@ test('a failure that came and went during an older stop has no share', () => {
 });
 
 test('a failure has no share until the timer of an older one has run out', () => {
-  const older: SampledCause = [4_000, 8_000, DOWN, { end: 'election', endsAtMs: 9_500 }];
+  const older: FakeWaitCausePeriod = [4_000, 8_000, DOWN, { end: 'election', endsAtMs: 9_500 }];
   const until = (ms: number) =>
     named(sampled(ms, HEALTHY_CHECKPOINT_STEPS, older, [8_000, ms, ['cause.paused', 'b']]).spikes());
   expect(until(9_400)).toEqual([['cause.down a']]);

@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import { totalDurationOf } from '../../model/waterfall.ts';
 import type { CheckpointAgeLog } from '../figures/age-log.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
-import { lagBreakdownRows, ORDINARY_CAUSES } from '../waterfall/lag.ts';
+import { lagBreakdownRows, HEALTHY_LAG_CAUSES } from '../waterfall/lag.ts';
 import type { WaitCausePeriod, WaitCauseTrack } from './cause-log.ts';
 
 type Said = Pick<DisruptionCause, 'says'>;
@@ -140,7 +140,7 @@ function causesAt(track: WaitCauseTrack, { at, us: lagUs }: LagPoint): Disruptio
   const holds = track.between(at - lagUs, at);
   // A small backlog is ordinary: rows also queue behind each barrier in a healthy cluster.
   const isOrdinary = ({ says: [kind] }: WaitCausePeriod) =>
-    ORDINARY_CAUSES.has(kind) ||
+    HEALTHY_LAG_CAUSES.has(kind) ||
     kind === 'cause.unknown' ||
     (kind === 'cause.backlog' && lagUs <= track.boundUs);
   return lagBreakdownRows(track, at, lagUs).flatMap(({ cause, bars }) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { WriteEnding } from '../../model/request.ts';
+import type { WriteResultKind } from '../../model/request.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
@@ -18,7 +18,7 @@ import { fakeTraceRecord } from './testing.ts';
 const atStart = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), 0);
 
 /** A write's start and latency in µs, and how it ended; null while it is under way. */
-type Write = readonly [at: number, us: number, how?: WriteEnding | null];
+type Write = readonly [at: number, us: number, how?: WriteResultKind | null];
 
 /** Builds a journal with these writes, whose request ids count from 0. A write counts as waiting from 50 ms on. */
 function journalOf(writes: readonly Write[] = []) {

@@ -1,5 +1,5 @@
 import { hasWriteFailed, latencyOf } from '../../model/journal.ts';
-import type { ReplicatedRow, JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { ReplicatedRow, WriteAndLagWindow, WriteRow } from '../../model/journal.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -16,7 +16,7 @@ import { lagBreakdownRows } from '../waterfall/lag.ts';
 import { WaitCauseLog } from './cause-log.ts';
 import type { WaitCauseTrack } from './cause-log.ts';
 import { outagesOf, lagSpikesOf } from './costs.ts';
-import { slowestWritesLine } from './slowest.ts';
+import { slowestWritesCurve } from './slowest.ts';
 
 /** With more writes than this, the chart gets only a sample of them. More dots would merge into a band anyway. */
 const WRITES_SHOWN = 500;
@@ -144,7 +144,7 @@ export class WriteAndLagJournal {
   }
 
   /** Returns the recorded writes, lags and disruptions of a time range. The metrics and disruptions count from `shownFrom`. */
-  window(run: Run, from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
+  window(run: Run, from: SimTime, to: SimTime, shownFrom = from): WriteAndLagWindow {
     const { writeP50Ms, failedWrites } = computeFigures(
       this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),
     );
@@ -158,7 +158,7 @@ export class WriteAndLagJournal {
       ...sampleOf(writes, { from: shownFrom, to }, this.waitsUs),
       keptFrom: this.writes.keptFrom,
       figures: { writeP50Ms, failedWrites },
-      slowest: slowestWritesLine(
+      slowest: slowestWritesCurve(
         writes.filter((write) => !hasWriteFailed(write) || latencyOf(write, to) > this.waitsUs),
         SLOWEST.everyUs / strideFor(SLOWEST.points * SLOWEST.everyUs, shownUs),
       ),
@@ -184,7 +184,7 @@ function sampleOf(
   writes: readonly WriteRow[],
   { from: shownFrom, to: now }: TimeRange,
   waitsUs: number,
-): Pick<JournalWindow, 'writes' | 'isSample'> {
+): Pick<WriteAndLagWindow, 'writes' | 'isSample'> {
   if (writes.length <= WRITES_SHOWN) return { writes, isSample: false };
   const waits = (write: WriteRow): boolean => latencyOf(write, now) > waitsUs;
   const isShown = ({ until }: WriteRow) => (until ?? now) >= shownFrom;

@@ -1,4 +1,4 @@
-import { EMPTY, appendedTo } from '../../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo } from '../../base/lists.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { RaftMessageRef, RaftMessageContent, RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -6,7 +6,7 @@ import type { Delivery } from '../../sim/item.ts';
 import type { DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
-import { isRaftMessageRejected, lossAndWaitFlags, raftLabel } from '../servers/flights.ts';
+import { isRaftMessageRejected, messageDeliveryFlags, raftLabel } from '../servers/flights.ts';
 
 const BATCHES_KEPT = 512;
 /** The most messages returned per Region. The page shows one exchange at a time in a Region's column, so a few are enough to choose from. */
@@ -29,7 +29,7 @@ export class RecentRaftBatches {
     const slot = this.count++ % BATCHES_KEPT;
     this.batches[slot] = delivery;
     this.prospects[slot] = prospect;
-    let refused: readonly RegionRaftMessage[] = EMPTY;
+    let refused: readonly RegionRaftMessage[] = SHARED_EMPTY_LIST;
     for (const item of (delivery.message as RaftBatch).items)
       if (isRaftMessageRejected(item, delivery.to, world)) refused = appendedTo(refused, item);
     this.refused[slot] = refused;
@@ -69,7 +69,7 @@ export class RecentRaftBatches {
     for (let i = this.count - 1; i >= Math.max(0, this.count - BATCHES_KEPT); i--) {
       const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
       if (dueAt <= after) break;
-      const marks = lossAndWaitFlags(this.prospects[i % BATCHES_KEPT] as DeliveryForecast);
+      const marks = messageDeliveryFlags(this.prospects[i % BATCHES_KEPT] as DeliveryForecast);
       const refused = new Set(this.refused[i % BATCHES_KEPT]);
       for (const item of (message as RaftBatch).items) {
         const { region, message: raft } = item;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { slowestWritesLine } from './slowest.ts';
+import { slowestWritesCurve } from './slowest.ts';
 
 /** Returns the line through the slowest writes, in intervals of 100 µs. Each write is given as its end time and latency. */
 function lineThrough(...writes: readonly (readonly [until: number, us: number])[]) {
   const rows = writes.map(([until, us]) => ({ at: until - us, until }));
-  return slowestWritesLine(rows, 100).map(({ at, us }) => [at, us]);
+  return slowestWritesCurve(rows, 100).map(({ at, us }) => [at, us]);
 }
 
 test('the line has the slowest write that ended in each interval, in the order of their ends', () => {
@@ -34,5 +34,5 @@ test('it stays up if any write between two peaks was nearly as slow', () => {
 });
 
 test('a write that is under way has no point yet', () => {
-  expect(slowestWritesLine([{ at: 0, until: null }], 100)).toEqual([]);
+  expect(slowestWritesCurve([{ at: 0, until: null }], 100)).toEqual([]);
 });

@@ -10,7 +10,7 @@ const LONE_PEAK = 1.5;
  * Returns the points of a line through the slowest writes: the slowest that ended in each interval of `bucketUs`. It also includes the
  * writes right before and after an isolated peak, since a slope to the next point would suggest that the writes under it were slow.
  */
-export function slowestWritesLine(
+export function slowestWritesCurve(
   writes: readonly Pick<WriteRow, 'at' | 'until'>[],
   bucketUs: number,
 ): LagPoint[] {

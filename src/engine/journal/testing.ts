@@ -60,7 +60,12 @@ export function fakeWaitCause(sinceMs: number, says: CauseStatement, more: Parti
 }
 
 /** A fake cause of a wait, which every sample between the times `from` and `to` (in ms) reports. */
-export type SampledCause = readonly [from: number, to: number, says: CauseStatement, more?: Partial<Cause>];
+export type FakeWaitCausePeriod = readonly [
+  from: number,
+  to: number,
+  says: CauseStatement,
+  more?: Partial<Cause>,
+];
 /** The time at which the checkpoint advances, and its age afterwards, in ms. */
 export type CheckpointStep = readonly [at: number, age: number];
 
@@ -71,7 +76,11 @@ const BIRTH: CheckpointStep = [100, 100];
 export const HEALTHY_CHECKPOINT_STEPS = [1_000, 2_000, 3_000, 4_000].map((at): CheckpointStep => [at, 500]);
 
 /** Builds a lag that is sampled every 100 ms up to `untilMs`. In a healthy cluster it steps every second, and stays below 4 s. */
-export function sampledLag(untilMs: number, steps: readonly CheckpointStep[], ...holds: SampledCause[]) {
+export function fakeLagHistory(
+  untilMs: number,
+  steps: readonly CheckpointStep[],
+  ...holds: FakeWaitCausePeriod[]
+) {
   const [track, log] = [new WaitCauseTrack('view', 'v'), new CheckpointAgeLog()];
   for (let at = 100; at <= untilMs; at += 100) {
     const [previous, now] = [(at - 100) * US_PER_MS, at * US_PER_MS];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { WriteEnding } from '../../model/request.ts';
+import type { WriteResultKind } from '../../model/request.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { fakeTraceRecord } from './testing.ts';
 import { WriteLog } from './write-log.ts';
@@ -9,7 +9,7 @@ const TS = composeTs(7, 0);
 /** In these tests, the number of a write event or record equals its time. */
 const began = (at: number, request: number) =>
   ({ is: 'began', n: at, at, request, op: 'put', key: 'k' }) as const;
-const ended = (at: number, request: number, how: WriteEnding = 'acked') =>
+const ended = (at: number, request: number, how: WriteResultKind = 'acked') =>
   ({ is: 'ended', n: at, at, request, how, tookUs: 0 }) as const;
 const placeAt = (at: number) => ({ records: at, writes: at });
 

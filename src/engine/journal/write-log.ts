@@ -5,7 +5,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { WriteEvent } from '../outcome/service.ts';
-import type { WriteEnding } from '../../model/request.ts';
+import type { WriteResultKind } from '../../model/request.ts';
 
 /**
  * How many writes are kept, about 3 MB. Once there are a quarter more, the oldest are dropped. The chart shows older writes as a band, from
@@ -20,7 +20,7 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
  * undone when the run's later history is discarded.
  */
 interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'isAborted'>> {
-  outcome: WriteEnding | null;
+  outcome: WriteResultKind | null;
   readonly first: WriteEvent['n'];
   last: WriteEvent['n'];
   stamp: Stamp | null;

@@ -3,7 +3,7 @@ import { fail, ok } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
-import type { FailureRun, OperatorRemedy } from '../../model/layouts.ts';
+import type { FailureRunResult, OperatorRemedy } from '../../model/layouts.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
@@ -30,10 +30,10 @@ const AFTER_STEP_US = 5 * US_PER_S;
  * Plays one failure of a layout: runs it healthy, injects the failure, and observes. If writes do not come back, it plays the operator's
  * remedy, if the model has one.
  */
-export function playFailure(
+export function simulateLayoutFailure(
   job: LayoutJob,
   failure: LayoutFailure,
-): Result<{ run: FailureRun; outcome: Outcome }> {
+): Result<{ run: FailureRunResult; outcome: Outcome }> {
   const built = createEngine(scenarioWithLoad(job, failure.from, LAYOUT_OBSERVED_UNTIL + STEP_US), {
     history: false,
   });
@@ -66,7 +66,7 @@ export function playFailure(
   const step = playStep(engine, stepFor(remedy, frame), writes);
   const end = step === null ? { outcome, recovery: frame.recovery } : engine.report();
   const worst = outcome.delivery.find(isDeliveryStuck) ?? outcome.delivery[0];
-  const run: FailureRun = {
+  const run: FailureRunResult = {
     is: 'failure',
     commands: engine.doc.commands.map(({ at, ...action }) => formatTimedCommand({ at, action })),
     untilMs: engine.at / US_PER_MS,
@@ -144,7 +144,7 @@ function stepFor(remedy: OperatorRemedy | null, { stores }: Frame): Action | nul
   return { do: 'removeFailedStores', stores: failed.map(({ id }) => id).join() };
 }
 
-function playStep(engine: Engine, action: Action | null, writes: AckedWrites): FailureRun['step'] {
+function playStep(engine: Engine, action: Action | null, writes: AckedWrites): FailureRunResult['step'] {
   if (action === null || engine.impossible(action) !== null) return null;
   engine.act(action);
   const servedAt = () => {
@@ -162,12 +162,12 @@ function playStep(engine: Engine, action: Action | null, writes: AckedWrites): F
 }
 
 /** The number of lost writes; null while unknown. What Regions without a majority have lost is known only once they are recovered. */
-function lostWrites({ service }: Outcome, frame: Frame, step: FailureRun['step']): number | null {
+function lostWrites({ service }: Outcome, frame: Frame, step: FailureRunResult['step']): number | null {
   const isKnown = frame.recovery !== null || hasMajorities(frame) || (step?.writesAfterMs ?? null) !== null;
   return isKnown ? service.lost : null;
 }
 
-function leadersIn({ pd, processes, stores }: Frame): Pick<FailureRun, 'pdZone' | 'leaderZones'> {
+function leadersIn({ pd, processes, stores }: Frame): Pick<FailureRunResult, 'pdZone' | 'leaderZones'> {
   const leads = (process: string) =>
     pd.some((row) => row.process === process && row.leader && row.cluster === 'upstream');
   const leading = stores.filter(({ cluster, leaders }) => cluster === 'upstream' && leaders > 0);
@@ -183,7 +183,7 @@ function regionsWithGap({ service: { gaps } }: Outcome, all: number): number {
 }
 
 /** Returns the gaps in service, with overlapping gaps merged. */
-function gapsOf({ service }: Outcome): FailureRun['gaps'] {
+function gapsOf({ service }: Outcome): FailureRunResult['gaps'] {
   const joined: [number, number | null][] = [];
   for (const { fromMs, untilMs } of service.gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const until = untilMs === null ? null : Math.round(untilMs);

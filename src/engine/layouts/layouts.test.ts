@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
-import type { FailureRun, LayoutWorkload, LayoutRun } from '../../model/layouts.ts';
+import type { FailureRunResult, LayoutWorkload, LayoutRunResult } from '../../model/layouts.ts';
 import { LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
@@ -13,17 +13,17 @@ import { presetLayout } from '../../scenario/layouts/presets.ts';
 import { failureReplayScenario } from '../../scenario/layouts/runs.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { engineOf } from '../testing.ts';
-import { playLayoutJob } from './play.ts';
+import { simulateLayoutJob } from './play.ts';
 
-function played(layout: ScenarioDoc, run: string, load: LayoutWorkload = 'raw'): LayoutRun {
-  const answer = playLayoutJob({ layout, load, seed: 1, run });
+function played(layout: ScenarioDoc, run: string, load: LayoutWorkload = 'raw'): LayoutRunResult {
+  const answer = simulateLayoutJob({ layout, load, seed: 1, run });
   if (!answer.ok) throw new Error(answer.error);
   expect(answer.value.run.violated).toEqual([]);
   return answer.value.run;
 }
 
 const failed = (layout: ScenarioDoc, id: string, load?: LayoutWorkload) =>
-  played(layout, id, load) as FailureRun;
+  played(layout, id, load) as FailureRunResult;
 
 function layoutWith(cluster: object): ScenarioDoc {
   const parsed = parseScenario({ v: 1, id: 'mine', cluster });
@@ -69,7 +69,7 @@ describe.each(partOf([1, 2, 3, 4]))('a random layout agrees with arithmetic: see
     for (const { id } of layout.cluster.azs) {
       const leastMs = (roundTripUs(layout, id, 'a1') + (toFollowers[majority - 2] ?? NaN)) / 1_000;
       expect(played(layout, `rest:${id}`), id).toSatisfy(
-        (run: LayoutRun) =>
+        (run: LayoutRunResult) =>
           run.is === 'rest' &&
           run.writeMs !== null &&
           run.writeMs > 0.95 * leastMs &&

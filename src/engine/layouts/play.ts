@@ -1,23 +1,23 @@
 import { fail, ok } from '../../base/result.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { LAYOUT_FAILURE_AT } from '../../model/layouts.ts';
-import type { ReadsRun, HealthyRun } from '../../model/layouts.ts';
+import type { ReadLatencyRunResult, HealthyRunResult } from '../../model/layouts.ts';
 import type { Report } from '../../model/report.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
 import { possibleFailuresOf } from '../../scenario/layouts/failures.ts';
 import { scenarioWithLoad, READS_RUN_ID, readsScenario, healthyRunId } from '../../scenario/layouts/runs.ts';
 import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { createEngine } from '../engine.ts';
-import { playFailure } from './failure.ts';
+import { simulateLayoutFailure } from './failure.ts';
 import { AckedWrites } from './writes.ts';
 
 /**
  * Plays one run of a cluster layout: healthy, with read clients, or with one failure. An error result says in one line why the layout
  * cannot be run.
  */
-export function playLayoutJob(job: LayoutJob): LayoutJobResult {
+export function simulateLayoutJob(job: LayoutJob): LayoutJobResult {
   const failure = possibleFailuresOf(job.layout).find(({ id }) => id === job.run);
-  if (failure !== undefined) return playFailure(job, failure);
+  if (failure !== undefined) return simulateLayoutFailure(job, failure);
   if (job.run === READS_RUN_ID) return playReads(job);
   const zone = job.layout.cluster.azs.find(({ id }) => healthyRunId(id) === job.run);
   return zone === undefined ? fail(`there is no failure ${job.run}`) : playRest(job, zone.id);
@@ -47,7 +47,7 @@ function playRest(job: LayoutJob, zone: ZoneId): LayoutJobResult {
       );
     return writes.count === 0 ? null : Math.round((bytes(after) - bytes(before)) / writes.count);
   };
-  const run: HealthyRun = {
+  const run: HealthyRunResult = {
     is: 'rest',
     violated: after.outcome.safety.violated,
     writeMs: writes.medianMs(LAYOUT_FAILURE_AT, Infinity),
@@ -73,7 +73,7 @@ function playReads(job: LayoutJob): LayoutJobResult {
       ? []
       : [[id, { leaderMs: medianMs(`leader-${i}`), staleMs: medianMs(`stale-${i}`) }] as const],
   );
-  const run: ReadsRun = {
+  const run: ReadLatencyRunResult = {
     is: 'reads',
     violated: outcome.safety.violated,
     cities: Object.fromEntries(cities),

@@ -1,20 +1,20 @@
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
+import { noProgressTimeoutUs } from '../../scenario/document/stuck-after.ts';
 import type { ClientDo } from '../../systems/client/index.ts';
 import type { World } from '../../sim/world.ts';
 import type { ActionContext } from '../actions/handler.ts';
-import { ORDER_BYTES } from '../actions/orders.ts';
+import { ADMIN_MESSAGE_BYTES } from '../actions/orders.ts';
 import { isIdleApartFromCommands } from '../outcome/idle.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
-import { FIRST_CLIENT_ID, clientActor, clients } from '../servers/clients.ts';
+import { FIRST_CLIENT_ID, clientActor, clientActors } from '../servers/clients.ts';
 import { isStoreDeclaredFailed, pdOf } from '../servers/pd.ts';
 import { sumOfAppliedIndexes, regionsWithUnequalReplicas } from '../servers/replicas.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
-import { answersProbe, type Probe, regionProbes, readProbesOf, requestOfProbe } from './probes.ts';
+import { answersProbe, type LivenessProbe, regionProbes, readProbesOf, requestOfProbe } from './probes.ts';
 
 /** The longest backoff to allow for: an SQL sink waits up to a minute before its next attempt, on any timers. */
 const BACKOFF_MAX_US = 65 * US_PER_S;
@@ -22,7 +22,7 @@ const BACKOFF_MAX_US = 65 * US_PER_S;
 /** What the `expectRecovery` command, which checks that the cluster recovers, still waits for. Immutable: each change makes a new object. */
 export interface PendingRecoveryCheck {
   /** The probe reads and writes, sent to prove that each Region serves, that have no answer yet. */
-  readonly probes: readonly Probe[];
+  readonly probes: readonly LivenessProbe[];
   /** The run's progress counter (`steps`), and when it last grew (`steppedAt`). */
   readonly steps: number;
   readonly steppedAt: SimTime;
@@ -41,7 +41,7 @@ export function beginRecoveryCheck({ scenario, world, standing, progress }: Acti
   ]);
   // Allow for exponential backoffs before declaring a hang. A backoff is at most as long as the failure before it, and hence as the run so
   // far.
-  const patienceUs = Math.max(stuckAfterUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
+  const patienceUs = Math.max(noProgressTimeoutUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
   standing.demand = { probes, steps: -1, steppedAt: world.now, patienceUs };
   send(probes, world);
 }
@@ -83,14 +83,19 @@ function isAsleep({ world, scenario, watch }: Run): boolean {
   return (
     scenario.workload.length > 0 &&
     !watch.progress.workloadsFinished &&
-    clients(world).every((client) => client.totals().inFlight === 0)
+    clientActors(world).every((client) => client.totals().inFlight === 0)
   );
 }
 
-function send(probes: readonly Probe[], world: World): void {
+function send(probes: readonly LivenessProbe[], world: World): void {
   if (world.process(FIRST_CLIENT_ID).health !== 'up') return;
   for (const probe of probes) {
-    const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: requestOfProbe(probe), typed: '' };
+    const order: ClientDo = {
+      kind: 'client.do',
+      bytes: ADMIN_MESSAGE_BYTES,
+      spec: requestOfProbe(probe),
+      typed: '',
+    };
     world.inject(FIRST_CLIENT_ID, order);
   }
 }

@@ -5,11 +5,11 @@ import { rangeContains, type Region } from '../../model/region.ts';
 import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { runsUpstream, writesRawKeys } from '../../scenario/workloads/traits.ts';
+import { runsOnUpstreamCluster, writesRawKeys } from '../../scenario/workloads/traits.ts';
 import type { OpSpec, SingleSpec, TxnSpec } from '../../systems/client/index.ts';
 
 /** A request that proves that a Region serves. `rewrite` is a transaction that writes a row back unchanged, if it is there. */
-export interface Probe {
+export interface LivenessProbe {
   readonly region: RegionId;
   readonly key: string;
   readonly op: 'put' | 'get' | 'rewrite' | 'read';
@@ -22,8 +22,12 @@ const LOCK_TTL_MS = 300;
  * write is allowed, or none fits the scenario (a raw key does not fit a changefeed of tables), returns only a read, which also needs a
  * leader with a majority.
  */
-export function regionProbes(region: Region, { workload, cluster }: ScenarioDoc, mayWrite: boolean): Probe[] {
-  const probe = (op: Probe['op'], key: string): Probe => ({ region: region.id, key, op });
+export function regionProbes(
+  region: Region,
+  { workload, cluster }: ScenarioDoc,
+  mayWrite: boolean,
+): LivenessProbe[] {
+  const probe = (op: LivenessProbe['op'], key: string): LivenessProbe => ({ region: region.id, key, op });
   const holds = (key: string): boolean => rangeContains(region, encodeRawKey(key));
   const first = region.startKey === '' ? '' : decodeRawKey(region.startKey);
   const hasRawKeys = !isTableKey(region.startKey);
@@ -38,7 +42,7 @@ export function regionProbes(region: Region, { workload, cluster }: ScenarioDoc,
     return [probe('put', own), probe('get', own)];
   const account = workload
     .flatMap((spec) =>
-      spec.kind === 'bank' && runsUpstream(spec)
+      spec.kind === 'bank' && runsOnUpstreamCluster(spec)
         ? Array.from({ length: spec.accounts }, (_, i) =>
             recordKey(ACCOUNTS_TABLE.id, (spec.firstAccount ?? 0) + i),
           )
@@ -50,13 +54,13 @@ export function regionProbes(region: Region, { workload, cluster }: ScenarioDoc,
 }
 
 /** Returns a read of each of `keys` in the Region. Otherwise data lost after the workload's last read would go unnoticed. */
-export function readProbesOf(region: Region, keys: ReadonlySet<string>): Probe[] {
+export function readProbesOf(region: Region, keys: ReadonlySet<string>): LivenessProbe[] {
   return [...keys]
     .filter((key) => rangeContains(region, encodeRawKey(key)))
     .map((key) => ({ region: region.id, key, op: isTableKey(encodeRawKey(key)) ? 'read' : 'get' }));
 }
 
-export function requestOfProbe({ op, key }: Probe): OpSpec {
+export function requestOfProbe({ op, key }: LivenessProbe): OpSpec {
   if (op === 'put' || op === 'get') {
     const single: SingleSpec = { op, key, value: op === 'put' ? 'probe' : null };
     return single;
@@ -69,7 +73,7 @@ export function requestOfProbe({ op, key }: Probe): OpSpec {
   return txn;
 }
 
-export function answersProbe(event: TraceEvent, { op, key }: Probe): boolean {
+export function answersProbe(event: TraceEvent, { op, key }: LivenessProbe): boolean {
   if (event.kind === 'client.acked') return event.op === op && event.key === key;
   if (event.kind === 'txn.read') {
     const value = event.values[event.keys.indexOf(key)];

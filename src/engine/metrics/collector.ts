@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../model/trace.ts';
 import { minTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
-import { captureActor, captureClusters } from '../servers/captures.ts';
+import { captureActor, capturesByCluster } from '../servers/captures.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 import type { FamilyName, Sample, Scrape } from './families.ts';
@@ -53,7 +53,7 @@ export class MetricsCollector {
   sample(world: World): void {
     const passedUs = world.now - this.sampledAt;
     this.sampledAt = world.now;
-    for (const process of captureClusters(world).flat()) {
+    for (const process of capturesByCluster(world).flat()) {
       if (process.health !== 'up' || !captureActor(process).isOwner) continue;
       this.owned.set(process.id, (this.owned.get(process.id) ?? 0) + passedUs);
     }
@@ -64,7 +64,7 @@ export class MetricsCollector {
     const tso = pdOf(world).status().tso;
     if (world.process(pdLeader(world)).health === 'up')
       samples.push({ name: 'pd_cluster_tso', labels: { type: 'tso' }, value: wallMs(tso) });
-    for (const process of captureClusters(world).flat())
+    for (const process of capturesByCluster(world).flat())
       if (process.health === 'up') samples.push(...this.ofCapture(process.id, world, tso));
     for (const process of world.allProcesses())
       if (isStore(process) && process.cluster === 'upstream' && process.health === 'up')

@@ -13,7 +13,7 @@ import { startRun } from '../run/start.ts';
 import {
   metricDifferencesOf,
   checkResultDifferences,
-  repeatedEffects,
+  reproducedDifferences,
   withFailedWritesDifference,
 } from './effects.ts';
 import type { CheckTotals } from './effects.ts';
@@ -87,7 +87,7 @@ export class PairedRunComparison {
         yield* this.measure(other, pair, shared),
         waitsUs,
       );
-      left = pair === 0 ? differences : repeatedEffects(left, differences);
+      left = pair === 0 ? differences : reproducedDifferences(left, differences);
     }
     return left;
   }

@@ -3,7 +3,7 @@ import type { TargetBacklog } from '../../checks/index.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
-import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
+import { DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
 import { DEFAULT_SINK, parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -20,13 +20,13 @@ import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import { viewPositions } from '../streaming/index.ts';
 import type { ViewPosition } from '../streaming/index.ts';
 import { isChangefeedErrorState, usualCheckpointPeriodUs } from './positions.ts';
-import type { ReachedTs } from '../figures/age-log.ts';
+import type { TsWithAge } from '../figures/age-log.ts';
 
 /** A checkpoint counts as stalled once its next advance is overdue by this much. */
 const OVERDUE_US = 500_000;
 
 /** What the checks know about the contents of the changefeeds' targets. */
-export interface TargetFindings {
+export interface SinkTargetCheckResults {
   readonly arrivals: readonly TargetBacklog[];
   readonly caveats: readonly Caveat[];
 }
@@ -36,7 +36,7 @@ const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 /** Returns the state, lag and missing changes of every changefeed requested so far, and then of every materialized view. */
 export function changefeedAndViewStates(
   run: Run,
-  { arrivals, caveats }: TargetFindings,
+  { arrivals, caveats }: SinkTargetCheckResults,
   at = new CauseSearchContext(run),
 ): Delivery[] {
   const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
@@ -71,8 +71,8 @@ export function changefeedAndViewStates(
 }
 
 /** Returns the checkpoint and lag of every changefeed that has not ended. Needs no checks, so it works on copies of a run too. */
-export function changefeedLags(run: Run): Map<ChangefeedId, ReachedTs> {
-  const lags = new Map<ChangefeedId, ReachedTs>();
+export function changefeedLags(run: Run): Map<ChangefeedId, TsWithAge> {
+  const lags = new Map<ChangefeedId, TsWithAge>();
   for (const id of run.conductor.askedAt.keys()) {
     const ageUs = changefeedLagUs(run, id);
     if (ageUs !== null) lags.set(id, { ts: run.watch.positions.checkpointOf(id), ageUs });
@@ -80,7 +80,7 @@ export function changefeedLags(run: Run): Map<ChangefeedId, ReachedTs> {
   return lags;
 }
 
-export function viewLags(run: Run): Map<string, ReachedTs> {
+export function viewLags(run: Run): Map<string, TsWithAge> {
   return new Map(
     viewPositionsOf(run).map((view) => [view.id, { ts: view.visibleTs, ageUs: viewLagUs(run, view) }]),
   );
@@ -153,12 +153,12 @@ function lacksSomething({ watch }: Run, upTo: Ts): boolean {
 function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
   const sink = parseSinkUri(watch.sinks.get(id) || DEFAULT_SINK);
   if (!sink.ok) return null;
-  return sink.value.kind === 'tikv' ? DOWNSTREAM_TARGET : (sinkServerOf(sink.value)?.id ?? null);
+  return sink.value.kind === 'tikv' ? DOWNSTREAM_CLUSTER_TARGET_ID : (sinkServerOf(sink.value)?.id ?? null);
 }
 
 function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly Caveat[]): number {
   const concerns = ({ says }: Caveat): boolean => {
-    if (says[0] === 'damage.left-behind') return target === DOWNSTREAM_TARGET;
+    if (says[0] === 'damage.left-behind') return target === DOWNSTREAM_CLUSTER_TARGET_ID;
     if (
       says[0] === 'damage.skipped' ||
       says[0] === 'damage.ddl-skipped' ||

@@ -1,6 +1,6 @@
 import type { ExperimentFigures, WriteLatencyInBothRuns } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { TRAFFIC_CHANGE_MIN } from '../../model/outcome.ts';
+import { SIGNIFICANT_TRAFFIC_CHANGE } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { readClientDifferences } from './reader-effects.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
@@ -120,7 +120,7 @@ function restartDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[
  */
 function trafficDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   const [x, y] = [a.crossZoneBytes, b.crossZoneBytes];
-  if (x === null || y === null || !differ(x, y, 0, TRAFFIC_CHANGE_MIN)) return [];
+  if (x === null || y === null || !differ(x, y, 0, SIGNIFICANT_TRAFFIC_CHANGE)) return [];
   const [cheaper, dearer] = x < y ? [a, b] : [b, a];
   return cheaper.impairment > dearer.impairment
     ? []
@@ -132,7 +132,7 @@ function differ(x: number, y: number, least: number, share: number): boolean {
 }
 
 /** Returns those of `differences` that another pair of runs (`others`) shows too, in the same direction. */
-export function repeatedEffects(differences: readonly Effect[], others: readonly Effect[]): Effect[] {
+export function reproducedDifferences(differences: readonly Effect[], others: readonly Effect[]): Effect[] {
   return differences.filter(({ figure, subject, a, b }) =>
     others.some(
       (other) => other.figure === figure && other.subject === subject && other.b > other.a === b > a,

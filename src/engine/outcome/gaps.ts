@@ -7,7 +7,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
 /** A period in which some keys had no service: a {@link Gap} with encoded keys and times in microseconds. */
-export interface ServiceGapInterval extends UnservedKeyRange {
+export interface UnavailabilityInterval extends UnservedKeyRange {
   readonly zone: ZoneId | null;
   readonly from: SimTime;
   readonly until: SimTime | null;
@@ -29,13 +29,13 @@ const SILENCE_MARGIN = 0.1;
 /** The gaps in service that have ended, and the length of the union of all gaps. */
 export class ServiceGapLog {
   /** The gaps in service that have ended, sorted by their ends. */
-  private closed: ServiceGapInterval[] = [];
+  private closed: UnavailabilityInterval[] = [];
   /** The time ranges covered by any gap in service, disjoint and ascending. */
   private spans: (readonly [from: SimTime, until: SimTime])[] = [];
   /** The total length of the time ranges that were dropped from `spans`. */
   private droppedUs = 0;
 
-  close(gap: ServiceGapInterval, now: SimTime): void {
+  close(gap: UnavailabilityInterval, now: SimTime): void {
     this.cover(gap.from, now);
     mergeInto(this.closed, { ...gap, until: now }, now);
     if (this.closed.length > CLOSED_MAX) this.closed.shift();
@@ -64,7 +64,7 @@ export class ServiceGapLog {
   }
 
   /** Returns the ended gaps in service together with the `open` ones, sorted by their starts. */
-  list(open: readonly ServiceGapInterval[], now: SimTime): Gap[] {
+  list(open: readonly UnavailabilityInterval[], now: SimTime): Gap[] {
     const all = this.closed.slice();
     for (const gap of open) mergeInto(all, gap, now);
     return all.sort((a, b) => a.from - b.from).map(gapOf);
@@ -80,10 +80,10 @@ export class ServiceGapLog {
 }
 
 /** Adds `gap`, which must end last, and merges into it the similar gaps that overlap it. */
-function mergeInto(gaps: ServiceGapInterval[], gap: ServiceGapInterval, now: SimTime): void {
+function mergeInto(gaps: UnavailabilityInterval[], gap: UnavailabilityInterval, now: SimTime): void {
   let merged = gap;
   for (let i = gaps.length - 1; i >= 0; i--) {
-    const other = gaps[i] as ServiceGapInterval;
+    const other = gaps[i] as UnavailabilityInterval;
     if ((other.until ?? Infinity) < merged.from) break;
     if (!areAlike(other, merged)) continue;
     gaps.splice(i, 1);
@@ -118,7 +118,7 @@ export function gapCauseOf(
  * True if two gaps in service may be merged. A gap for all keys is not merged with one Region's gap, which it would widen to the whole key
  * space.
  */
-function areAlike(a: ServiceGapInterval, b: ServiceGapInterval): boolean {
+function areAlike(a: UnavailabilityInterval, b: UnavailabilityInterval): boolean {
   return (
     a.zone === b.zone &&
     a.lockedKey === b.lockedKey &&
@@ -128,11 +128,20 @@ function areAlike(a: ServiceGapInterval, b: ServiceGapInterval): boolean {
   );
 }
 
-function isOfWrite({ cause }: ServiceGapInterval): boolean {
+function isOfWrite({ cause }: UnavailabilityInterval): boolean {
   return cause === 'silence' || cause === 'wait';
 }
 
-function gapOf({ startKey, endKey, regions, zone, from, until, cause, lockedKey }: ServiceGapInterval): Gap {
+function gapOf({
+  startKey,
+  endKey,
+  regions,
+  zone,
+  from,
+  until,
+  cause,
+  lockedKey,
+}: UnavailabilityInterval): Gap {
   return {
     startKey: startKey === '' ? '' : describeBoundary(startKey, 'start'),
     endKey: endKey === '' ? '' : describeBoundary(endKey, 'end'),

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { keepsRunFromFinishing } from '../../scenario/document/continuation.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
-import { isAnythingUnderWay } from './under-way.ts';
+import { hasRequestsInFlight } from './under-way.ts';
 
 /**
  * Tracks when a run has been quiet, which means idle except for commands still to come. The run is finished (drained) from the first time
@@ -56,7 +56,7 @@ export function targetHasAllWrites(run: Run, changefeed: ChangefeedId): boolean 
     writers.every((id) => progress.hasCaughtUp(id)) &&
     !conductor.orders.isBusy &&
     !isRecovering(conductor.failover, world) &&
-    !isAnythingUnderWay(world, patience.waitsUs)
+    !hasRequestsInFlight(world, patience.waitsUs)
   );
 }
 
@@ -68,7 +68,7 @@ function isQuiet({ watch: { progress, patience }, conductor, world }: Run): bool
     (conductor.demand?.probes.length ?? 0) === 0 &&
     !conductor.orders.isBusy &&
     !isRecovering(conductor.failover, world) &&
-    !isAnythingUnderWay(world, patience.waitsUs)
+    !hasRequestsInFlight(world, patience.waitsUs)
   );
 }
 

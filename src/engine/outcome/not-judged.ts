@@ -1,5 +1,5 @@
 import type { Delivery } from '../../model/outcome.ts';
-import { isDeliveryStuck, DOWNSTREAM_TARGET } from '../../model/outcome.ts';
+import { isDeliveryStuck, DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
 import type { Caveat, WhyNotJudged } from '../../model/verdict.ts';
 import type { CaveatStatement } from '../../model/words/caveats.ts';
 import type { CheckResults } from '../analysis/findings.ts';
@@ -76,7 +76,7 @@ function whyNotRecovered(
  * check.
  */
 function uncompared({ id, target, lacking }: Delivery): Caveat[] {
-  if (target !== DOWNSTREAM_TARGET || lacking === null || lacking === 0) return [];
+  if (target !== DOWNSTREAM_CLUSTER_TARGET_ID || lacking === null || lacking === 0) return [];
   const caveat = ofRun('check', ['unjudged.unfinished', id, lacking]);
   return [
     {

@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
 import { regionExistsAmong, regionsOf, upstreamStores } from '../servers/regions.ts';
 import { storeProcess } from '../servers/stores.ts';
-import type { ServiceGapInterval } from './gaps.ts';
+import type { UnavailabilityInterval } from './gaps.ts';
 
 /** A period in which a Region was stopped for longer than an election explains. */
 export interface Outage {
@@ -47,7 +47,7 @@ const APART_MAX = 8;
 export class RegionOutageTracker {
   all: readonly Outage[] = [];
   /** The ongoing gaps in service of the Regions that are stopped now. */
-  gaps: readonly ServiceGapInterval[] = [];
+  gaps: readonly UnavailabilityInterval[] = [];
   private stops: ReadonlyMap<RegionId, Stop> = new Map();
   private nextLookAt: SimTime = 0;
   /** How far each Region's leader had applied at the last check. */
@@ -61,7 +61,7 @@ export class RegionOutageTracker {
   }
 
   /** Checks the Regions if a check is due, and returns the gaps that have ended. */
-  sample(world: World): readonly ServiceGapInterval[] {
+  sample(world: World): readonly UnavailabilityInterval[] {
     const { now } = world;
     if (now < this.nextLookAt) return [];
     const before = this.stops;
@@ -76,7 +76,7 @@ export class RegionOutageTracker {
   }
 
   /** Closes all open gaps and returns them. Call when the upstream Regions are no longer used. */
-  abandon(): readonly ServiceGapInterval[] {
+  abandon(): readonly UnavailabilityInterval[] {
     const { gaps } = this;
     this.gaps = [];
     this.stops = new Map();
@@ -167,8 +167,8 @@ function runs({ storeId }: Peer, world: World): boolean {
  * Converts unavailable Regions to gaps in service. Adjacent Regions that were found unavailable at the same time and for the same cause
  * share a gap.
  */
-function gapsOf(stops: readonly Stop[]): ServiceGapInterval[] {
-  const groups = new Map<string, ServiceGapInterval[]>();
+function gapsOf(stops: readonly Stop[]): UnavailabilityInterval[] {
+  const groups = new Map<string, UnavailabilityInterval[]>();
   for (const { region, since, cause } of stops.toSorted((a, b) =>
     a.region.startKey < b.region.startKey ? -1 : 1,
   )) {
@@ -179,7 +179,7 @@ function gapsOf(stops: readonly Stop[]): ServiceGapInterval[] {
     groups.set(`${since} ${cause}`, group);
   }
   return [...groups.values()].flatMap((group) => {
-    const rows: ServiceGapInterval[][] = [];
+    const rows: UnavailabilityInterval[][] = [];
     for (const gap of group) {
       const row = rows.at(-1);
       if (row !== undefined && (group.length > APART_MAX || row.at(-1)?.endKey === gap.startKey))
@@ -190,7 +190,7 @@ function gapsOf(stops: readonly Stop[]): ServiceGapInterval[] {
   });
 }
 
-function joined(gaps: readonly ServiceGapInterval[]): ServiceGapInterval {
+function joined(gaps: readonly UnavailabilityInterval[]): UnavailabilityInterval {
   const hull = gaps.reduce((all, gap) => ({ ...all, ...coveringRange(all, gap) }));
   return { ...hull, regions: gaps.flatMap(({ regions }) => regions).sort((a, b) => a - b) };
 }

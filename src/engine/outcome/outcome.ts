@@ -9,7 +9,7 @@ import { realRegionCountOf } from '../../scenario/document/imported.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { CheckResults } from '../analysis/findings.ts';
 import { writeWaitCauses } from '../causes/clients.ts';
-import { orderObstacle } from '../causes/command.ts';
+import { adminOrderObstacle } from '../causes/command.ts';
 import { causeOfObstacle, blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { CauseSearchContext } from '../causes/run-moment.ts';
 import { readsOutcome } from '../reads/index.ts';
@@ -68,7 +68,7 @@ function notCarriedOut(
       const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
       const found =
         mayHaveCause && ageUs > readOutageThresholdUs(watch.patience.waitsUs)
-          ? orderObstacle(order, present)
+          ? adminOrderObstacle(order, present)
           : null;
       // A transfer of leadership copies nothing, so it has no reason to take long.
       const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';

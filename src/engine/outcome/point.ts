@@ -9,9 +9,9 @@ import {
   PLOTTED_FIGURES,
   type PlottedFigureId,
   type PointResult,
-  type PointStatus,
+  type TradeOffPointStatus,
 } from '../../model/trade-off.ts';
-import { isDisasterDamage } from '../../model/verdict.ts';
+import { isDisasterDataLoss } from '../../model/verdict.ts';
 import type { OutcomeStatement } from '../../model/words/outcome.ts';
 import type { TradeOffRemark } from '../../model/words/point.ts';
 import type { Refusal } from '../api.ts';
@@ -68,7 +68,7 @@ function statusOf(
   outcome: Outcome,
   refusals: readonly Refusal[],
   isRecovered: boolean,
-): [PointStatus, PointResult['why']] {
+): [TradeOffPointStatus, PointResult['why']] {
   const { safety, notJudged, service, reads, delivery, damage, result } = outcome;
   if (result === 'broken') return ['broken', [{ is: 'violated', about: safety.violated.join(', ') }]];
 
@@ -88,7 +88,7 @@ function statusOf(
   if (unjudged !== undefined) return ['unjudged', [unjudged]];
 
   // Give a run that recovered from a disaster the status `ok`, since the loss and downtime are what such a run is meant to measure.
-  if (isRecovered && damage.every(isDisasterDamage)) return ['ok', []];
+  if (isRecovered && damage.every(isDisasterDataLoss)) return ['ok', []];
 
   const hasOpenGap =
     service.gaps.some(({ untilMs }) => untilMs === null) || (reads?.openGaps.length ?? 0) > 0;

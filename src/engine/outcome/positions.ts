@@ -15,7 +15,7 @@ export interface ChangefeedPosition {
 }
 
 /** The state that a changefeed's owner last gave it. */
-export interface ChangefeedCondition {
+export interface ChangefeedStateInfo {
   readonly state: string;
   readonly reason: ChangefeedStateReason;
   /** When the changefeed entered this state. Alternating between `pending` and `warning` counts as one state. */
@@ -28,7 +28,7 @@ export interface ChangefeedCondition {
 /** The progress and state of each changefeed, and the creation time of each view, derived from the trace. */
 export class ChangefeedPositions {
   readonly changefeeds: Map<ChangefeedId, ChangefeedPosition>;
-  readonly conditions: Map<ChangefeedId, ChangefeedCondition>;
+  readonly conditions: Map<ChangefeedId, ChangefeedStateInfo>;
   /** When each view was defined, keyed by `cluster/view`. */
   readonly viewsDefinedAt: Map<string, SimTime>;
 

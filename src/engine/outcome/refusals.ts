@@ -3,10 +3,10 @@ import { rangeContains } from '../../model/region.ts';
 import type { World } from '../../sim/world.ts';
 import { pdRegionOfKey } from '../servers/pd.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
-import type { ServiceGapInterval } from './gaps.ts';
+import type { UnavailabilityInterval } from './gaps.ts';
 
 /** A period in which a Region rejects writes at once, so that no write waits there. `key` is the encoded key of the first rejected write. */
-export interface WriteRefusalPeriod extends ServiceGapInterval {
+export interface WriteRefusalPeriod extends UnavailabilityInterval {
   readonly key: string;
   readonly cluster: ClusterName;
 }

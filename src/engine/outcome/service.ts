@@ -5,7 +5,7 @@ import type { Service } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import { isReadClient } from '../../model/reads.ts';
 import { rangeContains } from '../../model/region.ts';
-import type { RequestEvent, WriteEnding, WriteOp } from '../../model/request.ts';
+import type { RequestEvent, WriteResultKind, WriteOp } from '../../model/request.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
@@ -15,7 +15,7 @@ import { updateReadClientDowntimes } from '../reads/stops.ts';
 import type { ReadClientDowntime } from '../reads/stops.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { pdRegionOfKey } from '../servers/pd.ts';
-import type { ServiceGapInterval, UnservedKeyRange } from './gaps.ts';
+import type { UnavailabilityInterval, UnservedKeyRange } from './gaps.ts';
 import { ALL_KEYS, gapCauseOf, ServiceGapLog } from './gaps.ts';
 import type { TimeThresholds } from './thresholds.ts';
 import { RegionOutageTracker } from './outages.ts';
@@ -26,7 +26,7 @@ import type { WriteRefusalPeriod } from './refusals.ts';
 export type WriteEvent = { readonly n: number; readonly at: SimTime; readonly request: number } & (
   | { readonly is: 'began'; readonly op: WriteOp; readonly key: string }
   | { readonly is: 'retried' }
-  | { readonly is: 'ended'; readonly how: WriteEnding; readonly tookUs: number }
+  | { readonly is: 'ended'; readonly how: WriteResultKind; readonly tookUs: number }
 );
 
 export type WriteListener = (event: WriteEvent) => void;
@@ -64,7 +64,7 @@ const LOCKED_US = 3 * US_PER_S;
 const LOCK_SEEN_US = US_PER_S;
 
 /** Counts every write that clients send, and the periods in which they had no service. */
-export class ServiceMeter {
+export class WriteAvailabilityMeter {
   readonly outages: RegionOutageTracker;
   /** How many {@link WriteEvent}s there have been. */
   events = 0;
@@ -82,7 +82,7 @@ export class ServiceMeter {
   /** The periods in which any write waited, including merely slow ones. Only their union is used. */
   private waits = new ServiceGapLog();
   /** The ongoing gaps in service that cover all keys, keyed by the stopped client, or by '' for a disaster or switchover. */
-  private standstills = new Map<ProcessId, ServiceGapInterval>();
+  private standstills = new Map<ProcessId, UnavailabilityInterval>();
   /**
    * The upstream cluster's state. `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no
    * longer count.
@@ -191,7 +191,7 @@ export class ServiceMeter {
   }
 
   /** The ongoing gap in service that a disaster or switchover causes; null if there is none. */
-  get moving(): ServiceGapInterval | null {
+  get moving(): UnavailabilityInterval | null {
     return this.standstills.get('') ?? null;
   }
 
@@ -256,8 +256,8 @@ export class ServiceMeter {
     };
   }
 
-  clone(): ServiceMeter {
-    const copy = new ServiceMeter(this.patience, this.isServedByDatabase, this.outages.clone());
+  clone(): WriteAvailabilityMeter {
+    const copy = new WriteAvailabilityMeter(this.patience, this.isServedByDatabase, this.outages.clone());
     copy.events = this.events;
     copy.answered = this.answered;
     copy.refusals = this.refusals;
@@ -322,7 +322,7 @@ export class ServiceMeter {
       .length;
   }
 
-  private end(request: number, how: WriteEnding, world: World, tell: WriteListener): void {
+  private end(request: number, how: WriteResultKind, world: World, tell: WriteListener): void {
     const write = this.open.get(request);
     if (write === undefined) return;
     const { now } = world;
@@ -437,7 +437,10 @@ export class ServiceMeter {
   }
 }
 
-function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): ServiceGapInterval {
+function gapOf(
+  { client, at, key, awaited, overtakenAt, lock }: OpenWrite,
+  world: World,
+): UnavailabilityInterval {
   const process = world.process(client);
   const { startKey, endKey, regions } = awaited ?? keysAt(encodeRawKey(key), process, world);
   // Count the write as blocked by a lock if that covers most of its wait. It meets the lock only after each backoff or wake-up, so allow

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { NO_CHANGES, applyVariantChanges } from '../../scenario/document/variant.ts';
+import { NO_VARIANT_CHANGES, applyVariantChanges } from '../../scenario/document/variant.ts';
 import type { Engine } from '../index.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
@@ -20,7 +20,11 @@ export function changedScenario(
   script: readonly string[],
   set: readonly string[] = [],
 ): ScenarioDoc {
-  const next = applyVariantChanges(scenario, { ...NO_CHANGES, do: script.map((line) => `at=${line}`), set });
+  const next = applyVariantChanges(scenario, {
+    ...NO_VARIANT_CHANGES,
+    do: script.map((line) => `at=${line}`),
+    set,
+  });
   if (!next.ok) throw new Error(next.error);
   return next.value;
 }

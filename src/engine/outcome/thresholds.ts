@@ -1,6 +1,6 @@
-import { waitThresholdUs } from '../../scenario/document/distances.ts';
+import { slowWriteThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
+import { rawKvExtraLagUs } from '../../scenario/document/raw-delays.ts';
 
 /** A new owner or leader takes about this many election timeouts to get a changefeed running again. */
 const ELECTIONS = 3;
@@ -18,15 +18,15 @@ export interface TimeThresholds {
   readonly lagUs: number;
 }
 
-export function thresholdsOf(scenario: ScenarioDoc): TimeThresholds {
+export function timeThresholdsOf(scenario: ScenarioDoc): TimeThresholds {
   const { raft } = scenario.config;
-  const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
+  const { cachedUs, safeIntervalUs } = rawKvExtraLagUs(scenario);
   const electionUs = raft.electionTicks * raft.tickUs;
   // The safe interval and cached timestamps delay even a healthy changefeed. They set the threshold for its lag only if they are long and
   // Raft's timers are short.
   const heldBackUs = safeIntervalUs + cachedUs;
   return {
-    waitsUs: waitThresholdUs(scenario),
+    waitsUs: slowWriteThresholdUs(scenario),
     electionUs,
     lagUs: Math.max(ELECTIONS * electionUs, 2 * heldBackUs),
   };

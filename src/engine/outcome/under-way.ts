@@ -1,5 +1,5 @@
 import type { ClusterName, RegionId } from '../../model/ids.ts';
-import type { QueueItem } from '../../sim/item.ts';
+import type { EventQueueItem } from '../../sim/item.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { Replica } from '../../systems/tikv/index.ts';
@@ -20,7 +20,7 @@ const WRITES: readonly string[] = [
  * True if a request is open, or a write may still take effect although its client has given up or died. This walks the whole world, so call
  * it only once everything else is idle.
  */
-export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
+export function hasRequestsInFlight(world: World, waitsUs: number): boolean {
   const clients = clientProcesses(world);
   if (clients.some((client) => client.health !== 'down' && clientActor(client).totals().inFlight > 0))
     return true;
@@ -41,7 +41,7 @@ export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
 }
 
 /** True for a write that is in transit. Sinks write syncpoints forever, so a sink's write counts only when it is late. */
-function isWriteOnLink(item: QueueItem, world: World, waitsUs: number): boolean {
+function isWriteOnLink(item: EventQueueItem, world: World, waitsUs: number): boolean {
   if (item.type !== 'deliver' || item.fate === 'lost' || !WRITES.includes(item.message.kind)) return false;
   return world.process(item.from).kind === 'client' || world.now - item.sentAt > waitsUs;
 }

@@ -5,8 +5,8 @@ import { isRecordKey } from '../../model/record-key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { ReadOnce, SetReads } from '../../systems/client/msg.ts';
-import type { ActionHandlers, ActionSituation, ActionContext } from '../actions/handler.ts';
-import { ORDER_BYTES } from '../actions/orders.ts';
+import type { ActionHandlers, ActionPreconditionState, ActionContext } from '../actions/handler.ts';
+import { ADMIN_MESSAGE_BYTES } from '../actions/orders.ts';
 import { whyProcessIsNotUp } from '../actions/refusals.ts';
 
 export const READ_HANDLERS = {
@@ -23,7 +23,7 @@ export const READ_HANDLERS = {
   },
 } satisfies Partial<ActionHandlers>;
 
-function whyNoReader(reader: string, { scenario, world }: ActionSituation): RefusalStatement | null {
+function whyNoReader(reader: string, { scenario, world }: ActionPreconditionState): RefusalStatement | null {
   const ids = readWorkloadsOf(scenario).map(({ id }) => id);
   return ids.includes(reader)
     ? whyProcessIsNotUp(readClientProcess(reader), world)
@@ -39,7 +39,7 @@ function setReads(
     ...(stalenessUs !== undefined && { stalenessUs }),
     ...(bounded && { bounded: bounded === 'yes' }),
   };
-  const order: SetReads = { kind: 'client.set-reads', bytes: ORDER_BYTES, change };
+  const order: SetReads = { kind: 'client.set-reads', bytes: ADMIN_MESSAGE_BYTES, change };
   world.inject(readClientProcess(reader), order);
 }
 
@@ -48,7 +48,7 @@ function readOnce(action: ActionOf['read'], { world, give }: ActionContext): voi
   const process = readClientProcess(reader);
   const order: ReadOnce = {
     kind: 'client.read',
-    bytes: ORDER_BYTES,
+    bytes: ADMIN_MESSAGE_BYTES,
     key,
     store,
     typed: typedActionText(action),

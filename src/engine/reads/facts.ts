@@ -7,7 +7,7 @@ import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import { readClientWaitCause } from '../causes/clients.ts';
 import { CauseSearchContext } from '../causes/run-moment.ts';
-import { inspectorFact, inspectorLabel, verbatim } from '../frames/inspection.ts';
+import { inspectorFact, inspectorLabel, untranslatedText } from '../frames/inspection.ts';
 import type { Run } from '../run/run.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { readerActor } from './readers.ts';
@@ -23,14 +23,14 @@ export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): 
     .flatMap(({ store: at, ts, cause }) => [
       inspectorFact(
         'safeTs',
-        verbatim(`store ${at}`),
+        untranslatedText(`store ${at}`),
         ts === TS_ZERO
           ? inspectorLabel('none')
           : `${formatTs(ts)} (${formatDuration(Math.max(0, tsLagUs(nowUs, ts)))})`,
         'safe ts',
       ),
       ...(cause === null ? [] : [...cause.chain, cause.says]).map((step, i) =>
-        inspectorFact('heldBy', verbatim(`store ${at} · ${i + 1}`), step),
+        inspectorFact('heldBy', untranslatedText(`store ${at} · ${i + 1}`), step),
       ),
     ]);
 }
@@ -44,13 +44,13 @@ export function readerFacts(process: Process, run: Run): InspectionFact[] {
   const trouble = readClientWaitCause(process, new CauseSearchContext(run))?.says ?? null;
   const time = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
   return [
-    inspectorFact('reader', verbatim('replicaRead'), replicaRead),
+    inspectorFact('reader', untranslatedText('replicaRead'), replicaRead),
     inspectorFact('reader', bounded ? 'stalenessBound' : 'staleness', formatDuration(stalenessUs)),
     inspectorFact('reader', 'medianLatency', latency === null ? inspectorLabel('none') : time(latency.p50Ms)),
     inspectorFact('reader', 'longestWithoutAnswer', time(longestGapMs)),
     ...(trouble === null ? [] : [inspectorFact('reader', 'heldBy', trouble)]),
     ...Object.entries({ ...served, fallbacks }).map(([way, keys]) =>
-      inspectorFact('keysServed', verbatim(way), keys),
+      inspectorFact('keysServed', untranslatedText(way), keys),
     ),
   ];
 }

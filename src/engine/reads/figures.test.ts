@@ -2,20 +2,26 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { compareReportNumbers } from '../../model/figures.ts';
 import { differencesBetweenRuns } from '../outcome/comparison.ts';
-import { playReaders } from './testing.ts';
+import { simulateReadClients } from './testing.ts';
 
-type Played = ReturnType<typeof playReaders>;
+type Played = ReturnType<typeof simulateReadClients>;
 
 const CUT = '1s fault id=cut fault=partition-az az=az-3';
 const HEALED = [CUT, '3s heal id=cut'];
 
 describe('the outcome', () => {
   test('has no gap where distance explains every wait', () => {
-    expect(playReaders({ far: {} }).report.outcome.reads).toMatchObject({ longestGap: null, openGaps: [] });
+    expect(simulateReadClients({ far: {} }).report.outcome.reads).toMatchObject({
+      longestGap: null,
+      openGaps: [],
+    });
   });
 
   test('keeps the longest gap of any reader once it is over, and stays ok', () => {
-    const { report, reader } = playReaders({ near: { az: 'az-1' }, far: {} }, { seconds: 6, script: HEALED });
+    const { report, reader } = simulateReadClients(
+      { near: { az: 'az-1' }, far: {} },
+      { seconds: 6, script: HEALED },
+    );
     const { longestGap, openGaps } = must(report.outcome.reads, 'reads');
     expect(longestGap).toMatchObject({ reader: 'far', lengthMs: reader('far').longestGapMs });
     expect(longestGap?.fromMs).toSatisfy((ms: number) => ms > 900 && ms < 1_300);
@@ -24,7 +30,7 @@ describe('the outcome', () => {
   });
 
   test('lists the gaps that are open, the longest first', () => {
-    const { report } = playReaders({ late: { startAtUs: '2s' }, far: {} }, { script: [CUT] });
+    const { report } = simulateReadClients({ late: { startAtUs: '2s' }, far: {} }, { script: [CUT] });
     const { longestGap, openGaps } = must(report.outcome.reads, 'reads');
     expect(openGaps.map(({ reader }) => reader)).toEqual(['far', 'late']);
     expect(longestGap).toEqual(openGaps[0]);
@@ -33,14 +39,14 @@ describe('the outcome', () => {
 
 describe('latency.read', () => {
   test('has the wait of a reader for its timestamp, and each read once', () => {
-    const { report, reader, all } = playReaders({ far: {} }, { seconds: 6, script: HEALED });
+    const { report, reader, all } = simulateReadClients({ far: {} }, { seconds: 6, script: HEALED });
     expect(report.latency.read?.maxMs).toBe(reader('far').latency?.maxMs);
     expect(report.latency.read?.maxMs).toBeGreaterThan(1_700);
     expect(report.latency.read?.count).toBe(all('txn.read').filter(({ keys }) => keys.length > 0).length);
   });
 
   test('has the sums of a bank without readers', () => {
-    const { report, all } = playReaders({}, { bank: { sumPercent: 100 } });
+    const { report, all } = simulateReadClients({}, { bank: { sumPercent: 100 } });
     const sums = all('txn.read').filter(({ keys }) => keys.length === 10).length;
     expect(sums).toBeGreaterThan(10);
     expect(report.latency.read?.count).toBeGreaterThanOrEqual(sums);
@@ -48,7 +54,7 @@ describe('latency.read', () => {
 });
 
 test('the curve and the metrics of a reader have its latency, and then its gap', () => {
-  const { engine, reader } = playReaders({ far: {} }, { script: [CUT] });
+  const { engine, reader } = simulateReadClients({ far: {} }, { script: [CUT] });
   const curve = [...must(engine.series(0, 3_000_000, 30).values['read:far'], 'a curve')];
   const before = curve.slice(6, 10).filter((ms) => !Number.isNaN(ms));
   expect(before).not.toEqual([]);
@@ -68,7 +74,7 @@ test('the curve and the metrics of a reader have its latency, and then its gap',
 
 describe('a comparison', () => {
   const play = (script: readonly string[], far: object = {}) =>
-    playReaders({ far }, { seconds: 4, script, bank: { noteBytes: 4_000 } });
+    simulateReadClients({ far }, { seconds: 4, script, bank: { noteBytes: 4_000 } });
   /** Returns each difference between two runs, and whether run `b` has the larger value. */
   const between = (a: Played, b: Played) => {
     const compared = ({ engine, report }: Played) => ({ ...report, scenario: engine.doc });

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { clusterWithFarZone, playReaders } from './testing.ts';
+import { clusterWithFarZone, simulateReadClients } from './testing.ts';
 
 const CLOSEST = { replicaRead: 'closest-replicas' };
 
 describe('a follower read', () => {
   test('takes as long as a leader read, for a fraction of the bytes', () => {
-    const { reader, report } = playReaders({ leader: {}, closest: CLOSEST }, { bank: { noteBytes: 16_000 } });
+    const { reader, report } = simulateReadClients(
+      { leader: {}, closest: CLOSEST },
+      { bank: { noteBytes: 16_000 } },
+    );
     const [leader, closest] = [reader('leader'), reader('closest')];
     expect(closest.served).toMatchObject({ follower: closest.answered, lease: 0 });
     expect(Math.abs((closest.latency?.p50Ms ?? 0) - (leader.latency?.p50Ms ?? Infinity))).toBeLessThan(5);
@@ -17,7 +20,7 @@ describe('a follower read', () => {
 
   test('waits while its follower does not apply, and is then right', () => {
     const script = ['1s fault id=s fault=stall-lane process=store-3 lane=apply', '1800ms heal id=s'];
-    const { all, report } = playReaders(
+    const { all, report } = simulateReadClients(
       { far: { ...CLOSEST, keys: 0 } },
       { script, bank: { thinkUs: '10ms' } },
     );
@@ -28,7 +31,7 @@ describe('a follower read', () => {
 
   test('wakes a hibernating Region', () => {
     const play = (seconds: number) =>
-      playReaders(
+      simulateReadClients(
         { far: { ...CLOSEST, startAtUs: '4s' } },
         { seconds, bank: { endAtUs: '500ms' }, set: ['raft.hibernate=true'] },
       );
@@ -42,7 +45,7 @@ describe('a follower read', () => {
 });
 
 describe('the choice of a replica', () => {
-  const storesOf = (run: ReturnType<typeof playReaders>, id: string, from = 0, to = Infinity) => [
+  const storesOf = (run: ReturnType<typeof simulateReadClients>, id: string, from = 0, to = Infinity) => [
     ...new Set(
       run
         .all('read.served', from, to)
@@ -66,7 +69,7 @@ describe('the choice of a replica', () => {
       'closest-replicas',
       'learner',
     ];
-    const run = playReaders(
+    const run = simulateReadClients(
       {
         ...Object.fromEntries(ways.map((way) => [way, { replicaRead: way, keys: 3 }])),
         host: { ...CLOSEST, labels: { host: 'h2' } },
@@ -86,7 +89,7 @@ describe('the choice of a replica', () => {
 
   test('leaves a dead store out until it answers a probe', () => {
     const script = ['1s kill process=store-3', '2500ms restart process=store-3'];
-    const run = playReaders({ far: CLOSEST }, { seconds: 5, script });
+    const run = simulateReadClients({ far: CLOSEST }, { seconds: 5, script });
     expect(storesOf(run, 'far', 1.1, 2.5)).toEqual([1]);
     expect(run.all('client.retried', 1.5, 2.5)).toEqual([]);
     expect(storesOf(run, 'far', 4)).toEqual([3]);
@@ -98,7 +101,7 @@ describe('the choice of a replica', () => {
       '2s kill process=reader-far',
       '2s restart process=reader-far',
     ];
-    const run = playReaders({ far: {} }, { script });
+    const run = simulateReadClients({ far: {} }, { script });
     expect([storesOf(run, 'far', 0, 1), storesOf(run, 'far', 1.1, 2), storesOf(run, 'far', 2)]).toEqual([
       [1],
       [3],

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { waitThresholdUs } from '../../scenario/document/distances.ts';
+import { slowWriteThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
@@ -15,7 +15,7 @@ import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 import { crossAzBytesOf } from './tallies.ts';
-import { readerRow, replicaSafeTsOf } from './rows.ts';
+import { readClientRowOf, replicaSafeTsOf } from './rows.ts';
 
 /** How many samples are kept per read client: from this many to twice as many, which is five to ten minutes. */
 const SAMPLES_KEPT = 3_000;
@@ -50,7 +50,7 @@ export class ReadHistory {
       const samples = this.readers.get(spec.id) ?? [];
       const before = samples.at(-1)?.at ?? -1;
       if (world.now <= before) return;
-      const row = readerRow(spec, run);
+      const row = readClientRowOf(spec, run);
       const process = world.process(row.process);
       const safeTs = safeTsOfZone(row, world);
       samples.push({
@@ -83,7 +83,7 @@ export class ReadHistory {
       return {
         id,
         reads: thinned(samples.flatMap(({ reads }) => reads)),
-        silences: silencesIn(samples, readOutageThresholdUs(waitThresholdUs(this.scenario))),
+        silences: silencesIn(samples, readOutageThresholdUs(slowWriteThresholdUs(this.scenario))),
         safeAges: sawtoothOf(samples),
         rates: this.ratesOf(known),
       };

@@ -1,7 +1,7 @@
 export { READ_HANDLERS } from './actions.ts';
 export { readerFacts, safeTsFacts } from './facts.ts';
 export { ReadHistory } from './history.ts';
-export { readsRow } from './rows.ts';
+export { readClientsStateOf } from './rows.ts';
 export { sampleReadLatencies, type ReaderTotals } from './curves.ts';
 export { ReadsMeter } from './meter.ts';
 export { readClientMetrics } from './metrics.ts';
@@ -11,5 +11,5 @@ export {
   readClientWaitCauses,
   readerWarnings,
   readsOutcome,
-  withReadersLatency,
+  withReadClientLatencies,
 } from './report.ts';

@@ -1,13 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, SHORT_STORY, refusalText } from '../testing.ts';
-import { BANK, playReaders } from './testing.ts';
+import { BANK_WORKLOAD, simulateReadClients } from './testing.ts';
 
 const CUT = '1s fault id=cut fault=partition-az az=az-3';
 
 describe('a reader at the leaders', () => {
   test('is counted, and pays for each value that crosses zones', () => {
-    const { reader, report } = playReaders({ far: {}, near: { az: 'az-1' } }, { bank: { noteBytes: 1_000 } });
+    const { reader, report } = simulateReadClients(
+      { far: {}, near: { az: 'az-1' } },
+      { bank: { noteBytes: 1_000 } },
+    );
     const far = reader('far');
     expect(far.answered).toBeGreaterThan(15);
     expect(far.issued).toBe(far.answered + far.waiting);
@@ -21,7 +24,7 @@ describe('a reader at the leaders', () => {
   });
 
   test('that is cut off degrades the result, with a warning, and leaves the service of writes alone', () => {
-    const { reader, report } = playReaders({ far: {} }, { seconds: 4, script: [CUT] });
+    const { reader, report } = simulateReadClients({ far: {} }, { seconds: 4, script: [CUT] });
     expect(reader('far')).toMatchObject({ waiting: 1, failed: 0 });
     expect(reader('far').longestGapMs).toBeGreaterThan(2_700);
     expect(report.outcome).toMatchObject({
@@ -34,13 +37,19 @@ describe('a reader at the leaders', () => {
 
   test('is warned of what held it up longest, and not of what it met last', () => {
     const script = [CUT, '4s heal id=cut', '4s fault id=s fault=stall-lane process=store-3 lane=apply'];
-    const { report } = playReaders({ far: { replicaRead: 'closest-replicas' } }, { seconds: 6, script });
+    const { report } = simulateReadClients(
+      { far: { replicaRead: 'closest-replicas' } },
+      { seconds: 6, script },
+    );
     expect(report.warnings).toEqual([expect.stringMatching(/ on: no timestamp$/)]);
   });
 
   test('that never got an answer has no latency', () => {
     const script = [CUT.replace('1s', '0s')];
-    const { reader, report } = playReaders({ far: {} }, { seconds: 42, script, bank: { endAtUs: '1s' } });
+    const { reader, report } = simulateReadClients(
+      { far: {} },
+      { seconds: 42, script, bank: { endAtUs: '1s' } },
+    );
     expect(reader('far')).toMatchObject({
       issued: 2,
       answered: 0,
@@ -53,7 +62,7 @@ describe('a reader at the leaders', () => {
   });
 
   test('that is killed loses its open read, and stops no writes', () => {
-    const { reader, report } = playReaders(
+    const { reader, report } = simulateReadClients(
       { far: { thinkUs: 0 } },
       { script: ['1s kill process=reader-far'] },
     );
@@ -63,12 +72,12 @@ describe('a reader at the leaders', () => {
 
   test('lets the run drain once it has ended, also if the first client crashes later', () => {
     const script = ['1200ms kill process=client-1', '1300ms restart process=client-1'];
-    const { report } = playReaders({ far: { endAtUs: '1s' } }, { script, bank: { endAtUs: '1s' } });
+    const { report } = simulateReadClients({ far: { endAtUs: '1s' } }, { script, bank: { endAtUs: '1s' } });
     expect(report.drained).toBe(true);
   });
 
   test('reads one key by hand', () => {
-    const { first, engine } = playReaders({ far: {} }, { script: ['1s read reader=far key=t1_r3'] });
+    const { first, engine } = simulateReadClients({ far: {} }, { script: ['1s read reader=far key=t1_r3'] });
     expect(first('client.answered').answer).toMatchObject({ 0: 'answer.served', 3: 1, 4: 'lease' });
     const refusal = (on: typeof engine, reader: string, key: string) => {
       const done = on.act({ do: 'read', reader, key });
@@ -83,10 +92,10 @@ describe('a reader at the leaders', () => {
 
 test.each([
   [[], {}, 'workload[0].kind: expected a bank workload to read from'],
-  [[BANK], { az: 'mars' }, 'workload[1].az: expected one of az-1, az-2, az-3'],
-  [[BANK], { firstAccount: 10 }, 'workload[1].firstAccount: expected 0 to 9'],
-  [[BANK], { firstAccount: 8, accounts: 3 }, 'workload[1].accounts: expected at most 2'],
-  [[BANK], { accounts: 2, keys: 3 }, 'workload[1].keys: expected at most 2'],
+  [[BANK_WORKLOAD], { az: 'mars' }, 'workload[1].az: expected one of az-1, az-2, az-3'],
+  [[BANK_WORKLOAD], { firstAccount: 10 }, 'workload[1].firstAccount: expected 0 to 9'],
+  [[BANK_WORKLOAD], { firstAccount: 8, accounts: 3 }, 'workload[1].accounts: expected at most 2'],
+  [[BANK_WORKLOAD], { accounts: 2, keys: 3 }, 'workload[1].keys: expected at most 2'],
 ])('a reader that does not fit is refused: %j %j', (banks, reader, line) => {
   const workload = [...banks, { kind: 'reads', id: 'far', ...reader }];
   expect(parseScenario({ v: 1, id: 'x', workload })).toEqual({

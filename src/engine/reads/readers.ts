@@ -1,6 +1,6 @@
 import { assert, must } from '../../base/assert.ts';
 import { readClientProcess } from '../../model/reads.ts';
-import { accountRangeOfReader, firstBank, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
+import { accountRangeOfReader, firstBankWorkload, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import { ReaderActor } from '../../systems/client/reader/actor.ts';
 import type { WorldBuilder } from '../servers/builder.ts';
@@ -13,7 +13,7 @@ const FIRST_CLIENT = 2_000;
 export function addReadClients(builder: WorldBuilder): void {
   const { scenario } = builder;
   const { config, rules, cluster } = scenario;
-  const bank = must(firstBank(scenario), 'a bank for the readers');
+  const bank = must(firstBankWorkload(scenario), 'a bank for the readers');
   const pdMembers = pdMemberIdsOf('upstream', scenario);
   for (const [i, spec] of readWorkloadsOf(scenario).entries()) {
     const process = readClientProcess(spec.id);

@@ -70,7 +70,7 @@ function stopsOf(reader: ProcessId, { watch, world }: Run) {
  * Returns the latencies `others` plus those of the read clients, which come from the clients' own counters because no trace record shows
  * their wait for a timestamp.
  */
-export function withReadersLatency(others: QuantileSketch, run: Run): QuantileSketch {
+export function withReadClientLatencies(others: QuantileSketch, run: Run): QuantileSketch {
   const all = others.clone();
   for (const { tally } of readClientTallies(run)) all.merge(tally.latency);
   return all;

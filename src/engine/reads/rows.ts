@@ -3,11 +3,11 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { ReadClientRow, ReadClientsState, SafeTsRow } from '../../model/read-rows.ts';
 import { readClientProcess } from '../../model/reads.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import { must } from '../../base/assert.ts';
-import { waitThresholdUs } from '../../scenario/document/distances.ts';
+import { slowWriteThresholdUs } from '../../scenario/document/distances.ts';
 import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
-import { accountRangeOfReader, firstBank, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
+import { accountRangeOfReader, firstBankWorkload, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { accountKey } from '../../systems/client/workloads/bank.ts';
 import { causeOfObstacle } from '../causes/wait-obstacle.ts';
@@ -19,21 +19,21 @@ import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
 /** The read clients and the replicas' safe timestamps, for a snapshot of the run. */
-export function readsRow(run: Run, at = new CauseSearchContext(run)): ReadClientsState {
+export function readClientsStateOf(run: Run, at = new CauseSearchContext(run)): ReadClientsState {
   return {
-    readers: readWorkloadsOf(run.scenario).map((spec) => readerRow(spec, run)),
+    readers: readWorkloadsOf(run.scenario).map((spec) => readClientRowOf(spec, run)),
     replicas: safeTsRows(run, at),
     roundUs: run.scenario.config.reads.advanceTsIntervalUs,
   };
 }
 
-export function readerRow(spec: ReadsWorkload, { scenario, world }: Run): ReadClientRow {
+export function readClientRowOf(spec: ReadsWorkload, { scenario, world }: Run): ReadClientRow {
   const process = world.process(readClientProcess(spec.id));
   const { reads, recent, tally, oracle } = readerActor(process);
   const { replicaRead, stalenessUs, bounded } = reads.policy;
   const { firstAccount, accounts } = accountRangeOfReader(
     spec,
-    must(firstBank(scenario), 'a bank for the readers'),
+    must(firstBankWorkload(scenario), 'a bank for the readers'),
   );
   const startsAt = Math.max(spec.startAtUs, reads.isTooEarly(world.now) ? stalenessUs : 0);
   const isDown = process.health === 'down';
@@ -78,9 +78,9 @@ export function safeTsRows(run: Run, at = new CauseSearchContext(run)): SafeTsRo
   return replicas.map(({ region, store, ts, isLeader, heldBy: own }) => {
     // A follower gets each safe ts a round after its leader.
     const keepsUp =
-      ts !== TS_ZERO && tsLagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + waitThresholdUs(scenario);
+      ts !== TS_ZERO && tsLagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + slowWriteThresholdUs(scenario);
     const leader = leaders.get(region.id);
-    const inherited = (): HoldReason | null => {
+    const inherited = (): ResolvedTsHoldReason | null => {
       if (leader === undefined) return ['held.no-leader'];
       return leader.ts > ts ? ['held.no-word-from-leader'] : leader.heldBy;
     };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
-import { clusterWithFarZone, playReaders } from './testing.ts';
+import { clusterWithFarZone, simulateReadClients } from './testing.ts';
 
-type Played = ReturnType<typeof playReaders>;
+type Played = ReturnType<typeof simulateReadClients>;
 
 const SLOW = { far: { thinkUs: '500ms' } };
 
@@ -23,7 +23,7 @@ function expectSound({ report }: Played): void {
 describe('the safe ts', () => {
   test('reaches followers and learners one round after the leader', () => {
     const stores = [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3', learners: true }];
-    const run = playReaders(SLOW, { cluster: { ...clusterWithFarZone(30_000), stores } });
+    const run = simulateReadClients(SLOW, { cluster: { ...clusterWithFarZone(30_000), stores } });
     expect(agesAt(1, run).length).toBeGreaterThanOrEqual(4);
     expect(Math.max(...agesAt(1, run))).toBeLessThan(100);
     for (const store of [3, 4]) {
@@ -34,7 +34,7 @@ describe('the safe ts', () => {
   });
 
   test('advances while its Region hibernates', () => {
-    const run = playReaders(
+    const run = simulateReadClients(
       { far: { endAtUs: '500ms' } },
       { seconds: 6, bank: { endAtUs: '500ms' }, set: ['raft.hibernate=true'] },
     );
@@ -54,7 +54,7 @@ describe('the safe ts', () => {
       '9s heal id=cut',
     ];
     const set = ['raft.logGcCountLimit=20', 'raft.logGcTickUs=200ms'];
-    const run = playReaders(SLOW, {
+    const run = simulateReadClients(SLOW, {
       seconds: 12,
       script,
       set,

@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { engineOf } from '../testing.ts';
-import { clusterWithFarZone, playReaders } from './testing.ts';
+import { clusterWithFarZone, simulateReadClients } from './testing.ts';
 
 const CLOSEST = { replicaRead: 'closest-replicas' };
 const stale = (stalenessUs: string) => ({ ...CLOSEST, stalenessUs });
@@ -18,7 +18,7 @@ test.each([1, 2, 3, 4, 5])(
       { between: ['az-1', 'az-3'], roundTripUs: toLeader * 1_000 },
       { between: ['az-2', 'az-3'], roundTripUs: toPd * 1_000 },
     ];
-    const { reader, report, engine } = playReaders(
+    const { reader, report, engine } = simulateReadClients(
       { leader: {}, follower: CLOSEST, stale: stale('2s') },
       { seconds: 4, cluster: { leaderAz: 'az-1', pd: { az: 'az-2' }, distances } },
     );
@@ -36,7 +36,7 @@ describe('in a zone that is cut off', () => {
     [2, 3.1],
     [3, 4.4],
   ])('reads as of %i s ago go on for that long, less the age of the safe ts', (staleness, cutS) => {
-    const { all, report, reader } = playReaders(
+    const { all, report, reader } = simulateReadClients(
       { follower: CLOSEST, stale: { ...stale(`${staleness}s`), thinkUs: '10ms' } },
       { seconds: cutS + staleness + 2, script: [`${cutS}s ${CUT}`] },
     );
@@ -57,7 +57,7 @@ describe('in a zone that is cut off', () => {
   });
 
   test('they stop earlier where garbage collection may have begun', () => {
-    const { all, report } = playReaders(
+    const { all, report } = simulateReadClients(
       { far: stale('3s') },
       { seconds: 5, script: [`3200ms ${CUT}`], set: ['reads.gcNoticeUs=1s'] },
     );
@@ -69,7 +69,7 @@ describe('in a zone that is cut off', () => {
 describe('a stale read', () => {
   test('above the safe ts goes to the leader, and the report says so', () => {
     const script = ['2s read reader=far key=t1_r3 store=3'];
-    const { reader, report, first } = playReaders({ far: stale('300ms') }, { script });
+    const { reader, report, first } = simulateReadClients({ far: stale('300ms') }, { script });
     const { answered, served, fallbacks } = reader('far');
     expect([served.stale, served.lease, fallbacks]).toEqual([0, answered, answered]);
     expect(first('client.answered').answer).toMatchObject({ 1: { 0: 'failure.data-is-not-ready' } });
@@ -78,18 +78,18 @@ describe('a stale read', () => {
 
   test('with a bound is as new as the slowest store allows, and no older than the bound', () => {
     const cluster = { distances: clusterWithFarZone(30_000).distances, splitKeys: ['t1_r3', 't1_r6'] };
-    const { reader } = playReaders(
+    const { reader } = simulateReadClients(
       { far: { ...stale('1h'), bounded: true, startAtUs: '2s' } },
       { seconds: 4, cluster },
     );
     expect(reader('far').staleness?.maxMs).toSatisfy((ms: number) => ms > 500 && ms < 1_600);
     expect(reader('far').fallbacks).toBe(0);
-    const tight = playReaders({ far: { ...stale('300ms'), bounded: true } }, { cluster });
+    const tight = simulateReadClients({ far: { ...stale('300ms'), bounded: true } }, { cluster });
     expect(tight.reader('far').staleness?.maxMs).toBeLessThan(400);
   });
 
   test('brings the rounds of a leader forward to one in 5 s', () => {
-    const { all } = playReaders(
+    const { all } = simulateReadClients(
       { far: { stalenessUs: '1s', thinkUs: '200ms' } },
       { seconds: 12, set: ['reads.advanceTsIntervalUs=20s'], bank: { endAtUs: '1s' } },
     );
@@ -104,7 +104,7 @@ describe('a stale read', () => {
       'store.gcPollUs=100ms',
       'reads.gcNoticeUs=500ms',
     ];
-    const { reader, report, all } = playReaders(
+    const { reader, report, all } = simulateReadClients(
       { old: stale('3s'), young: stale('900ms') },
       { seconds: 4, set },
     );
@@ -117,7 +117,7 @@ describe('a stale read', () => {
   });
 
   test('of a key with hundreds of newer versions is judged', () => {
-    const { report, all, reader } = playReaders(
+    const { report, all, reader } = simulateReadClients(
       { far: stale('2s') },
       { bank: { accounts: 2, thinkUs: 0 }, cluster: {} },
     );
@@ -128,7 +128,7 @@ describe('a stale read', () => {
 
   test('waits until the run is that old, unless setReads ends the wait', () => {
     const script = ['1s setReads reader=changed stalenessUs=0'];
-    const { reader, report } = playReaders(
+    const { reader, report } = simulateReadClients(
       { far: stale('1h'), changed: stale('1h') },
       { seconds: 2, script },
     );
@@ -147,7 +147,7 @@ test('a seek with readers comes to the same run and the same report', () => {
     '3100ms restart process=reader-stale',
   ];
   const readers = { leader: {}, follower: { ...CLOSEST, keys: 0 }, stale: stale('1200ms') };
-  const { engine: straight, report } = playReaders(readers, {
+  const { engine: straight, report } = simulateReadClients(readers, {
     seconds: 5,
     script,
     bank: { threads: 4, thinkUs: '10ms' },

@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import { replayIncident } from '../incidents/testing.ts';
 import type { Incident } from '../incidents/testing.ts';
 
-export const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '100ms', sumPercent: 0 };
+export const BANK_WORKLOAD = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '100ms', sumPercent: 0 };
 
 /** Cluster settings with PD and all leaders in zone 1, and zone 3 a round trip of `roundTripUs` from the other two. Tests only. */
 export function clusterWithFarZone(roundTripUs: number) {
@@ -11,12 +11,12 @@ export function clusterWithFarZone(roundTripUs: number) {
 }
 
 /** Plays a bank workload, and read clients in zone 3 that differ from the defaults as given. Tests only. */
-export function playReaders(
+export function simulateReadClients(
   readers: Readonly<Record<string, object>>,
   { bank = {}, ...incident }: Partial<Incident> & { readonly bank?: object } = {},
 ) {
   const workload = [
-    { ...BANK, ...bank },
+    { ...BANK_WORKLOAD, ...bank },
     ...Object.entries(readers).map(([id, spec]) => ({
       kind: 'reads',
       id,

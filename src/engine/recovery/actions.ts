@@ -10,10 +10,10 @@ import { DEFAULT_SINK, parseSinkUri, sameDownstream, writesToTikv } from '../../
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { hasReadWorkloads, writesRows } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
-import { captureActor, captures } from '../servers/captures.ts';
+import { captureActor, captureProcesses } from '../servers/captures.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { objectStoreActor } from '../servers/targets.ts';
-import { startBr, startRecovery } from './start-tool.ts';
+import { startBackupOrRestore, startRecovery } from './start-tool.ts';
 import {
   changefeedIntoDatabase,
   changefeedWithSyncpoints,
@@ -25,9 +25,9 @@ import {
 import { isLostInDisaster } from '../servers/zones.ts';
 import { infoOfChangefeed, sinkOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import { beginSwitchover, idleFailover } from './failover.ts';
-import type { ActionHandlers, ActionSituation } from '../actions/handler.ts';
+import type { ActionHandlers, ActionPreconditionState } from '../actions/handler.ts';
 import { whyProcessIsNotUp } from '../actions/refusals.ts';
-import { changefeedAfterOpenOrders, hasChangefeedOrders } from '../actions/capture-orders.ts';
+import { expectedChangefeedState, hasPendingChangefeedRequests } from '../actions/capture-orders.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {
@@ -69,12 +69,12 @@ export const DISASTER_HANDLERS = {
       standing.lost ? ['no.upstream-left'] : (whyNoRawRange(action) ?? whyNoSecondTool(world)),
     perform: (action, { scenario, world, standing }) => {
       standing.failover ??= idleFailover();
-      startBr(action, scenario, world);
+      startBackupOrRestore(action, scenario, world);
     },
   },
   restore: {
     whyNot: (action, at) => whyNoRawRange(action) ?? whyNotRestore(at),
-    perform: (action, { scenario, world }) => startBr(action, scenario, world),
+    perform: (action, { scenario, world }) => startBackupOrRestore(action, scenario, world),
   },
 } satisfies Partial<ActionHandlers>;
 
@@ -97,9 +97,9 @@ const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
   'restore',
 ]);
 
-export function whyNotSinceSwitchover(
+export function whyRefusedAfterSwitchover(
   kind: ActionKind,
-  { standing: { failover } }: ActionSituation,
+  { standing: { failover } }: ActionPreconditionState,
 ): RefusalStatement | null {
   if (failover === null || failover.switched === null) return null;
   if (kind === 'createChangefeed') return ['no.both-directions'];
@@ -112,7 +112,10 @@ export function whyNotSinceSwitchover(
  * Returns why a recovery tool's process cannot be restarted; null if it can, or if the process is not a tool. Only the newest tool can be
  * restarted. It then repeats its work, so the preconditions of its `restore` or `recover` command apply again.
  */
-export function whyNoToolRestart(process: ProcessId, at: ActionSituation): RefusalStatement | null {
+export function whyToolCannotRestart(
+  process: ProcessId,
+  at: ActionPreconditionState,
+): RefusalStatement | null {
   const tools = recoveryToolsOf(at.world);
   const name = tools.find(({ id }) => id === process)?.tool.name;
   if (name === undefined) return null;
@@ -138,7 +141,10 @@ function whyNotItsParameters({
  * Refuses to apply a redo log to any sink but its changefeed's. The log begins at the checkpoint, so another database would lack what came
  * before.
  */
-function whyNotThere({ sink }: ActionOf['recover'], { scenario }: ActionSituation): RefusalStatement | null {
+function whyNotThere(
+  { sink }: ActionOf['recover'],
+  { scenario }: ActionPreconditionState,
+): RefusalStatement | null {
   if (sink === undefined) return null;
   const target = parseSinkUri(sink);
   if (!target.ok) return ['no.sink', target.error];
@@ -147,7 +153,7 @@ function whyNotThere({ sink }: ActionOf['recover'], { scenario }: ActionSituatio
     : ['no.redo-elsewhere'];
 }
 
-function whyNotRecover(way: RecoveryMethod, at: ActionSituation): RefusalStatement | null {
+function whyNotRecover(way: RecoveryMethod, at: ActionPreconditionState): RefusalStatement | null {
   const { scenario, world, standing } = at;
   if (!standing.lost && way !== 'redo') return ['no.disaster'];
   if (!scenario.workload.some(writesRows)) return ['no.tables'];
@@ -165,7 +171,7 @@ function whyNotRecover(way: RecoveryMethod, at: ActionSituation): RefusalStateme
  * Returns why a trial recovery from redo logs cannot start. While the upstream cluster is alive, every changefeed into the same downstream
  * must first be paused.
  */
-function whyNoDrill(at: ActionSituation): RefusalStatement | null {
+function whyNoDrill(at: ActionPreconditionState): RefusalStatement | null {
   const { scenario, world, standing } = at;
   const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
   if (!standing.changefeeds.has(id) || standing.generations.has(id)) return ['no.redo'];
@@ -173,8 +179,7 @@ function whyNoDrill(at: ActionSituation): RefusalStatement | null {
     (each) =>
       (each === id || sameDownstream(sink, sinkOfChangefeed(each, world))) &&
       !(
-        changefeedAfterOpenOrders(each, at).state === 'stopped' &&
-        stateOfChangefeed(each, world) === 'stopped'
+        expectedChangefeedState(each, at).state === 'stopped' && stateOfChangefeed(each, world) === 'stopped'
       ),
   );
   return running === undefined ? null : ['no.redo-unpaused', running];
@@ -184,9 +189,9 @@ function whyNoDrill(at: ActionSituation): RefusalStatement | null {
  * Refuses actions that conflict with a trial recovery from redo logs that is under way. That recovery must end before its changefeed writes
  * again or its log is deleted.
  */
-export function whyNotDuringRedoDrill(
+export function whyRefusedInRedoDrill(
   action: Action,
-  { scenario, world }: ActionSituation,
+  { scenario, world }: ActionPreconditionState,
 ): RefusalStatement | null {
   if (
     action.do !== 'createChangefeed' &&
@@ -206,9 +211,9 @@ export function whyNotDuringRedoDrill(
  * Returns a process that may still write downstream. A capture that outlives the disaster writes until its lease ends, and one with a
  * paused changefeed until it has closed its spans.
  */
-function whoMayWrite(at: ActionSituation): ProcessId | null {
+function whoMayWrite(at: ActionPreconditionState): ProcessId | null {
   const { world, standing } = at;
-  const capture = captures(world).find((process) => {
+  const capture = captureProcesses(world).find((process) => {
     if (process.health === 'down') return false;
     const actor = captureActor(process);
     return standing.lost
@@ -216,7 +221,7 @@ function whoMayWrite(at: ActionSituation): ProcessId | null {
       : actor
           .status()
           .capture.spans.some(
-            ({ changefeed }) => changefeedAfterOpenOrders(changefeed, at).state === 'stopped',
+            ({ changefeed }) => expectedChangefeedState(changefeed, at).state === 'stopped',
           );
   });
   const probing = standing.failover !== null && standing.failover.step !== 'idle';
@@ -227,7 +232,7 @@ function whoMayWrite(at: ActionSituation): ProcessId | null {
   );
 }
 
-function whyNotSwitchOver({ scenario, world, standing }: ActionSituation): RefusalStatement | null {
+function whyNotSwitchOver({ scenario, world, standing }: ActionPreconditionState): RefusalStatement | null {
   if (scenario.cluster.recovery === null) return ['no.downstream'];
   if (standing.lost) return ['no.upstream-left'];
   if (scenario.cluster.tables !== undefined) return ['no.switchover-tables'];
@@ -243,11 +248,11 @@ function whyNotSwitchOver({ scenario, world, standing }: ActionSituation): Refus
     changefeed.endKey === '' &&
     changefeed.targetTs === undefined &&
     writesToTikv(sinkOfChangefeed(id, world));
-  const alone = other === undefined && !hasChangefeedOrders({ scenario, world, standing });
+  const alone = other === undefined && !hasPendingChangefeedRequests({ scenario, world, standing });
   return carriesAll && alone && stateOfChangefeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
 }
 
-function whyNotRestore({ scenario, world, standing }: ActionSituation): RefusalStatement | null {
+function whyNotRestore({ scenario, world, standing }: ActionPreconditionState): RefusalStatement | null {
   if (scenario.cluster.recovery === null) return ['no.downstream'];
   const changefeed = [...standing.changefeeds].find((id) => writesToTikv(sinkOfChangefeed(id, world)));
   return changefeed === undefined ? whyNoSecondTool(world) : ['no.restore-under-feed', changefeed];

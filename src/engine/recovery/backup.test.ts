@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { storyOf } from '../testing.ts';
-import { PlayedRun, storyVariantOf } from './testing.ts';
+import { QueryableTestRun, storyVariantOf } from './testing.ts';
 
 const STORY = 'br-restore-then-follow';
 
 test.each([1, 2, 3, 4, 5])(
   'a restored backup differs, and a changefeed from its backup ts makes it equal, seed %i',
   (seed) => {
-    const run = new PlayedRun(storyOf(STORY, { seed }), 3.9);
+    const run = new QueryableTestRun(storyOf(STORY, { seed }), 3.9);
     expect(run.engine.report().downstream?.equal).toBe(false);
     run.until('run.drained');
     const live = new Map(
@@ -31,7 +31,7 @@ test('restored alone after a disaster it claims no timestamp, and a batch betwee
     'at=0.6s delete key=k',
     'at=0.7s put key=m value=1 ttl=100s',
   ];
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     storyVariantOf(STORY, before, ['workload=[]', 'cluster.recovery.splitKeys=["n"]']),
     2,
   );
@@ -52,7 +52,7 @@ test('restored alone after a disaster it claims no timestamp, and a batch betwee
 });
 
 test('half a backup, a folder in use and a wrong range are refused', () => {
-  const run = new PlayedRun(storyVariantOf(STORY, []), 1);
+  const run = new QueryableTestRun(storyVariantOf(STORY, []), 1);
   expect(run.type('createChangefeed changefeed=cf-1 startTs=backup')).toBe('no backup has finished');
   run.type('backup storage=s3://b/half', 0);
   expect(run.type('restore storage=s3://b/half')).toContain('one backup or restore can run at a time');
@@ -75,7 +75,7 @@ test('half a backup, a folder in use and a wrong range are refused', () => {
 
 test('a backup keeps its rate limit, and holds garbage collection for its gcttl', () => {
   const gc = ['workload=[]', 'config.pd.gcLifeTimeUs=1s', 'config.pd.gcRunIntervalUs=200ms'];
-  const run = new PlayedRun(storyVariantOf(STORY, ['at=0.5s put key=a value=x bytes=524288'], gc), 2);
+  const run = new QueryableTestRun(storyVariantOf(STORY, ['at=0.5s put key=a value=x bytes=524288'], gc), 2);
   expect(run.type('backup storage=s3://b/1', 0.2)).toContain('older than GC safe point');
   expect(run.type('backup storage=s3://b/1 safeInterval=500ms gcttl=2s ratelimit=1', 1.9)).toBe('');
   const { at, backupTs } = must(run.all('backup.ended')[0], 'backup');
@@ -92,7 +92,7 @@ const HASTY_BACKUP = 'at=1.5s backup storage=s3://b/1 safeInterval=1000';
 
 function restoredAndFollowed(script: readonly string[]) {
   const rest = ['at=2s restore storage=s3://b/1', 'at=2.5s createChangefeed changefeed=cf-1 startTs=backup'];
-  return new PlayedRun(
+  return new QueryableTestRun(
     storyVariantOf(STORY, [...script, ...rest], ['workload[0].endAtUs=1s']),
     7,
   ).engine.report();
@@ -122,7 +122,7 @@ test('a write in flight for longer than the safe interval is damage from the bac
 });
 
 test('a backup fails if a store cannot flush its timestamps', () => {
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     storyVariantOf(
       STORY,
       ['at=0.9s fault id=f fault=cut-link from=store-1 to=pd-1'],

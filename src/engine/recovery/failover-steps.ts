@@ -15,7 +15,7 @@ import { traceRecoveryPhase, type Failover, OPERATOR_PROCESS_ID } from './failov
 import { DOWNSTREAM_CLIENT, startReversedChangefeed, startDownstreamClient } from './tools.ts';
 import { infoOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import type { ActionContext } from '../actions/handler.ts';
-import { ORDER_BYTES } from '../actions/orders.ts';
+import { ADMIN_MESSAGE_BYTES } from '../actions/orders.ts';
 
 /**
  * The settings of the probe transaction that tests the downstream cluster, in a run without a bank workload. The probe then finds the first
@@ -97,7 +97,7 @@ function stopWrites(
   { scenario, world }: ActionContext,
   progress: RunProgress,
 ): Partial<Failover> | null {
-  const stop: ClientStop = { kind: 'client.stop', bytes: ORDER_BYTES };
+  const stop: ClientStop = { kind: 'client.stop', bytes: ADMIN_MESSAGE_BYTES };
   for (const { id, kind, health } of world.allProcesses())
     if (kind === 'client' && health === 'up') world.inject(id, stop);
   const stopTs = progress.endOfWrites(scenario);
@@ -127,7 +127,7 @@ function reverse(
   if (infoOfChangefeed(changefeed, world) !== null) {
     const order: SetChangefeed = {
       kind: 'ticdc.set-changefeed',
-      bytes: ORDER_BYTES,
+      bytes: ADMIN_MESSAGE_BYTES,
       changefeed,
       to: 'removed',
     };
@@ -147,6 +147,6 @@ function probe(scenario: ScenarioDoc, world: World): void {
   const client = world.process(DOWNSTREAM_CLIENT);
   if (client.health !== 'up' || clientActor(client).totals().inFlight > 0) return;
   const bank = scenario.workload.find((spec) => spec.kind === 'bank') ?? NO_BANK;
-  const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: probeOf(bank), typed: '' };
+  const order: ClientDo = { kind: 'client.do', bytes: ADMIN_MESSAGE_BYTES, spec: probeOf(bank), typed: '' };
   world.inject(DOWNSTREAM_CLIENT, order);
 }

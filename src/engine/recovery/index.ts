@@ -2,9 +2,9 @@
 export { AckedWrites } from './acked-writes.ts';
 export {
   DISASTER_HANDLERS,
-  whyNotDuringRedoDrill,
-  whyNotSinceSwitchover,
-  whyNoToolRestart,
+  whyRefusedInRedoDrill,
+  whyRefusedAfterSwitchover,
+  whyToolCannotRestart,
 } from './actions.ts';
 export { isRecovering, type Failover } from './failover.ts';
 export { advanceFailover, updateFailoverOnRecord } from './failover-steps.ts';

@@ -11,7 +11,7 @@ import { maxTs, physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { firstKeysSorted } from '../../model/verdict.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
-import type { ToolError } from '../../model/words/tools.ts';
+import type { RecoveryToolError } from '../../model/words/tools.ts';
 import type { AckedWrites } from './acked-writes.ts';
 import type { LagStats } from '../../model/figure-table.ts';
 import { CheckpointAgeLog, lagStatsOf } from '../figures/age-log.ts';
@@ -44,7 +44,7 @@ export class DisasterLosses {
   private ended = false;
   private servedAt: SimTime | null = null;
   /** Why the most recent recovery tool gave up; null if none did, or the downstream has been recovered. */
-  gaveUp: ToolError | null = null;
+  gaveUp: RecoveryToolError | null = null;
   private readonly summed = new Memo<Lacking & { readonly keys: readonly string[] }>();
 
   /** `rewindable` is the changefeed with syncpoints, if there is one. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
 import { runTrial } from '../sweep/trial.ts';
-import { PlayedRun, S, storyVariantOf } from './testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from './testing.ts';
 
 const CHANGEFEED = 'cluster.changefeeds[0]';
 const cut = (at: string, from: string, to: string): string =>
@@ -9,7 +9,7 @@ const cut = (at: string, from: string, to: string): string =>
 const REDO_AT = (at: string): readonly string[] => [`at=${at} disaster`, `at=${at} recover way=redo`];
 
 /** Returns the run's violations, and the reasons of failed recoveries and of changefeeds that left the normal state. */
-function symptomsOf(run: PlayedRun): readonly string[] {
+function symptomsOf(run: QueryableTestRun): readonly string[] {
   const failures = [
     ...run.all('recovery.failed'),
     ...run.all('changefeed.state-changed').filter(({ state }) => state !== 'normal'),
@@ -55,18 +55,18 @@ test.each([
     ['config.ticdc.memoryQuotaBytes=1024'],
   ],
 ])('without %s: %s', (rule, symptom, untilS, commands, set) => {
-  expect(symptomsOf(new PlayedRun(storyVariantOf('dr-redo', commands, set), untilS))).toEqual([]);
-  expect(symptomsOf(new PlayedRun(storyVariantOf('dr-redo', commands, set, [rule]), untilS))).toContain(
-    symptom,
-  );
+  expect(symptomsOf(new QueryableTestRun(storyVariantOf('dr-redo', commands, set), untilS))).toEqual([]);
+  expect(
+    symptomsOf(new QueryableTestRun(storyVariantOf('dr-redo', commands, set, [rule]), untilS)),
+  ).toContain(symptom);
 });
 
 test('an outage of the store holds rows and syncpoints back, and loses none (tiflow#8089, tiflow#11375)', () => {
-  const run = new PlayedRun(storyVariantOf('dr-store-outage', null), 14);
-  expect(run.all('sink.wrote').filter(({ at }) => at > 5 * S && at < 7 * S)).toEqual([]);
+  const run = new QueryableTestRun(storyVariantOf('dr-store-outage', null), 14);
+  expect(run.all('sink.wrote').filter(({ at }) => at > 5 * SECOND_US && at < 7 * SECOND_US)).toEqual([]);
   const points = run.all('syncpoint.written').slice(0, 4);
   expect(points.map(({ primaryTs }) => physicalMs(primaryTs))).toEqual([2_000, 4_000, 6_000, 8_000]);
-  expect(points[1]?.at).toBeGreaterThan(7 * S);
+  expect(points[1]?.at).toBeGreaterThan(7 * SECOND_US);
   expect(run.engine.report()).toMatchObject({ ok: true, drained: true, downstream: { equal: true } });
 });
 
@@ -76,7 +76,10 @@ test('with the older alignment points drift, also over a change of owner, and ol
     `${CHANGEFEED}.syncpointIntervalUs=1s`,
     `${CHANGEFEED}.syncpointRetentionUs=1s`,
   ];
-  const run = new PlayedRun(storyVariantOf('dr-undo', ['at=3.3s resignOwner', 'at=8s disaster'], set), 8.1);
+  const run = new QueryableTestRun(
+    storyVariantOf('dr-undo', ['at=3.3s resignOwner', 'at=8s disaster'], set),
+    8.1,
+  );
   const points = run.all('syncpoint.written');
   expect(points.filter(({ primaryTs }) => physicalMs(primaryTs) % 1_000 !== 0).length).toBeGreaterThan(1);
   expect(run.type(`recover way=flashback tso=${points[0]?.secondaryTs}`, 0.1)).toContain(
@@ -97,6 +100,9 @@ test('syncpoints and the redo log are for the second cluster, with the limits of
 test('two seeds of trouble over syncpoints, the redo log and its store drain @full', () => {
   for (const seed of [1, 2])
     expect(
-      runTrial({ ...storyVariantOf('dr-store-outage', []), seed, untilUs: 24 * S }, { nemesis: true }),
+      runTrial(
+        { ...storyVariantOf('dr-store-outage', []), seed, untilUs: 24 * SECOND_US },
+        { nemesis: true },
+      ),
     ).toMatchObject({ ok: true, value: { failure: null } });
 });

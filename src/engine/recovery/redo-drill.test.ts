@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { PlayedRun, storyVariantOf } from './testing.ts';
+import { QueryableTestRun, storyVariantOf } from './testing.ts';
 
 const APPLY = 'cdc redo apply --storage=s3://redo/cf-1 --sink-uri=';
 const PAUSE = 'pauseChangefeed changefeed=cf-1';
 const RESUME = 'resumeChangefeed changefeed=cf-1';
 
-const claimed = (run: PlayedRun) => must(run.all('recovery.ended').at(-1), 'end of the tool').claimedTs;
+const claimed = (run: QueryableTestRun) =>
+  must(run.all('recovery.ended').at(-1), 'end of the tool').claimedTs;
 
 describe('into the second cluster', () => {
   /** In this run one of the two captures is cut off, so the redo log has rows that the downstream cluster lacks. */
   const behind = (story: string) =>
-    new PlayedRun(
+    new QueryableTestRun(
       storyVariantOf(
         story,
         ['at=3.2s fault id=cut fault=cut-link from=capture-b to=r-store-101'],
@@ -53,7 +54,7 @@ describe('into the second cluster', () => {
 describe('into an SQL database', () => {
   const SINK = 'mysql://root@mysql-1:3306/';
   const behind = () =>
-    new PlayedRun(
+    new QueryableTestRun(
       storyVariantOf(
         'sql-sink',
         ['at=2.5s fault id=slow fault=slow-disk process=mysql-1 addUs=600ms'],
@@ -68,13 +69,13 @@ describe('into an SQL database', () => {
     );
 
   /** Reads the balances from the statements that the database has executed. The last statement that names an account wins. */
-  function balances(run: PlayedRun): Record<string, string> {
+  function balances(run: QueryableTestRun): Record<string, string> {
     const text = run.engine.written().find(({ path }) => path === 'mysql-1/statements.sql')?.text ?? '';
     const found = text.matchAll(/\((\d+),(-?\d+),|SET `id` = (\d+), `balance` = (-?\d+)/g);
     return Object.fromEntries([...found].map(([, a, b, c, d]) => [a ?? c, b ?? d]));
   }
 
-  function upstream(run: PlayedRun, ts?: number): Record<string, string> {
+  function upstream(run: QueryableTestRun, ts?: number): Record<string, string> {
     const rows = Object.entries(run.accounts('upstream', ts));
     return Object.fromEntries(
       rows.map(([key, value]) => [key.slice('t1_r'.length), /balance=(-?\d+)/.exec(value ?? '')?.[1] ?? '']),
@@ -109,7 +110,7 @@ describe('into an SQL database', () => {
 
   test('the checks see rows that the tool leaves out', () => {
     const scenario = behind().engine.doc;
-    const run = new PlayedRun(
+    const run = new QueryableTestRun(
       { ...scenario, rules: { ...scenario.rules, off: ['R-REDO-KEEP', 'R-REDO-FIRST'] } },
       4.5,
     );

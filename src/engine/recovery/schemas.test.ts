@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { runToCompletion, DisasterDrill } from '../drill/drill.ts';
 import { storyOf, refusalText } from '../testing.ts';
-import { PlayedRun, S, storyVariantOf } from './testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from './testing.ts';
 
 const STORY = 'ddl-no-way-back';
 const TRUNCATE = 'at=2.1s ddl op=truncateTable table=journal';
 const CHANGEFEED = 'cluster.changefeeds[0]';
 
 test('after a TRUNCATE undo refuses and writes nothing; redo repeats it, and flashback takes it back', () => {
-  const run = new PlayedRun(storyVariantOf(STORY, [TRUNCATE, 'at=6.7s disaster']), 8);
+  const run = new QueryableTestRun(storyVariantOf(STORY, [TRUNCATE, 'at=6.7s disaster']), 8);
   const written = run.writesDownstream;
   expect(run.type('recover way=undo', 2)).toMatch(
     /^TRUNCATE TABLE on bank\.journal .* no row changes to invert$/,
@@ -40,7 +40,7 @@ test('redo executes the schema changes that the second cluster lacks, also where
     'at=2.3s ddl op=renameTable table=journal to=ledger',
     'at=3.8s disaster',
   ]);
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     { ...scenario, workload: scenario.workload.filter(({ kind }) => kind === 'journal') },
     4,
   );
@@ -53,9 +53,9 @@ test('redo executes the schema changes that the second cluster lacks, also where
 
 test('flashback refuses a syncpoint that was written while a job ran', () => {
   const set = [`${CHANGEFEED}.syncpointAlign=resolved`, `${CHANGEFEED}.syncpointIntervalUs=3s`];
-  const run = new PlayedRun(storyVariantOf(STORY, [TRUNCATE], set), 0);
+  const run = new QueryableTestRun(storyVariantOf(STORY, [TRUNCATE], set), 0);
   run.until('ddl.finished');
-  run.engine.advance(run.engine.at + S / 2);
+  run.engine.advance(run.engine.at + SECOND_US / 2);
   expect(run.all('syncpoint.written').at(-1)?.primaryTs).toBe(run.all('ddl.pulled')[0]?.ts);
   run.type('disaster', 0.1);
   expect(run.type('recover way=flashback', 4)).toMatch(
@@ -65,18 +65,21 @@ test('flashback refuses a syncpoint that was written while a job ran', () => {
 });
 
 test('a drill across a schema change is refused, and so is a switchover', () => {
-  const run = new PlayedRun(storyVariantOf(STORY, [TRUNCATE, 'at=3.8s pauseChangefeed changefeed=cf-1']), 5);
+  const run = new QueryableTestRun(
+    storyVariantOf(STORY, [TRUNCATE, 'at=3.8s pauseChangefeed changefeed=cf-1']),
+    5,
+  );
   expect(run.type('recover way=redo', 0.5)).toContain('the log has a schema change');
   expect(run.type('switchover')).toBe(refusalText(['no.switchover-tables']));
 });
 
 test('the prospects close undo from the TRUNCATE until the next syncpoint, and leave the other ways open', () => {
-  const drill = DisasterDrill.of(storyOf(STORY, { untilUs: 8 * S }), []);
+  const drill = DisasterDrill.of(storyOf(STORY, { untilUs: 8 * SECOND_US }), []);
   if (!drill.ok) throw new Error(drill.error);
   const prospects = runToCompletion(drill.value.survey());
   const closedAt = (seconds: number) => {
     const { losses } = must(
-      prospects.find(({ at }) => at >= seconds * S),
+      prospects.find(({ at }) => at >= seconds * SECOND_US),
       'prospect',
     );
     return (['undo', 'flashback', 'redo'] as const).filter((way) => losses[way] === null);

@@ -8,7 +8,7 @@ import { sqlTargetOf } from '../../model/sink-uri.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
+import { rawKvLagSourcesOf } from '../../scenario/document/raw-delays.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 import { Backup } from '../../systems/recovery/backup.ts';
@@ -61,7 +61,11 @@ export function startRecovery(
 }
 
 /** Starts a backup or restore tool. The defaults are those of tikv-br (migration: br/pkg/utils/safe_point.go). */
-export function startBr(action: ActionOf['backup' | 'restore'], scenario: ScenarioDoc, world: World): void {
+export function startBackupOrRestore(
+  action: ActionOf['backup' | 'restore'],
+  scenario: ScenarioDoc,
+  world: World,
+): void {
   const { storage, startKey = '', endKey = '', ratelimit = Infinity, checksum } = action;
   const br = {
     folder: must(storageFolderOf(storage), 'folder'),
@@ -95,7 +99,7 @@ function startTool(
   while (world.hasProcess(`tool-${n}`)) n++;
   const process = `tool-${n}`;
   const { config, rules } = scenario;
-  const { safeIntervalFor } = rawDelaysOf(scenario);
+  const { safeIntervalFor } = rawKvLagSourcesOf(scenario);
   new WorldBuilder(scenario, world).add(
     process,
     'recovery-tool',

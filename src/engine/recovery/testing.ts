@@ -12,7 +12,7 @@ import { applyVariantChanges } from '../../scenario/document/variant.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
-export const S = 1_000_000;
+export const SECOND_US = 1_000_000;
 
 /** Returns a story with these commands in place of its own, and with settings as for `--set`. Tests only. */
 export function storyVariantOf(
@@ -32,14 +32,14 @@ export function storyVariantOf(
 }
 
 /** A played run, with helpers to query its trace. Tests only. */
-export class PlayedRun {
+export class QueryableTestRun {
   readonly engine: Engine;
   private readonly records: TraceRecord[] = [];
 
   constructor(scenario: ScenarioDoc, untilS: number) {
     this.engine = engineOf(scenario, false);
     this.engine.onRecord = (record) => this.records.push(record);
-    this.engine.advance(untilS * S);
+    this.engine.advance(untilS * SECOND_US);
   }
 
   all<K extends TraceKind>(kind: K): (EventOf<K> & { readonly at: SimTime })[] {
@@ -64,7 +64,7 @@ export class PlayedRun {
     const from = this.records.length;
     const done = this.engine.act(action.value);
     if (!done.ok) return formatStatement(done.error, english);
-    this.engine.advance(this.engine.at + thenS * S);
+    this.engine.advance(this.engine.at + thenS * SECOND_US);
     for (const { event } of this.records.slice(from))
       if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed')
         return formatStatement(event.reason, english);

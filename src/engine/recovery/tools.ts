@@ -1,8 +1,8 @@
-import type { UndoRow } from '../../model/frame.ts';
+import type { UndoRecoveryRow } from '../../model/frame.ts';
 import type { ZoneId, ClusterName, ProcessId } from '../../model/ids.ts';
 import { captureConfig } from '../../scenario/document/capture-config.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
+import { rawKvLagSourcesOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/actor.ts';
@@ -99,7 +99,7 @@ export function startReversedChangefeed(
       recoveryPd: UPSTREAM_PD,
       recoveryPdMembers: pdMemberIdsOf('upstream', scenario),
     },
-    safeIntervalFor: rawDelaysOf(scenario).safeIntervalFor,
+    safeIntervalFor: rawKvLagSourcesOf(scenario).safeIntervalFor,
     changefeeds: [{ ...changefeed, atUs: 0, endKey: '', spans: 1 }],
   });
   builder.add(SECOND_ETCD, 'etcd', 'recovery', zone, new EtcdActor(SECOND_ETCD, new StatusTap()));
@@ -113,7 +113,7 @@ export function zoneOfCluster(cluster: ClusterName, scenario: ScenarioDoc): Zone
 }
 
 /** The progress of the newest recovery tool if it is an undo tool; otherwise null. */
-export function undoProgressOf(world: World): UndoRow | null {
+export function undoProgressOf(world: World): UndoRecoveryRow | null {
   const newest = recoveryToolsOf(world).at(-1);
   return newest?.tool instanceof Undo ? newest.tool.progress(newest.working) : null;
 }

@@ -4,12 +4,12 @@ import { must } from '../../base/assert.ts';
 import type { Ts } from '../../model/ts.ts';
 import { runToCompletion, DisasterDrill } from '../drill/drill.ts';
 import { storyOf } from '../testing.ts';
-import { PlayedRun, S, storyVariantOf } from './testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from './testing.ts';
 
 const CUT = 'at=4.6s fault id=cut fault=cut-link from=capture-b to=r-store-101';
 /** Plays a run to just after the disaster, with syncpoints, a redo log and a downstream cluster of three Regions. */
 const struck = (set: readonly string[] = []) =>
-  new PlayedRun(
+  new QueryableTestRun(
     storyVariantOf(
       'dr-redo',
       [CUT, 'at=5.2s disaster'],
@@ -19,7 +19,9 @@ const struck = (set: readonly string[] = []) =>
   );
 
 test.each(partOf([1, 2, 3, 4, 5]))('each way reaches what the watermarks had promised, seed %i', (seed) => {
-  const drill = DisasterDrill.of(storyOf('dr-redo', { seed, untilUs: (4.5 + seed / 4) * S, commands: [] }));
+  const drill = DisasterDrill.of(
+    storyOf('dr-redo', { seed, untilUs: (4.5 + seed / 4) * SECOND_US, commands: [] }),
+  );
   if (!drill.ok) throw new Error(drill.error);
   const { at, losses } = must(runToCompletion(drill.value.survey()).at(-1), 'prospect');
   for (const [way, mode] of [
@@ -42,8 +44,8 @@ test.each(partOf([1, 2, 3, 4, 5]))('each way reaches what the watermarks had pro
 test('the commands of a rehearsal replay it', () => {
   const drill = DisasterDrill.of(storyOf('dr-undo'));
   if (!drill.ok) throw new Error(drill.error);
-  const { commands, report } = runToCompletion(drill.value.rehearse(4.2 * S, 'undo'));
-  expect(new PlayedRun(storyOf('dr-undo', { commands }), 14).bill).toEqual(report);
+  const { commands, report } = runToCompletion(drill.value.rehearse(4.2 * SECOND_US, 'undo'));
+  expect(new QueryableTestRun(storyOf('dr-undo', { commands }), 14).bill).toEqual(report);
 });
 
 describe.each([
@@ -77,7 +79,7 @@ describe.each([
 });
 
 test('without a recovery the report finds the transfers that a second count finds torn', () => {
-  const run = new PlayedRun(storyOf('dr-nothing'), 7);
+  const run = new QueryableTestRun(storyOf('dr-nothing'), 7);
   const arrived = run
     .all('txn.prewrite-proposed')
     .filter(
@@ -112,7 +114,7 @@ test('without a recovery the report finds the transfers that a second count find
 });
 
 test('a flashback goes to an older syncpoint, outlives a restart of its store, and cannot be cancelled', () => {
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     storyVariantOf('dr-flashback', ['at=6s disaster'], ['workload[0].noteBytes=300', 'untilUs=30s']),
     6.1,
   );
@@ -156,7 +158,7 @@ describe('what cannot be done touches no data', () => {
     ['dr-undo', 1.5, 'no syncpoint was written'],
     ['dr-gc-too-short', 4, 'snapshot is older than GC safe point'],
   ])('%s, lost after %f s', (id, atS, answer) => {
-    const run = new PlayedRun(storyVariantOf(id, []), atS);
+    const run = new QueryableTestRun(storyVariantOf(id, []), atS);
     expect(run.type('recover way=undo')).toContain('has not been lost');
     run.type('disaster', 2);
     const before = run.writesDownstream;
@@ -165,7 +167,7 @@ describe('what cannot be done touches no data', () => {
   });
 
   test('a capture beside the second cluster may write until its lease ends', () => {
-    const run = new PlayedRun(
+    const run = new QueryableTestRun(
       storyVariantOf('dr-undo', ['at=4s disaster'], ['cluster.captures[0].az=dr']),
       4.1,
     );
@@ -178,7 +180,7 @@ describe('what cannot be done touches no data', () => {
 
 test('a switchover outlives its captures, and then the first cluster follows the second', () => {
   const trouble = ['at=2s switchover', 'at=2.3s kill process=capture-b', 'at=3s restart process=capture-b'];
-  const run = new PlayedRun(
+  const run = new QueryableTestRun(
     storyVariantOf('dr-switchover', trouble, ['workload[0].endAtUs=9s', 'untilUs=20s']),
     3,
   );

@@ -6,7 +6,7 @@ import type { ClientDo } from '../../systems/client/msg.ts';
 import type { Program, TxnSpec } from '../../systems/client/operations/txn-program.ts';
 import { RunAnalysis } from '../analysis/analysis.ts';
 import { startRun } from '../run/start.ts';
-import { S, storyVariantOf } from './testing.ts';
+import { SECOND_US, storyVariantOf } from './testing.ts';
 
 /** The keys of the example. Two spans represent its tables A and B. */
 const [A1, A2, B1, B2] = ['t1_r1', 't1_r2', 't1_r6', 't1_r7'] as const;
@@ -44,7 +44,7 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
   const before: TraceRecord[] = [];
   run.listener = (record) => before.push(record);
   for (const [atS, reads, program] of TXNS) {
-    run.advance(atS * S, Infinity);
+    run.advance(atS * SECOND_US, Infinity);
     const spec: TxnSpec = {
       op: 'txn',
       purpose: ['bank.open'],
@@ -57,15 +57,18 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
     const order: ClientDo = { kind: 'client.do', bytes: 1, spec, typed: '' };
     run.world.external(() => run.world.inject('client-1', order));
   }
-  run.advance(14.1 * S, Infinity);
+  run.advance(14.1 * SECOND_US, Infinity);
 
   const after = (way: RecoveryMethod | null) => {
     const copy = run.clone();
     const records = [...before];
     copy.listener = (record) => records.push(record);
     if (way !== null)
-      copy.scenario = { ...scenario, commands: [...scenario.commands, { at: 15 * S, do: 'recover', way }] };
-    copy.advance(16 * S, Infinity);
+      copy.scenario = {
+        ...scenario,
+        commands: [...scenario.commands, { at: 15 * SECOND_US, do: 'recover', way }],
+      };
+    copy.advance(16 * SECOND_US, Infinity);
     const analysis = new RunAnalysis(scenario, false);
     expect(records.flatMap((record) => analysis.observe(record))).toEqual([]);
     const rows = records.flatMap(({ event }) =>
@@ -75,13 +78,13 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
     );
     const written = new Map(rows);
     return {
-      ...must(analysis.losses.report(16 * S, true), 'report'),
+      ...must(analysis.losses.report(16 * SECOND_US, true), 'report'),
       rows: [A1, B1, A2, B2].map((key) => written.get(key) ?? ''),
     };
   };
   // The row of 11.2 s waits for the flush of 12 s.
   const arrival = before.findLast(({ event }) => event.kind === 'sink.wrote');
-  expect(Math.floor(must(arrival, 'row').at / S)).toBe(12);
+  expect(Math.floor(must(arrival, 'row').at / SECOND_US)).toBe(12);
   expect(after(null)).toMatchObject({ rows: ['tx2', 'tx1', '', ''], lostTxns: 1, tornTxns: 1 });
   const redo = after('redo');
   expect(redo).toMatchObject({ rows: ['tx2', 'tx2', '', ''], lostTxns: 1, tornTxns: 0 });

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../model/trace.ts';
 import { paddedValue, simulatedSizeOf } from '../../model/value.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { firstBank } from '../../scenario/workloads/traits.ts';
+import { firstBankWorkload } from '../../scenario/workloads/traits.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 
@@ -50,7 +50,8 @@ export class MemoryEstimate {
   ) {
     for (const spec of scenario.workload) {
       let reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
-      if (spec.kind === 'reads') reads = spec.keys || (spec.accounts ?? firstBank(scenario)?.accounts ?? 0);
+      if (spec.kind === 'reads')
+        reads = spec.keys || (spec.accounts ?? firstBankWorkload(scenario)?.accounts ?? 0);
       // Count two rows per bank thread: a transfer keeps its rows in memory even while it waits or loses a conflict, and no trace record
       // shows that.
       const rows = spec.kind === 'bank' ? 2 * heldOf(paddedValue('', spec.noteBytes)) : 0;

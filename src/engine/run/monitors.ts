@@ -7,12 +7,12 @@ import { physicalMs } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
-import { thresholdsOf } from '../outcome/thresholds.ts';
+import { timeThresholdsOf } from '../outcome/thresholds.ts';
 import type { TimeThresholds } from '../outcome/thresholds.ts';
 import { ChangefeedPositions } from '../outcome/positions.ts';
 import { NEVER_IDLE } from '../outcome/idle.ts';
 import type { IdleState } from '../outcome/idle.ts';
-import { ServiceMeter } from '../outcome/service.ts';
+import { WriteAvailabilityMeter } from '../outcome/service.ts';
 import { changefeedIntoDatabase } from '../recovery/index.ts';
 import { CaptionTracker } from './caption-tracker.ts';
 import { pdLeader } from '../servers/pd.ts';
@@ -20,7 +20,7 @@ import { MemoryEstimate } from './memory.ts';
 import { RunProgress } from './progress.ts';
 import { PublishedResolvedTs } from './published.ts';
 import { TrafficRates } from './rates.ts';
-import { updateRehearsalOnRecord, type PlanRehearsalState, REHEARSAL_START } from './rehearsal.ts';
+import { updateRehearsalOnRecord, type PlanRehearsalState, INITIAL_REHEARSAL_STATE } from './rehearsal.ts';
 
 const BLOCKED_KEPT = 16;
 
@@ -37,7 +37,7 @@ export interface ChangefeedLagSample {
 export class RunMonitors {
   readonly progress: RunProgress;
   readonly patience: TimeThresholds;
-  readonly service: ServiceMeter;
+  readonly service: WriteAvailabilityMeter;
   readonly positions: ChangefeedPositions;
   /** The highest resolved ts published for each Region. Empty unless the run is for the page. */
   readonly published: PublishedResolvedTs;
@@ -71,9 +71,9 @@ export class RunMonitors {
       this.beats = CaptionTracker.of(scenario.beats);
       this.rates = new TrafficRates();
       this.memory = new MemoryEstimate(scenario, memoryBytes);
-      this.rehearsal = scenario.rehearsal === undefined ? null : REHEARSAL_START;
-      this.patience = thresholdsOf(scenario);
-      this.service = new ServiceMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
+      this.rehearsal = scenario.rehearsal === undefined ? null : INITIAL_REHEARSAL_STATE;
+      this.patience = timeThresholdsOf(scenario);
+      this.service = new WriteAvailabilityMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
       this.rest = NEVER_IDLE;
       this.sinks = new Map(scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
     } else {

@@ -3,9 +3,9 @@ import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rehearsesRestart } from '../../scenario/document/imported.ts';
+import { simulatesRollingRestart } from '../../scenario/document/imported.ts';
 import type { World } from '../../sim/world.ts';
-import { whyNoPd } from '../actions/refusals.ts';
+import { whyPdIsUnavailable } from '../actions/refusals.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 
@@ -15,7 +15,7 @@ export interface PlanRehearsalState extends RehearsalProgress {
   readonly busyAt: SimTime;
 }
 
-export const REHEARSAL_START: PlanRehearsalState = {
+export const INITIAL_REHEARSAL_STATE: PlanRehearsalState = {
   ...{ state: 'moving', moved: 0, dropped: 0, bytes: 0, crossZoneBytes: 0, restarted: 0 },
   ...{ lastAt: 0, busyAt: US_PER_S },
 };
@@ -65,7 +65,7 @@ export function updateRehearsalOnRecord(
  * Decides whether the maintenance plan being tried out is moving, stalled or done. Call at each sample. `isRolling` is true during a
  * rolling restart.
  */
-export function judgeRehearsal(
+export function updatePlanRehearsalStatus(
   before: PlanRehearsalState,
   world: World,
   scenario: ScenarioDoc,
@@ -73,7 +73,7 @@ export function judgeRehearsal(
 ): PlanRehearsalState {
   const { now } = world;
   const pd = pdOf(world).state;
-  const hasPd = whyNoPd(world) === null;
+  const hasPd = whyPdIsUnavailable(world) === null;
   if (isRolling || (hasPd && pd.operators().some(([kind]) => kind in EFFECTS)))
     return { ...before, state: 'moving', busyAt: now };
   if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / lowestLimit(scenario)) return before;
@@ -85,7 +85,8 @@ export function judgeRehearsal(
       isKilledAtOnce(id, scenario),
   );
   // A maintenance plan that is a rolling restart counts as done even if PD still has repairs to make.
-  const state = hasPd && isWhole && (rehearsesRestart(scenario) || !pd.hasWorkLeft(now)) ? 'done' : 'stalled';
+  const state =
+    hasPd && isWhole && (simulatesRollingRestart(scenario) || !pd.hasWorkLeft(now)) ? 'done' : 'stalled';
   return state === before.state ? before : { ...before, state };
 }
 

@@ -3,7 +3,7 @@ import type { RunState } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
-import { continuedAt } from '../../scenario/document/continuation.ts';
+import { firstContinueRunTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { judgeRecoveryCheck } from '../liveness/index.ts';
@@ -12,7 +12,7 @@ import type { WriteListener } from '../outcome/service.ts';
 import { ScheduleRunner } from './schedule-runner.ts';
 import type { CheckResults } from '../analysis/findings.ts';
 import { SAMPLE_INTERVAL_US } from './rates.ts';
-import { judgeRehearsal } from './rehearsal.ts';
+import { updatePlanRehearsalStatus } from './rehearsal.ts';
 import type { RunMonitors } from './monitors.ts';
 
 /** Observes a run's trace and checks its guarantees. The checker is not part of the run's state. */
@@ -177,7 +177,12 @@ export class Run {
     const { watch, world, scenario, conductor } = this;
     watch.sample(world);
     if (watch.rehearsal !== null) {
-      watch.rehearsal = judgeRehearsal(watch.rehearsal, world, scenario, conductor.rolling !== null);
+      watch.rehearsal = updatePlanRehearsalStatus(
+        watch.rehearsal,
+        world,
+        scenario,
+        conductor.rolling !== null,
+      );
       if (
         watch.rehearsal.state === 'done' &&
         conductor.executed === scenario.commands.length &&
@@ -221,7 +226,7 @@ export class Run {
   private drain(): void {
     this.world.trace('', { kind: 'run.drained' });
     const { stopWhenDrained, commands, untilUs } = this.scenario;
-    if (stopWhenDrained && continuedAt(commands) > untilUs) this.end('ended');
+    if (stopWhenDrained && firstContinueRunTime(commands) > untilUs) this.end('ended');
   }
 
   /**

@@ -6,14 +6,14 @@ import { initialTables } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { changefeedIds } from '../../model/recovery.ts';
-import { firstSchema } from '../../model/schema.ts';
+import { initialSchema } from '../../model/schema.ts';
 import type { Schema } from '../../model/schema.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { specOfChangefeed } from '../../systems/ticdc/index.ts';
-import { continueLoads } from '../actions/run.ts';
+import { continueWorkloadsForever } from '../actions/run.ts';
 import { dropAnsweredProbes } from '../liveness/index.ts';
 import { advanceFailover, updateFailoverOnRecord } from '../recovery/index.ts';
 import type { Failover } from '../recovery/index.ts';
@@ -21,10 +21,20 @@ import { resolveProcessRoles } from '../actions/roles.ts';
 import type { Refusal } from '../api.ts';
 import { isInitialChangefeed } from '../servers/captures.ts';
 import { RegionChurn } from './churn.ts';
-import type { ActiveFault, ActionSituation, ActionContext, CommandState } from '../actions/handler.ts';
-import { whyRefusedFromUser, whyImpossible, performAction, describeActionInWorld } from '../actions/index.ts';
-import { OrderTracker } from '../actions/order-tracker.ts';
-import type { OrderOrigin } from '../actions/order-tracker.ts';
+import type {
+  ActiveFault,
+  ActionPreconditionState,
+  ActionContext,
+  StateFromCommands,
+} from '../actions/handler.ts';
+import {
+  whyUserActionIsRefused,
+  whyActionIsImpossible,
+  performAction,
+  describeActionWithNames,
+} from '../actions/index.ts';
+import { AdminOrderTracker } from '../actions/order-tracker.ts';
+import type { AdminOrderOrigin } from '../actions/order-tracker.ts';
 import type { RollingRestart } from '../actions/rolling-restart.ts';
 import { stepRollingRestart } from '../actions/rolling-restart.ts';
 import type { RunProgress } from './progress.ts';
@@ -40,7 +50,7 @@ interface Awaited {
  * Carries out what the scenario schedules, from outside the simulated world and after all queue items of the same moment. The order within
  * a moment is: continued loads, changefeeds, random Region changes, a rolling restart, a failover, pending admin requests, commands.
  */
-export class ScheduleRunner implements CommandState {
+export class ScheduleRunner implements StateFromCommands {
   /** How many of the document's commands have been carried out or refused so far. */
   executed = 0;
   faults: readonly ActiveFault[] = [];
@@ -52,13 +62,13 @@ export class ScheduleRunner implements CommandState {
   askedAt: ReadonlyMap<ChangefeedId, SimTime>;
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   schema: Schema;
-  jobs: CommandState['jobs'] = [];
-  txns: CommandState['txns'] = new Map();
-  readonly orders: OrderTracker;
+  jobs: StateFromCommands['jobs'] = [];
+  txns: StateFromCommands['txns'] = new Map();
+  readonly orders: AdminOrderTracker;
   rolling: RollingRestart | null = null;
   lost = false;
   failover: Failover | null = null;
-  demand: CommandState['demand'] = null;
+  demand: StateFromCommands['demand'] = null;
   isContinued = false;
   /** When to tell new or restarted clients that `continueRun` has made their load endless; Infinity if none needs telling. */
   private loadsDueAt = Infinity;
@@ -66,8 +76,8 @@ export class ScheduleRunner implements CommandState {
   private churns: RegionChurn[];
 
   constructor(scenario: ScenarioDoc, from: ScheduleRunner | null = null) {
-    this.schema = from?.schema ?? firstSchema(initialTables(scenario.cluster.tables));
-    this.orders = from?.orders.clone() ?? new OrderTracker();
+    this.schema = from?.schema ?? initialSchema(initialTables(scenario.cluster.tables));
+    this.orders = from?.orders.clone() ?? new AdminOrderTracker();
     if (from !== null) {
       this.executed = from.executed;
       this.faults = from.faults;
@@ -162,7 +172,7 @@ export class ScheduleRunner implements CommandState {
 
   private performDue(scenario: ScenarioDoc, world: World, progress: RunProgress): void {
     const { now } = world;
-    const stage = (giver: Omit<OrderOrigin, 'at'> | null): ActionContext => {
+    const stage = (giver: Omit<AdminOrderOrigin, 'at'> | null): ActionContext => {
       const on: ActionContext = {
         ...{ scenario, world, standing: this, progress },
         give: (order) => this.orders.give(order, { ...must(giver, 'who gives an order'), at: now }, on),
@@ -171,7 +181,7 @@ export class ScheduleRunner implements CommandState {
     };
     if (this.loadsDueAt <= now) {
       this.loadsDueAt = Infinity;
-      world.external(() => continueLoads(scenario, world));
+      world.external(() => continueWorkloadsForever(scenario, world));
       return;
     }
     const due = this.awaited.find((entry) => entry.dueAt <= now);
@@ -204,7 +214,7 @@ export class ScheduleRunner implements CommandState {
     if (command !== undefined && command.at <= now) this.execute(command, scenario, world, stage);
   }
 
-  situation(scenario: ScenarioDoc, world: World): ActionSituation {
+  situation(scenario: ScenarioDoc, world: World): ActionPreconditionState {
     return { scenario, world, standing: this };
   }
 
@@ -224,22 +234,22 @@ export class ScheduleRunner implements CommandState {
     command: ScenarioCommand,
     scenario: ScenarioDoc,
     world: World,
-    stage: (giver: Omit<OrderOrigin, 'at'>) => ActionContext,
+    stage: (giver: Omit<AdminOrderOrigin, 'at'>) => ActionContext,
   ): void {
     this.executed++;
     const id = `c${this.executed}`;
     const action = resolveProcessRoles(actionOf(command), world);
-    const reason = whyImpossible(action, this.situation(scenario, world));
+    const reason = whyActionIsImpossible(action, this.situation(scenario, world));
     world.external(() => {
       if (reason !== null) {
         this.refusals = [...this.refusals, { id, at: world.now, action, reason }];
         world.trace('', { kind: 'command.refused', id, action: action.do, reason });
         return;
       }
-      const against = whyRefusedFromUser(action, this.situation(scenario, world));
+      const against = whyUserActionIsRefused(action, this.situation(scenario, world));
       if (against !== null)
         this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: against }];
-      const says = describeActionInWorld(action, world);
+      const says = describeActionWithNames(action, world);
       const given = ACTION_DECLARATIONS[action.do].hashedAsTyped ? typedActionStatement(action) : says;
       world.trace('', { kind: 'command.applied', id, action: action.do, given, says });
       performAction(action, stage({ command: this.executed - 1, says }));

@@ -10,12 +10,12 @@ import type { ZoneLatencies } from '../../sim/network.ts';
 import { World } from '../../sim/world.ts';
 import { addReadClients } from '../reads/index.ts';
 import { addStreamingClusters } from '../streaming/index.ts';
-import { addReverseDirection } from './bdr.ts';
+import { addReverseReplication } from './bdr.ts';
 import { WorldBuilder } from './builder.ts';
 import { addCaptures } from './captures.ts';
 import { addClients } from './clients.ts';
 import { addEtcd } from './etcd.ts';
-import { initialPdKnowledge, explicitLayout } from './explicit-layout.ts';
+import { initialPdClusterInfo, explicitlyPlacedRegions } from './explicit-layout.ts';
 import type { StorePlacement } from './layout.ts';
 import { placeInitialRegions } from './layout.ts';
 import { addPd } from './pd.ts';
@@ -26,7 +26,7 @@ import {
   recoveryStores,
   upstreamStores,
 } from './stores.ts';
-import { addTargets } from './targets.ts';
+import { addSinkTargetServers } from './targets.ts';
 
 /**
  * Builds the world of a scenario at time 0, with its processes in a fixed order: PD, stores, etcd, captures, clients, the downstream
@@ -70,9 +70,9 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
       firstPeerId: FIRST_RECOVERY_PEER,
     });
   }
-  addTargets(builder);
+  addSinkTargetServers(builder);
   for (const { id, bdrMode } of scenario.cluster.changefeeds)
-    if (bdrMode === true) addReverseDirection(id, builder);
+    if (bdrMode === true) addReverseReplication(id, builder);
   const unbuilt = scenario.cluster.streaming === undefined ? null : addStreamingClusters(builder);
   if (hasReadWorkloads(scenario)) addReadClients(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
@@ -110,7 +110,7 @@ function addCluster(
   const placed =
     plan.regions === undefined
       ? placeInitialRegions({ stores, ...plan })
-      : explicitLayout(plan.splitKeys, plan.regions);
+      : explicitlyPlacedRegions(plan.splitKeys, plan.regions);
   // Initialise PD's state directly if the scenario configures it, since PD could not learn that from the stores' heartbeats.
   const isGiven =
     plan.regions !== undefined ||
@@ -126,7 +126,7 @@ function addCluster(
     firstPeerId: plan.firstPeerId + placed.reduce((sum, { region }) => sum + region.peers.length, 0),
     regions: placed.map((entry) => entry.region),
     leaders: placed.map((entry) => entry.leaderStore),
-    ...(isGiven ? { known: initialPdKnowledge(stores, placed, plan.replicas) } : {}),
+    ...(isGiven ? { known: initialPdClusterInfo(stores, placed, plan.replicas) } : {}),
   });
   addStores(builder, cluster, stores, placed);
 }

@@ -4,14 +4,14 @@ import { type ZoneId, captureProcess, type ChangefeedId, type ProcessId } from '
 import { TS_ZERO } from '../../model/ts.ts';
 import { captureConfig } from '../../scenario/document/capture-config.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawDelaysOf } from '../../scenario/document/raw-delays.ts';
+import { rawKvLagSourcesOf } from '../../scenario/document/raw-delays.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { CaptureOptions } from '../../systems/ticdc/options.ts';
 import type { WorldBuilder } from './builder.ts';
 import { etcdMembersOf, pdMemberIdsOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
-import { tablesOptionOf } from './tables.ts';
+import { initialTablesOption } from './tables.ts';
 
 /** True if the captures create this changefeed themselves when they start. The engine creates the others when they are due. */
 export function isInitialChangefeed(changefeed: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
@@ -25,13 +25,13 @@ export function addCaptures(builder: WorldBuilder): void {
 }
 
 /** Adds a capture to a running cluster. It finds the changefeeds in etcd, and the owner discovers it there. */
-export function joinCapture(zone: ZoneId, builder: WorldBuilder): void {
-  addCapture(builder, captures(builder.world).length, zone, []);
+export function addCaptureToRunningCluster(zone: ZoneId, builder: WorldBuilder): void {
+  addCapture(builder, captureProcesses(builder.world).length, zone, []);
 }
 
 /** The name that the next capture to join will have. */
 export function nextCaptureId(world: World): ProcessId {
-  return captureProcess(captures(world).length);
+  return captureProcess(captureProcesses(world).length);
 }
 
 function addCapture(
@@ -50,8 +50,8 @@ function addCapture(
     ...{ process, zone, config: captureConfig(scenario), rules: scenario.rules, changefeeds },
     ...{ etcd: turned[0] ?? '', etcdMembers: turned },
     ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
-    safeIntervalFor: rawDelaysOf(scenario).safeIntervalFor,
-    ...tablesOptionOf(scenario),
+    safeIntervalFor: rawKvLagSourcesOf(scenario).safeIntervalFor,
+    ...initialTablesOption(scenario),
     ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),
   });
   builder.add(process, 'capture', 'upstream', zone, actor);
@@ -61,7 +61,7 @@ function addCapture(
  * Returns the active capture clusters, the primary one first. The downstream cluster's capture runs beside it in BDR mode, and replaces it
  * in a switchover.
  */
-export function captureClusters(world: World): Process[][] {
+export function capturesByCluster(world: World): Process[][] {
   const all = [...world.allProcesses()].filter((process) => process.kind === 'capture');
   const second = all.find(({ cluster }) => cluster === 'recovery');
   if (second === undefined) return [all];
@@ -71,8 +71,8 @@ export function captureClusters(world: World): Process[][] {
 }
 
 /** Returns the captures of the cluster that runs `changefeed`; by default, those that read the primary cluster. */
-export function captures(world: World, changefeed?: ChangefeedId): Process[] {
-  const [primary = [], second = []] = captureClusters(world);
+export function captureProcesses(world: World, changefeed?: ChangefeedId): Process[] {
+  const [primary = [], second = []] = capturesByCluster(world);
   return second.some((each) => captureActor(each).options.changefeeds[0]?.id === changefeed)
     ? second
     : primary;
@@ -80,7 +80,7 @@ export function captures(world: World, changefeed?: ChangefeedId): Process[] {
 
 /** Returns a running capture that can take a request; null if there is none. */
 export function liveCapture(world: World, changefeed?: ChangefeedId): Process | null {
-  return captures(world, changefeed).find((process) => process.health === 'up') ?? null;
+  return captureProcesses(world, changefeed).find((process) => process.health === 'up') ?? null;
 }
 
 export function captureActor(process: Process): CaptureActor {
@@ -89,7 +89,7 @@ export function captureActor(process: Process): CaptureActor {
 }
 
 export function captureRows(world: World): CaptureRow[] {
-  return captureClusters(world)
+  return capturesByCluster(world)
     .flat()
     .map((process) => {
       const { capture } = captureActor(process).status();
@@ -110,14 +110,14 @@ export function captureRows(world: World): CaptureRow[] {
 }
 
 /** Returns the captures that consider themselves the owner, the most recently elected first. */
-export function claimedOwners(world: World, changefeed?: ChangefeedId): Process[] {
+export function capturesClaimingOwnership(world: World, changefeed?: ChangefeedId): Process[] {
   const revisionOf = (process: Process) => captureActor(process).ownerRevision;
-  return captures(world, changefeed)
+  return captureProcesses(world, changefeed)
     .filter((process) => revisionOf(process) > 0)
     .sort((a, b) => revisionOf(b) - revisionOf(a));
 }
 
 /** The running capture that is the owner; undefined if there is none. */
 export function cdcOwner(world: World, changefeed?: ChangefeedId): ProcessId | undefined {
-  return claimedOwners(world, changefeed).find(({ health }) => health === 'up')?.id;
+  return capturesClaimingOwnership(world, changefeed).find(({ health }) => health === 'up')?.id;
 }

@@ -3,7 +3,7 @@ import { DEFAULT_SINK } from '../../model/sink-uri.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
-import { captureActor, captures, claimedOwners } from './captures.ts';
+import { captureActor, captureProcesses, capturesClaimingOwnership } from './captures.ts';
 
 /** A changefeed's definition in etcd, as far as any capture has seen it; null until one has. */
 export function infoOfChangefeed(changefeed: ChangefeedId, world: World): ChangefeedSpec | null {
@@ -24,7 +24,7 @@ export function statusOfChangefeed(changefeed: ChangefeedId, world: World) {
 }
 
 export function changefeedRowAtOwner(changefeed: ChangefeedId, world: World) {
-  const owner = claimedOwners(world, changefeed).find(({ health }) => health !== 'down');
+  const owner = capturesClaimingOwnership(world, changefeed).find(({ health }) => health !== 'down');
   if (owner === undefined) return undefined;
   return captureActor(owner)
     .status()
@@ -32,6 +32,6 @@ export function changefeedRowAtOwner(changefeed: ChangefeedId, world: World) {
 }
 
 function bestInformed(changefeed: ChangefeedId, world: World): CaptureActor | undefined {
-  const all = captures(world, changefeed).map(captureActor);
+  const all = captureProcesses(world, changefeed).map(captureActor);
   return all.toSorted((a, b) => b.seenRevision - a.seenRevision)[0];
 }

@@ -2,14 +2,18 @@ import { AssertionError } from '../../base/assert.ts';
 import { QuantileSketch } from '../../base/sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { putsThreadKeys, runsUpstream, nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
+import {
+  writesPerThreadKeys,
+  runsOnUpstreamCluster,
+  nonReadWorkloadsOf,
+} from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/index.ts';
 import type { WorkloadSpec } from '../../systems/client/index.ts';
 import type { WorldBuilder } from './builder.ts';
 import { pdMemberIdsOf, UPSTREAM_PD } from './members.ts';
-import { tablesOptionOf } from './tables.ts';
+import { initialTablesOption } from './tables.ts';
 
 /** The first client, which carries out the operations that a user types. */
 export const FIRST_CLIENT_ID: ProcessId = 'client-1';
@@ -22,7 +26,7 @@ export function workloadsPerClient(scenario: ScenarioDoc): WorkloadSpec[][] {
   const { cluster } = scenario;
   const workload = nonReadWorkloadsOf(scenario);
   return Array.from({ length: cluster.clients }, (_, i) =>
-    workload.filter((spec, at) => runsUpstream(spec) && at % cluster.clients === i),
+    workload.filter((spec, at) => runsOnUpstreamCluster(spec) && at % cluster.clients === i),
   );
 }
 
@@ -32,12 +36,12 @@ export function addClients(builder: WorldBuilder): void {
   const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
   const pdMembers = pdMemberIdsOf('upstream', builder.scenario);
   for (const [i, workloads] of dealt.entries()) {
-    const othersPut = dealt.some((each) => each !== workloads && each.some(putsThreadKeys));
+    const othersPut = dealt.some((each) => each !== workloads && each.some(writesPerThreadKeys));
     const process = i === 0 ? FIRST_CLIENT_ID : `client-${i + 1}`;
     const options = {
       ...{ process, pd: UPSTREAM_PD, config, rules },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
-      ...tablesOptionOf(builder.scenario),
+      ...initialTablesOption(builder.scenario),
       workloads,
       ...(othersPut ? { lockThreadOffset: threads } : {}),
     };
@@ -51,7 +55,7 @@ export function clientProcesses(world: World): Process[] {
   return [...world.allProcesses()].filter((process) => process.kind === 'client');
 }
 
-export function clients(world: World): ClientActor[] {
+export function clientActors(world: World): ClientActor[] {
   return clientProcesses(world).map(clientActor);
 }
 

@@ -7,7 +7,10 @@ import type { PlacedRegion, StorePlacement } from './layout.ts';
 import { storeProcess } from './stores.ts';
 
 /** Returns the upstream cluster's Regions on the stores that the document assigns them to. */
-export function explicitLayout(splitKeys: readonly string[], regions: readonly RegionSpec[]): PlacedRegion[] {
+export function explicitlyPlacedRegions(
+  splitKeys: readonly string[],
+  regions: readonly RegionSpec[],
+): PlacedRegion[] {
   const bounds = splitKeys.map(encodeRawKey);
   let peerId = 1;
   return regions.map(({ voters, learners = [], pending = [], leader, mib, keys }, i) => {
@@ -31,7 +34,7 @@ export function explicitLayout(splitKeys: readonly string[], regions: readonly R
   });
 }
 
-export function initialPdKnowledge(
+export function initialPdClusterInfo(
   stores: readonly StorePlacement[],
   placed: readonly PlacedRegion[],
   replicas: number,

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import type { ConnectionBacklogRow, InFlightMessageRow, MessageShape } from '../../model/frame.ts';
+import type { ConnectionBacklogRow, InFlightMessageRow, MessageIconShape } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { SERVER_TRAITS } from '../../model/servers.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -34,7 +34,7 @@ export function inFlightMessageRows(world: World): {
   return { flights: flights.slice(0, FLIGHTS_SHOWN_MAX), flightsTotal: all.length };
 }
 
-export function backlogRows(world: World): ConnectionBacklogRow[] {
+export function connectionBacklogRows(world: World): ConnectionBacklogRow[] {
   const rows: ConnectionBacklogRow[] = [];
   for (const from of world.allProcesses())
     for (const [to, direction] of from.out) {
@@ -51,7 +51,9 @@ export function backlogRows(world: World): ConnectionBacklogRow[] {
 }
 
 /** Returns the flags that mark a displayed message as one that will be lost, or has to wait. */
-export function lossAndWaitFlags(prospect: DeliveryForecast): Pick<InFlightMessageRow, 'doomed' | 'waits'> {
+export function messageDeliveryFlags(
+  prospect: DeliveryForecast,
+): Pick<InFlightMessageRow, 'doomed' | 'waits'> {
   return { doomed: isLossForecast(prospect), ...(prospect === 'waits' && { waits: true }) };
 }
 
@@ -131,14 +133,14 @@ function rowOf(delivery: Delivery, world: World): InFlightMessageRow {
     from,
     to,
     label: messageLabelOf(message),
-    shape: messageShapeOf(message),
+    shape: messageIconShapeOf(message),
     family: messageFamilyOf(delivery, world),
     region: regionOfMessage(message),
     count: 1,
     sentAt,
     dueAt,
     bytes: message.bytes,
-    ...lossAndWaitFlags(world.prospect(delivery)),
+    ...messageDeliveryFlags(world.prospect(delivery)),
   };
 }
 
@@ -163,7 +165,7 @@ export function raftLabel(message: RaftMessage): string {
   return RAFT_LABELS[message.type] ?? message.type;
 }
 
-function raftShape(message: RaftMessage): MessageShape {
+function raftShape(message: RaftMessage): MessageIconShape {
   if (!message.type.endsWith('Resp')) return 'request';
   return message.reject ? 'rejected' : 'accepted';
 }
@@ -171,7 +173,7 @@ function raftShape(message: RaftMessage): MessageShape {
 const STREAMS: readonly string[] = ['cdc.events', 'cdc.resolved', 'etcd.watch-events'];
 
 /** The shape in which a message is drawn; for a Raft batch, that of its first message. */
-export function messageShapeOf(message: Message): MessageShape {
+export function messageIconShapeOf(message: Message): MessageIconShape {
   if (message.kind === 'raft.batch') {
     const first = (message as RaftBatch).items[0];
     return first === undefined ? 'request' : raftShape(first.message);

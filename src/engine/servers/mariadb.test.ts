@@ -21,7 +21,7 @@ import { expandPadding } from '../../model/value.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, storyOf } from '../testing.ts';
-import { everyDdlWithCrashes, tablesInStores } from './testing.ts';
+import { runEveryDdlWithCrashes, tablesInStores } from './testing.ts';
 
 const S = 1_000_000;
 const PATH = `${env['PATH'] ?? ''}:/usr/sbin`;
@@ -142,7 +142,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
   );
 
   test('executes every kind of schema change across crashes of the captures, and has the tables of upstream', () => {
-    const engine = everyDdlWithCrashes(['mysql://root@mysql-1:3306/']);
+    const engine = runEveryDdlWithCrashes(['mysql://root@mysql-1:3306/']);
     executed(engine.written()[0]?.text ?? '');
     expect(tablesThere()).toEqual(tablesUpstream(engine));
     expect(query('SHOW INDEX FROM bank.ledger').stdout).toContain('by_amount');

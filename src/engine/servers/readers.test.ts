@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { streamingClusterSpec } from '../../scenario/library/streaming-parts.ts';
-import { PlayedRun, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, storyVariantOf } from '../recovery/testing.ts';
 import { tablesInStores } from './testing.ts';
 
-const rowsIn = (run: PlayedRun, table: string): number =>
+const rowsIn = (run: QueryableTestRun, table: string): number =>
   (tablesInStores(run.engine)[table]?.length ?? 1) - 1;
 
 test('a consumer that reads a backlog meets a column before its DDL, and still orders TRUNCATE and RENAME among the rows', () => {
@@ -14,7 +14,10 @@ test('a consumer that reads a backlog meets a column before its DDL, and still o
     'at=4.6s ddl op=truncateTable table=journal',
     'at=4.9s ddl op=renameTable table=journal to=ledger',
   ];
-  const run = new PlayedRun(storyVariantOf('ddl-column-first', commands, ['stopWhenDrained=false']), 10);
+  const run = new QueryableTestRun(
+    storyVariantOf('ddl-column-first', commands, ['stopWhenDrained=false']),
+    10,
+  );
   const reader = () => must(run.engine.frame().targets[0]?.reader, 'reader');
   const rows = rowsIn(run, 'bank.accounts') + rowsIn(run, 'bank.ledger');
   expect(reader()).toMatchObject({ rows, backwards: 0, beforeDdl: 0 });
@@ -38,7 +41,7 @@ test('views follow the inserts, updates and deletes of one table each, and never
   const set = ['cluster.changefeeds[0].startKey=""', 'workload[1].endAtUs=3s', 'stopWhenDrained=false'];
   const scenario = storyVariantOf('ddl-column-first', commands, set);
   const streaming = [streamingClusterSpec(views.map((view) => ({ ...DEFAULT_VIEW, ...view })))];
-  const run = new PlayedRun({ ...scenario, cluster: { ...scenario.cluster, streaming } }, 5.4);
+  const run = new QueryableTestRun({ ...scenario, cluster: { ...scenario.cluster, streaming } }, 5.4);
   const before = rowsIn(run, 'bank.journal');
   const sizes = () =>
     ['accounts', 'journal'].map(

@@ -1,7 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { TargetComparison } from '../../checks/index.ts';
 import { initialTables } from '../../model/catalogue.ts';
-import type { TopicConsumerRow, SinkTargetPart, TargetRow } from '../../model/frame.ts';
+import type { TopicConsumerRow, SinkPartitionProgress, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { parseSinkUri, sinkServerOf, sqlTargetOf } from '../../model/sink-uri.ts';
@@ -65,7 +65,7 @@ function serversOf<K extends SinkKind>(kind: K): SinkServers<K> | null {
 }
 
 /** Adds the servers that a document's changefeeds write to, other than TiKV clusters. */
-export function addTargets(builder: WorldBuilder): void {
+export function addSinkTargetServers(builder: WorldBuilder): void {
   const { changefeeds, tables } = builder.scenario.cluster;
   for (const { sink, redo } of changefeeds) {
     const sharing = changefeeds.filter(
@@ -74,13 +74,13 @@ export function addTargets(builder: WorldBuilder): void {
     const chosen = initialTables(tables).filter(({ name }) =>
       sharing.some(({ filter }) => filterAccepts(filter, name)),
     );
-    if (sink !== undefined) addTarget(sink, builder, chosen);
+    if (sink !== undefined) addSinkTargetServer(sink, builder, chosen);
     if (redo !== undefined) addObjectStore(REDO_STORE, builder);
   }
 }
 
 /** Adds the server of a sink, unless it exists or the sink needs none. A new database starts with `tables`, all empty. */
-export function addTarget(
+export function addSinkTargetServer(
   sink: string,
   builder: WorldBuilder,
   tables = initialTables(builder.scenario.cluster.tables),
@@ -114,7 +114,7 @@ export function sqlServerActor(process: Process): SqlServerActor {
 }
 
 /** Returns a frame row for each changefeed that writes to a queue, an object store or a database. */
-export function targetRows(run: Run, comparisons: readonly TargetComparison[]): TargetRow[] {
+export function sinkTargetRows(run: Run, comparisons: readonly TargetComparison[]): TargetRow[] {
   const { world, watch } = run;
   return [...watch.sinks].flatMap(([changefeed, sink]): TargetRow[] => {
     const spec = parseSinkUri(sink);
@@ -135,7 +135,7 @@ export function targetRows(run: Run, comparisons: readonly TargetComparison[]): 
 }
 
 /** Lists an object store's data folders under the names of their tables. A folder is `{root}/{schema}/{table}/{version}/{date}`. */
-function tablesIn(store: ObjectStoreActor, root: string): readonly SinkTargetPart[] {
+function tablesIn(store: ObjectStoreActor, root: string): readonly SinkPartitionProgress[] {
   return store.parts(root).map((each) => ({ ...each, name: each.name.split('/').slice(-4, -2).join('.') }));
 }
 

@@ -19,10 +19,14 @@ const MS = 1_000;
 const HANDLES = Array.from({ length: 40 }, (_, i) => i);
 
 /** Each table by name: its column names, then its rows in key order. */
-export type Tables = Record<string, readonly (readonly Cell[])[]>;
+export type TableContentsByName = Record<string, readonly (readonly Cell[])[]>;
 
 /** Reads the tables from a cluster's stores as of `ts`, with the schemas of the DDL jobs stored there. Tests only. */
-export function tablesInStores(engine: Engine, cluster: ClusterName = 'upstream', ts = TS_MAX): Tables {
+export function tablesInStores(
+  engine: Engine,
+  cluster: ClusterName = 'upstream',
+  ts = TS_MAX,
+): TableContentsByName {
   if (!(engine instanceof EngineCore)) throw new Error('no engine of this thread');
   const stores = [...engine.runAtCursor.world.allProcesses()].filter(
     (each) => isStore(each) && each.cluster === cluster,
@@ -50,7 +54,7 @@ export function tablesInStores(engine: Engine, cluster: ClusterName = 'upstream'
  * Replicates every kind of schema change into each of these sinks, while both captures crash in turn, until everything has arrived. Tests
  * only.
  */
-export function everyDdlWithCrashes(sinks: readonly string[]): Engine {
+export function runEveryDdlWithCrashes(sinks: readonly string[]): Engine {
   const story = storyOf('ddl-every-kind');
   const changefeed = must(story.cluster.changefeeds[0], 'changefeed');
   const changefeeds = sinks.map((sink, i) => ({ ...changefeed, id: `cf-${i + 1}`, sink }));

@@ -8,7 +8,7 @@ import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { sized } from '../../systems/streaming/msg.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import type { ActionHandler, ActionSituation, ActionContext } from '../actions/handler.ts';
+import type { ActionHandler, ActionPreconditionState, ActionContext } from '../actions/handler.ts';
 import { tell } from '../actions/orders.ts';
 import { whyProcessIsNotUp, whyNoProcess } from '../actions/refusals.ts';
 import { streamingClustersOf } from './cluster.ts';
@@ -22,7 +22,7 @@ type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 
 /** Builds an action handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
 function handler<K extends ActionKind>(
-  ordersOf: (action: ActionOf[K], at: ActionSituation) => readonly Order[],
+  ordersOf: (action: ActionOf[K], at: ActionPreconditionState) => readonly Order[],
 ): ActionHandler<K> {
   return {
     whyNot: (action, at) => {
@@ -53,7 +53,7 @@ function send(process: ProcessId, body: Effect, { world, give }: ActionContext):
 
 function inClusters(
   stream: string | undefined,
-  { scenario, world }: ActionSituation,
+  { scenario, world }: ActionPreconditionState,
   orderFor: (cluster: StreamingCluster) => Order,
 ): Order[] {
   const all = streamingClustersOf(scenario, world);
@@ -65,7 +65,7 @@ function inClusters(
 
 function toView(
   { view, stream }: { readonly view: string; readonly stream?: string },
-  at: ActionSituation,
+  at: ActionPreconditionState,
   orderFor: (view: StoredView, cluster: StreamingCluster) => Order,
 ): Order[] {
   const parsed = parseViewName(view);

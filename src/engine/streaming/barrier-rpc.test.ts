@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { streamingClusterSpec, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import { streamingClusterSpec, MATERIALIZED_VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { storyOf } from '../testing.ts';
-import { PlayedStreams } from './testing.ts';
+import { StreamingTestRun } from './testing.ts';
 
-const { accounts, rich, levels, total } = VIEWS;
+const { accounts, rich, levels, total } = MATERIALIZED_VIEWS;
 const unary = (changes = {}) =>
-  PlayedStreams.of(
+  StreamingTestRun.of(
     streamingClusterSpec([accounts, levels, rich, total], { barrierRpc: 'unary', ...changes }),
   );
 
 describe('barriers by unary calls', () => {
   test('take two round trips, and a failure waits for the next call', () => {
-    const run = new PlayedStreams(storyOf('ckpt-barrier-rpc')).to(10);
+    const run = new StreamingTestRun(storyOf('ckpt-barrier-rpc')).to(10);
     const [byStream, byCalls] = run.reports;
     expect(byStream?.barrierMs?.p50).toBeCloseTo(430, -2);
     expect(byCalls?.barrierMs?.p50).toBeCloseTo(800, -2);
@@ -39,7 +39,7 @@ describe('barriers by unary calls', () => {
 
   test('recover from a broken channel although no more barriers may be in flight', () => {
     const limited = { barrierRpc: 'unary', barrierIntervalUs: 250_000, inFlightBarriers: 2 } as const;
-    const run = PlayedStreams.of(streamingClusterSpec([accounts, levels], limited)).to(2);
+    const run = StreamingTestRun.of(streamingClusterSpec([accounts, levels], limited)).to(2);
     run.do('fault id=f fault=cut-link from=mv-compute-1 to=mv-compute-2').to(4).do('heal id=f').to(12);
     expect(run.reports[0]?.restarts.map(({ cause }) => cause)).toContain('channel');
     expect(run.late).toEqual([]);
@@ -54,7 +54,7 @@ describe('barriers by unary calls', () => {
 });
 
 test('the safe epoch is the oldest that a query can read, and rises as old epochs are dropped', () => {
-  const run = PlayedStreams.of(
+  const run = StreamingTestRun.of(
     streamingClusterSpec([accounts], { barrierIntervalUs: 100_000, timeTravelUs: 500_000 }),
   );
   const first = run.to(1).view('accounts').safe;

@@ -1,5 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { canFeedViews, parseSinkUri } from '../../model/sink-uri.ts';
+import { canFeedMaterializedViews, parseSinkUri } from '../../model/sink-uri.ts';
 import {
   frontendProcessOf,
   metaProcessOf,
@@ -89,7 +89,7 @@ function canRead({ meta: { env } }: StreamingCluster, sink: string): boolean {
   const parsed = parseSinkUri(sink);
   return (
     parsed.ok &&
-    canFeedViews(parsed.value) &&
+    canFeedMaterializedViews(parsed.value) &&
     parsed.value.server === env.broker &&
     parsed.value.topic === env.topic
   );
@@ -114,7 +114,7 @@ export function streamingClusterSummaries(scenario: ScenarioDoc, world: World) {
 }
 
 /** A number that changes when a frontend gets another version of its views. */
-export function frontendVersionSum(scenario: ScenarioDoc, world: World): number {
+export function frontendChangeCounter(scenario: ScenarioDoc, world: World): number {
   if (scenario.cluster.streaming === undefined) return 0;
   return streamingClustersOf(scenario, world).reduce(
     (sum, { frontend }) => sum + (frontend.version?.id ?? -1),

@@ -1,4 +1,4 @@
-import type { EpochCell } from '../../model/streaming/rows.ts';
+import type { ViewEpochStatus } from '../../model/streaming/rows.ts';
 import { databaseOfView, type Epoch } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { cursorOn, readersOf, isTable, type StoredView } from '../../systems/streaming/version.ts';
@@ -10,7 +10,7 @@ const CELLS_MAX = 8;
  * Chooses the epochs that the UI shows for a materialized view: those that it and its peer views have committed, those of the last query,
  * and then the newest.
  */
-export function epochCellsOf(view: StoredView, cluster: StreamingCluster): EpochCell[] {
+export function displayedEpochsOf(view: StoredView, cluster: StreamingCluster): ViewEpochStatus[] {
   const { meta, frontend } = cluster;
   const { views, params } = meta.version;
   const peers = views.filter(
@@ -38,7 +38,7 @@ export function epochCellsOf(view: StoredView, cluster: StreamingCluster): Epoch
   });
 }
 
-function stateOf(epoch: Epoch, view: StoredView, cluster: StreamingCluster): EpochCell['state'] {
+function stateOf(epoch: Epoch, view: StoredView, cluster: StreamingCluster): ViewEpochStatus['state'] {
   const { meta } = cluster;
   if (epoch <= view.committed) {
     const isOwed = readersOf(view, meta.version).some((reader) => cursorOn(view, reader) < epoch);

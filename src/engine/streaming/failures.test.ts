@@ -5,13 +5,13 @@ import {
   SLOW_TRANSFERS,
   streamingClusterSpec,
   streamingStory,
-  VIEWS,
+  MATERIALIZED_VIEWS,
 } from '../../scenario/library/streaming-parts.ts';
 import { runTrial } from '../sweep/trial.ts';
 import { storyOf } from '../testing.ts';
-import { PlayedStreams } from './testing.ts';
+import { StreamingTestRun } from './testing.ts';
 
-const { accounts, levels, total, alike, ledger, auditAccounts, auditRich } = VIEWS;
+const { accounts, levels, total, alike, ledger, auditAccounts, auditRich } = MATERIALIZED_VIEWS;
 /** Six views: node 1 has views of both databases, and node 2 only `levels`. */
 const SIX = [accounts, levels, total, ledger, auditAccounts, { ...auditRich, node: 1 }];
 const CHAIN = 'accounts levels total';
@@ -60,7 +60,7 @@ describe.each([true, false])('with isolation %s', (isolation) => {
   // Isolation makes no difference if all views restart anyway.
   const rows = MATRIX.filter(([, , , affected]) => isolation || affected[1] !== ALL);
   test.each(rows)('who restarts for %s', (_, actions, cause, affected) => {
-    const run = PlayedStreams.of(
+    const run = StreamingTestRun.of(
       ...COMMIT_SCOPES.map((scope) => streamingClusterSpec(SIX, { id: scope, scope, isolation })),
     ).to(2.5);
     for (const action of actions) {
@@ -75,7 +75,7 @@ describe.each([true, false])('with isolation %s', (isolation) => {
   });
 
   test('a database that cannot start again holds the others only without it', () => {
-    const run = PlayedStreams.of(streamingClusterSpec(SIX, { isolation }))
+    const run = StreamingTestRun.of(streamingClusterSpec(SIX, { isolation }))
       .to(2.5)
       .do('kill process=mv-compute-3');
     run.sql('RECOVER');
@@ -87,7 +87,7 @@ describe.each([true, false])('with isolation %s', (isolation) => {
 
 describe('the object store', () => {
   const slowed = (by: string) =>
-    PlayedStreams.of(streamingClusterSpec([accounts, levels, total]))
+    StreamingTestRun.of(streamingClusterSpec([accounts, levels, total]))
       .to(3)
       .do(`fault id=f fault=slow-link from=mv-compute-1 to=mv-s3 addUs=${by}`);
 
@@ -110,7 +110,7 @@ describe('the object store', () => {
   });
 
   test('fails an upload after 3 s when it refuses connections', () => {
-    const run = PlayedStreams.of(streamingClusterSpec([accounts]))
+    const run = StreamingTestRun.of(streamingClusterSpec([accounts]))
       .to(2.5)
       .do('kill process=mv-s3')
       .to(6.5);
@@ -123,7 +123,7 @@ describe('the object store', () => {
 });
 
 test('restarts back off from 20 ms to 5 s', () => {
-  const run = PlayedStreams.of(streamingClusterSpec([accounts])).to(0.5);
+  const run = StreamingTestRun.of(streamingClusterSpec([accounts])).to(0.5);
   const atMs: number[] = [];
   run.engine.onRecord = ({ at, event }) => event.kind === 'stream.opening' && atMs.push(at / 1_000);
   run.do('kill process=mv-compute-1').to(17);
@@ -138,7 +138,7 @@ test('restarts back off from 20 ms to 5 s', () => {
 test.each(['meta', 'compute-1', 'compute-2', 's3'])(
   'nothing is lost wherever in a checkpoint %s crashes',
   (process) => {
-    const run = PlayedStreams.of(streamingClusterSpec([accounts, levels, alike])).to(1.5);
+    const run = StreamingTestRun.of(streamingClusterSpec([accounts, levels, alike])).to(1.5);
     for (const afterMs of [0.3, 0.7, 1.2, 15, 31, 32, 33, 45, 52.5, 53, 54]) {
       run
         .do('sql text=FLUSH')
@@ -154,7 +154,7 @@ test.each(['meta', 'compute-1', 'compute-2', 's3'])(
 
 test('a join that outgrows memory fails its actor, until it is dropped', () => {
   const workload = [{ ...SLOW_TRANSFERS, accounts: 150, endAtUs: 1 }];
-  const run = new PlayedStreams(
+  const run = new StreamingTestRun(
     streamingStory([streamingClusterSpec([accounts])], { id: 'test', title: '', shows: '', workload }),
   ).to(2.5);
   const pairs = 'SELECT a.id FROM accounts a JOIN accounts b ON a.balance = b.balance';
@@ -173,7 +173,7 @@ test('every scope catches up after random trouble @full', () => {
 }, 180_000);
 
 test('commits that take longer than the time between checkpoints need a change, and slow ones that keep up do not', () => {
-  const run = PlayedStreams.of(
+  const run = StreamingTestRun.of(
     streamingClusterSpec([accounts], { commitUs: 1_300_000 }),
     streamingClusterSpec([accounts], { id: 'cured', commitUs: 1_300_000, checkpointFrequency: 2 }),
   ).to(20);

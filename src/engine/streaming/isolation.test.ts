@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { streamingClusterSpec, VIEWS } from '../../scenario/library/streaming-parts.ts';
-import { PlayedStreams } from './testing.ts';
+import { streamingClusterSpec, MATERIALIZED_VIEWS } from '../../scenario/library/streaming-parts.ts';
+import { StreamingTestRun } from './testing.ts';
 
-const { accounts, levels, rich, auditAccounts } = VIEWS;
+const { accounts, levels, rich, auditAccounts } = MATERIALIZED_VIEWS;
 
 /** Plays a cluster in which `levels` is alone on node 2, and the database `audit` is on node 3. */
-function played(changes: Partial<StreamingSpec> = {}): PlayedStreams {
-  return PlayedStreams.of(
+function played(changes: Partial<StreamingSpec> = {}): StreamingTestRun {
+  return StreamingTestRun.of(
     streamingClusterSpec([accounts, levels, rich, auditAccounts], {
       nodeTimeoutUs: 4 * US_PER_S,
       ...changes,
@@ -16,7 +16,7 @@ function played(changes: Partial<StreamingSpec> = {}): PlayedStreams {
   ).to(3.5);
 }
 
-const nodesOf = (run: PlayedStreams) => run.reports[0]?.views.map(({ process }) => Number(process.at(-1)));
+const nodesOf = (run: StreamingTestRun) => run.reports[0]?.views.map(({ process }) => Number(process.at(-1)));
 
 test.each(['compute-1', 'meta', 'frontend'])('a short freeze of %s restarts nothing', (name) => {
   const run = played().do(`pause process=mv-${name}`).wait(2.5).do(`resume process=mv-${name}`).wait(2);

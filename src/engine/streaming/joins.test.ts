@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { PlayedStreams } from './testing.ts';
+import { StreamingTestRun } from './testing.ts';
 
 test('joins of many pairs work in small portions, and each counts every pair', () => {
   const accounts = 400;
@@ -20,7 +20,7 @@ test('joins of many pairs work in small portions, and each counts every pair', (
     workload: [{ kind: 'bank', id: 'b', accounts, threads: 1, thinkUs: '1m', sumPercent: 0 }],
   });
   if (!scenario.ok) throw new Error(scenario.error);
-  const run = new PlayedStreams(scenario.value);
+  const run = new StreamingTestRun(scenario.value);
   const chunks: number[] = [];
   run.engine.onRecord = ({ event }) => {
     if (event.kind === 'stream.took' && event.view === 'j1') chunks.push(event.rows);

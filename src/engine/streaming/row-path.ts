@@ -1,6 +1,6 @@
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey } from '../../model/record-key.ts';
-import type { BalanceByStage } from '../../model/streaming/rows.ts';
+import type { BalanceAlongPipeline } from '../../model/streaming/rows.ts';
 import { storageProcessOf } from '../../model/streaming/spec.ts';
 import { ACCOUNTS_TABLE, decodeRow, isEncodedRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
@@ -19,7 +19,7 @@ const ACCOUNT = 0;
 const KEY = recordKey(ACCOUNTS_TABLE.id, ACCOUNT);
 
 /** The balance of one account at each stage from TiKV to the published view, read where it is stored. Null without a table of the accounts. */
-export function balanceAtEachStage(cluster: StreamingCluster): BalanceByStage | null {
+export function balanceAlongPipeline(cluster: StreamingCluster): BalanceAlongPipeline | null {
   const table = cluster.meta.version.views.find((view) => isTable(view) && view.plan.source === undefined);
   if (table === undefined) return null;
   const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT])[0]?.row[1] ?? null;

@@ -14,9 +14,9 @@ import {
 import type { StoredView } from '../../systems/streaming/version.ts';
 import { streamingClustersOf, streamingProcessesOf } from './cluster.ts';
 import type { StreamingCluster } from './cluster.ts';
-import { epochCellsOf } from './epochs.ts';
+import { displayedEpochsOf } from './epochs.ts';
 import { whyViewIsLate } from './held.ts';
-import { balanceAtEachStage } from './row-path.ts';
+import { balanceAlongPipeline } from './row-path.ts';
 
 export function streamRows(scenario: ScenarioDoc, world: World): StreamRow[] {
   return streamingClustersOf(scenario, world).map((cluster, _, all) => {
@@ -28,7 +28,7 @@ export function streamRows(scenario: ScenarioDoc, world: World): StreamRow[] {
       policy: frontend.session.policy,
       processes: streamingProcessesOf(spec).map((id) => ({ id, health: world.process(id).health })),
       views: viewRows(cluster),
-      way: all.length === 1 ? balanceAtEachStage(cluster) : null,
+      way: all.length === 1 ? balanceAlongPipeline(cluster) : null,
       answer: frontend.answer,
       running: frontend.running?.text ?? '',
     };
@@ -55,7 +55,7 @@ export function viewRows(cluster: StreamingCluster): ViewRow[] {
     logBytes: logBytesOf(view),
     logFor: namesOf(readersOf(view, version).filter((reader) => cursorOn(view, reader) < view.committed)),
     inputs: pipesOf(view, cluster),
-    epochs: epochCellsOf(view, cluster),
+    epochs: displayedEpochsOf(view, cluster),
   }));
 }
 

@@ -4,14 +4,14 @@ import {
   SLOW_TRANSFERS,
   streamingClusterSpec,
   streamingStory,
-  VIEWS,
+  MATERIALIZED_VIEWS,
 } from '../../scenario/library/streaming-parts.ts';
 import { storyOf } from '../testing.ts';
-import { PlayedStreams } from './testing.ts';
+import { StreamingTestRun } from './testing.ts';
 
-const { accounts, rich, levels, total, alike, ledger, auditTotal } = VIEWS;
+const { accounts, rich, levels, total, alike, ledger, auditTotal } = MATERIALIZED_VIEWS;
 const SLOW = { ...levels, rowUs: 200_000 };
-const story = (id: string) => new PlayedStreams(storyOf(id));
+const story = (id: string) => new StreamingTestRun(storyOf(id));
 
 describe('the stories show what they tell', () => {
   test('a slow view holds all views of a global checkpoint, and else only itself', () => {
@@ -75,7 +75,7 @@ describe('the stories show what they tell', () => {
 });
 
 test('the age of a view counts from the watermark that covers what it has committed', () => {
-  const run = PlayedStreams.of(streamingClusterSpec([accounts]));
+  const run = StreamingTestRun.of(streamingClusterSpec([accounts]));
   const stood = new Map<unknown, number>();
   let position: unknown;
   run.engine.onRecord = ({ at, event }) => {
@@ -86,7 +86,7 @@ test('the age of a view counts from the watermark that covers what it has commit
 });
 
 test('a balance passes the topic and the actor before a query reads it', () => {
-  const run = PlayedStreams.of(streamingClusterSpec([accounts]));
+  const run = StreamingTestRun.of(streamingClusterSpec([accounts]));
   const ways = Array.from({ length: 88 }, (_, i) => run.to(i / 20).engine.frame().streams[0]?.way);
   const balance = ways.at(-1)?.published;
   expect(run.sql('SELECT balance FROM accounts WHERE id = 0')).toContain(`| ${balance}`);
@@ -97,7 +97,7 @@ test('a balance passes the topic and the actor before a query reads it', () => {
 });
 
 test('a view being created holds queries back under global-min, and not under created-min', () => {
-  const run = PlayedStreams.of(streamingClusterSpec([accounts])).to(2.5);
+  const run = StreamingTestRun.of(streamingClusterSpec([accounts])).to(2.5);
   run.sql(`CREATE MATERIALIZED VIEW rich WITH (row_cost = '1s') AS ${rich.sql}`);
   run.to(4.5).sql("SET query_policy = 'global-min'");
   expect(run.sql('SELECT count(*) FROM accounts')).toContain('epoch 2002: that of rich');
@@ -106,7 +106,7 @@ test('a view being created holds queries back under global-min, and not under cr
 });
 
 test('old epochs are deleted, and a session that has pinned one is told', () => {
-  const run = PlayedStreams.of(
+  const run = StreamingTestRun.of(
     streamingClusterSpec([accounts], { barrierIntervalUs: 100_000, timeTravelUs: 1_000_000 }),
   ).to(2);
   run.sql('SET query_epoch = 1900');
@@ -117,7 +117,7 @@ test('old epochs are deleted, and a session that has pinned one is told', () => 
 });
 
 test('one of five barriers is a checkpoint; FLUSH forces one, and a new interval holds at once', () => {
-  const run = PlayedStreams.of(streamingClusterSpec([accounts], { checkpointFrequency: 5 }));
+  const run = StreamingTestRun.of(streamingClusterSpec([accounts], { checkpointFrequency: 5 }));
   expect(run.to(7.5).view('accounts').committed).toBe(5_002);
   expect(run.sql('FLUSH')).toBe('every view has published epoch 7501');
   run.sql('ALTER SYSTEM SET barrier_interval_ms = 100');
@@ -126,7 +126,7 @@ test('one of five barriers is a checkpoint; FLUSH forces one, and a new interval
 });
 
 test('no more barriers are in flight than the limit', () => {
-  const run = PlayedStreams.of(
+  const run = StreamingTestRun.of(
     streamingClusterSpec([accounts, SLOW], { inFlightBarriers: 2 }),
     streamingClusterSpec([accounts, SLOW], { id: 'free' }),
   ).to(9.5);
@@ -136,7 +136,7 @@ test('no more barriers are in flight than the limit', () => {
 
 test('the lag limit bounds the log, and the quick views pay for it', () => {
   const views = [accounts, rich, SLOW];
-  const run = PlayedStreams.of(
+  const run = StreamingTestRun.of(
     streamingClusterSpec(views, { scope: 'view', maxLagEpochs: 2 }),
     streamingClusterSpec(views, { id: 'free', scope: 'view' }),
   );
@@ -150,7 +150,7 @@ test('the lag limit bounds the log, and the quick views pay for it', () => {
 });
 
 test('channels and buffers of one row stall nobody', () => {
-  const run = PlayedStreams.of(
+  const run = StreamingTestRun.of(
     ...COMMIT_SCOPES.map((scope) =>
       streamingClusterSpec([accounts, levels, total, alike, auditTotal], {
         id: scope,
@@ -167,7 +167,7 @@ test('channels and buffers of one row stall nobody', () => {
 });
 
 test('the scope changes by a restart, and a view that is behind catches up before it joins', () => {
-  const run = PlayedStreams.of(
+  const run = StreamingTestRun.of(
     streamingClusterSpec([accounts, SLOW, total, ledger, auditTotal], { scope: 'view' }),
   ).to(7.5);
   run.sql('ALTER SYSTEM SET scope = global');
@@ -189,7 +189,7 @@ test.each([
   ],
 ])('after %s a late view names the cause', (action, why) => {
   expect(
-    PlayedStreams.of(streamingClusterSpec([accounts, rich, levels]))
+    StreamingTestRun.of(streamingClusterSpec([accounts, rich, levels]))
       .to(2.5)
       .do(action)
       .to(7.5)
@@ -199,7 +199,7 @@ test.each([
 
 test('a run drains only when its views have caught up', () => {
   const workload = [{ ...SLOW_TRANSFERS, endAtUs: 1_000_000 }];
-  const run = new PlayedStreams(
+  const run = new StreamingTestRun(
     streamingStory([streamingClusterSpec([accounts, { ...levels, rowUs: 1_000_000 }])], {
       id: 'test',
       title: '',
@@ -217,7 +217,7 @@ test.each([
   ['failActor view=poor', 'there is no view poor; there are accounts'],
   ['failUpload process=store-1', 'store-1 is not a compute node'],
 ])('%s is refused', (action, words) => {
-  expect(() => PlayedStreams.of(streamingClusterSpec([accounts])).do(action)).toThrow(words);
+  expect(() => StreamingTestRun.of(streamingClusterSpec([accounts])).do(action)).toThrow(words);
 });
 
 test('a document without streaming has none of it', () => {

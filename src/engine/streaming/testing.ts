@@ -10,15 +10,15 @@ import type { Engine } from '../api.ts';
 import { engineOf, refusalText } from '../testing.ts';
 
 /** A run with streaming clusters, driven as a user would drive it. A violation or a refusal throws. Tests only. */
-export class PlayedStreams {
+export class StreamingTestRun {
   readonly engine: Engine;
 
   constructor(scenario: ScenarioDoc) {
     this.engine = engineOf(scenario, false);
   }
 
-  static of(...streams: readonly StreamingSpec[]): PlayedStreams {
-    return new PlayedStreams(streamingStory(streams, { id: 'test', title: '', shows: '' }));
+  static of(...streams: readonly StreamingSpec[]): StreamingTestRun {
+    return new StreamingTestRun(streamingStory(streams, { id: 'test', title: '', shows: '' }));
   }
 
   to(seconds: number): this {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { PlayedRun, storyVariantOf } from '../recovery/testing.ts';
+import { QueryableTestRun, storyVariantOf } from '../recovery/testing.ts';
 import { engineOf, storyOf } from '../testing.ts';
 import { lightWorkloadOf, RandomActionMix } from './mix.ts';
 import { runTrial } from './trial.ts';
@@ -100,7 +100,7 @@ test('nobody can resolve a lock while the Region of its primary has no majority'
   const busy = ['endAtUs=2s', 'thinkUs=3ms', 'accounts=10', 'startAtUs=0.8s'].map(
     (each) => `workload[0].${each}`,
   );
-  const run = new PlayedRun(storyVariantOf('sql-sink', script, busy), 8);
+  const run = new QueryableTestRun(storyVariantOf('sql-sink', script, busy), 8);
   expect(run.all('puller.locks-scanned').at(-1)?.locks).toBeGreaterThan(0);
   expect(run.violated).toEqual([]);
 });

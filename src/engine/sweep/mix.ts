@@ -18,8 +18,8 @@ import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import type { Engine } from '../api.ts';
-import { completeTarget } from './nemesis/target.ts';
-import { electionUsOf } from './nemesis/chance.ts';
+import { completeNemesisTarget } from './nemesis/target.ts';
+import { electionTimeoutUsOf } from './nemesis/chance.ts';
 import { drawFault } from './nemesis/faults.ts';
 import { healAll } from './nemesis/healing.ts';
 import type { FaultInjector } from './nemesis/index.ts';
@@ -94,7 +94,7 @@ export class RandomActionMix implements FaultInjector {
   constructor(scenario: ScenarioDoc) {
     const rng = Rng.fromSeed(scenario.seed).fork(`mix/${scenario.id}`);
     this.rng = rng;
-    this.electionUs = electionUsOf(scenario);
+    this.electionUs = electionTimeoutUsOf(scenario);
     this.readers = ['nobody', ...readWorkloadsOf(scenario).map(({ id }) => id)];
     this.untilUs = MIX_ELECTIONS * this.electionUs;
     this.healedByUs = Math.min(LIMITS.untilUs, this.untilUs + HEALING_ELECTIONS * this.electionUs);
@@ -131,7 +131,7 @@ export class RandomActionMix implements FaultInjector {
   draw(kind: ActionKind, frame: Frame): Action | null {
     const { rng, electionUs } = this;
     if (kind === 'fault') {
-      const aim = completeTarget({}, frame, rng);
+      const aim = completeNemesisTarget({}, frame, rng);
       return drawFault(this.one(FAULTS), `m${rng.below(4)}`, { frame, aim, electionUs, rng });
     }
     if (kind === 'sql') return drawStreamingFaults(frame, rng).find((action) => action.do === 'sql') ?? null;

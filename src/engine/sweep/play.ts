@@ -2,9 +2,9 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
+import { noProgressTimeoutUs } from '../../scenario/document/stuck-after.ts';
 import type { Engine } from '../api.ts';
-import { electionUsOf } from './nemesis/chance.ts';
+import { electionTimeoutUsOf } from './nemesis/chance.ts';
 import type { Nemesis, FaultInjector } from './nemesis/index.ts';
 
 /** The phases of a fault-injection trial: faults, healing, and the check that the cluster recovers. */
@@ -40,7 +40,7 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   trouble(engine, nemesis);
   engine.advance(scriptEndsAt);
   // Delay the probe requests of `expectRecovery` as long as possible, since one Region may get stuck while the others settle.
-  const latestAt = engine.at + stuckAfterUs(engine.doc);
+  const latestAt = engine.at + noProgressTimeoutUs(engine.doc);
   wait(engine, nemesis, () => (engine.atRest && nemesis.ending.isOver) || engine.at >= latestAt);
   // Let time pass before adding `expectRecovery`: a run that was idle at the moment of its last command would have to be recomputed.
   engine.advance(engine.at + 1 + collectedAfterUs(engine.doc));
@@ -71,7 +71,7 @@ export function playUntilIdle(engine: Engine, untilUs: SimTime): boolean {
 function collectedAfterUs(scenario: ScenarioDoc): number {
   const { pd, store } = scenario.config;
   const us = pd.gcLifeTimeUs + 2 * (pd.gcRunIntervalUs + store.gcPollUs);
-  return us <= IDLE_ELECTIONS * electionUsOf(scenario) ? us : 0;
+  return us <= IDLE_ELECTIONS * electionTimeoutUsOf(scenario) ? us : 0;
 }
 
 function isEven(engine: Engine): boolean {

@@ -8,9 +8,9 @@ import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import { formatTimedCommand } from '../../scenario/actions/index.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
-import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
+import { noProgressTimeoutUs } from '../../scenario/document/stuck-after.ts';
 import type { LinkFingerprint } from '../../scenario/link/fingerprint.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
@@ -25,7 +25,7 @@ import { playRandomActions, playNemesis, playUntilIdle } from './play.ts';
 import { replayableFailure, withRecoveryChecks } from './replayable.ts';
 import { RareEventCounter } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../model/coverage-points.ts';
+import type { SearchBranchPoint, CoverageHit, CoveragePointId } from '../../model/coverage-points.ts';
 
 /** How a trial failed: a violated check, work that never ended, or a bug in the simulator itself. */
 export interface TrialFailure {
@@ -78,7 +78,7 @@ export interface TrialOptions {
    * A point in an earlier run to branch off from: the nemesis leaves the scenario's commands alone up to this point, and injects its first
    * fault there.
    */
-  readonly branch?: TrialBranchPoint | undefined;
+  readonly branch?: SearchBranchPoint | undefined;
   /** Coverage points (rare branches) that few trials reach. The nemesis injects faults at these, besides the points that it draws. */
   readonly rare?: readonly CoveragePointId[] | undefined;
   /** Replace the script with random actions of any kind. They may leave a cluster that never becomes idle. */
@@ -182,7 +182,7 @@ function scenarioToJudge(
   // Drop commands after the scenario's original end: the run may be extended for healing, but that must not bring more commands into it.
   const due = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
   // Under the nemesis, drop `continueRun` commands: their endless load would never let the run become idle.
-  const commands = nemesis === null ? due : due.filter((command) => !isContinueRun(command));
+  const commands = nemesis === null ? due : due.filter((command) => !isContinueRunCommand(command));
   // Keep running after draining, because replicas still have to learn what is committed.
   const judged: ScenarioDoc = {
     ...scenario,
@@ -196,7 +196,7 @@ function scenarioToJudge(
     return { ...judged, untilUs: mix.healedByUs, commands: [], workload };
   }
   const longer = (fromUs: SimTime) =>
-    Math.min(LIMITS.untilUs, fromUs + HEALING_FACTOR * stuckAfterUs(scenario));
+    Math.min(LIMITS.untilUs, fromUs + HEALING_FACTOR * noProgressTimeoutUs(scenario));
   if (nemesis === null)
     return scenario.stopWhenDrained ? { ...judged, untilUs: longer(scenario.untilUs) } : judged;
   const workload = scenario.workload.map((spec) => endingBy(spec, nemesis.untilUs));

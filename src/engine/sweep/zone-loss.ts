@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
+import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 import { createEngine } from '../engine.ts';
 
 export interface ZoneLoss {
@@ -13,15 +13,15 @@ export interface ZoneLoss {
   readonly ok: boolean;
 }
 
-/** Measures the cluster of the story `aStoreDies` after it permanently loses one of its three zones. The seed selects the zone. */
+/** Measures the cluster of the story `aStoreDiesStory` after it permanently loses one of its three zones. The seed selects the zone. */
 export function measureZoneLoss(seed: number, config: SystemConfig): ZoneLoss {
   const electionUs = config.raft.electionTicks * config.raft.tickUs;
   const lostAt = electionUs + 5_000 * US_PER_MS;
   const untilUs = lostAt + 6 * electionUs + 5_000 * US_PER_MS;
   const commands = [{ at: lostAt, do: 'killAz', az: `az-${(seed % 3) + 1}` } as const];
-  const workload = aStoreDies.workload.map((spec) => ({ ...spec, threads: 4 }));
+  const workload = aStoreDiesStory.workload.map((spec) => ({ ...spec, threads: 4 }));
   const built = createEngine(
-    { ...aStoreDies, seed, config, workload, commands, untilUs },
+    { ...aStoreDiesStory, seed, config, workload, commands, untilUs },
     { history: false },
   );
   const engine = must(built.ok ? built.value : null, 'the first story');

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { TxnPhase } from '../../model/txn.ts';
 import type { WaitKind } from '../../model/waterfall.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
-import { obstacleFrom } from '../causes/wait-obstacle.ts';
+import { createObstacle } from '../causes/wait-obstacle.ts';
 import { WriteAttempts } from './attempts.ts';
-import type { WriteActivity } from './attempts.ts';
+import type { WriteWaitState } from './attempts.ts';
 
 const LOST: ClientFailure = ['failure.connection-lost'];
 const NO_ROUTE: ClientFailure = ['failure.no-route'];
@@ -13,7 +13,7 @@ const NO_ROUTE: ClientFailure = ['failure.no-route'];
 function write() {
   const attempts = new WriteAttempts();
   let now = 0;
-  const spend = (phase: TxnPhase | null, waits: readonly WaitKind[], more: Partial<WriteActivity> = {}) => {
+  const spend = (phase: TxnPhase | null, waits: readonly WaitKind[], more: Partial<WriteWaitState> = {}) => {
     for (const wait of waits)
       attempts.spend({ phase, wait, stores: [], found: null, ...more }, now, (now += 10));
   };
@@ -84,7 +84,7 @@ test('a write that is given up before any attempt has one failed attempt', () =>
 
 test('the obstacle of a row, or of the write, is the one that lasted longest in all', () => {
   const { attempts, spend } = write();
-  const [a, b] = [obstacleFrom(['cause.down', 'a'], []), obstacleFrom(['cause.down', 'b'], [])];
+  const [a, b] = [createObstacle(['cause.down', 'a'], []), createObstacle(['cause.down', 'b'], [])];
   spend('read', ['request'], { found: b, stores: ['store-2'] });
   spend('read', ['request', 'request'], { found: a, stores: ['store-1', 'store-2'] });
   spend('read', ['request']);

@@ -6,7 +6,7 @@ import type { ClientFailure } from '../../model/words/clients.ts';
 import type { MaybeObstacle } from '../causes/wait-obstacle.ts';
 
 /** What a write is waiting for between two queue items of the run. */
-export interface WriteActivity {
+export interface WriteWaitState {
   readonly phase: TxnPhase | null;
   readonly wait: WaitKind;
   readonly stores: readonly ProcessId[];
@@ -16,14 +16,14 @@ export interface WriteActivity {
 interface Attempt {
   readonly phase: TxnPhase | null;
   error: ClientFailure | null;
-  readonly stretches: (WriteActivity & { readonly from: SimTime; to: SimTime })[];
+  readonly stretches: (WriteWaitState & { readonly from: SimTime; to: SimTime })[];
 }
 
 /** Divides a write's time among its attempts for the latency waterfall, and merges attempts that ended the same way into one row. */
 export class WriteAttempts {
   private readonly all: Attempt[] = [];
 
-  spend(activity: WriteActivity, from: SimTime, to: SimTime): void {
+  spend(activity: WriteWaitState, from: SimTime, to: SimTime): void {
     const { phase, wait, found } = activity;
     const last = this.all.at(-1);
     const goesOn = last?.phase === phase && (last.error === null || wait === 'backoff' || wait === 'pd');

@@ -1,15 +1,18 @@
 import { expect, test } from 'vitest';
 import { US_PER_MS as MS } from '../../model/time.ts';
-import { HEALTHY_CHECKPOINT_STEPS, sampledLag } from '../journal/testing.ts';
-import type { SampledCause, CheckpointStep } from '../journal/testing.ts';
+import { HEALTHY_CHECKPOINT_STEPS, fakeLagHistory } from '../journal/testing.ts';
+import type { FakeWaitCausePeriod, CheckpointStep } from '../journal/testing.ts';
 import { lagBreakdownRows } from './lag.ts';
 
 const DOWN = ['cause.down', 'a'] as const;
 const SCAN = ['cause.scan', 'b', 2] as const;
 
 /** Returns the rows of a wait from 5 s to 10 s, each with its bars in ms. With the steps `HEALTHY_CHECKPOINT_STEPS`, 1.5 s of it is the normal lag. */
-function rowsOf(holds: readonly SampledCause[], steps: readonly CheckpointStep[] = HEALTHY_CHECKPOINT_STEPS) {
-  return lagBreakdownRows(sampledLag(10_000, steps, ...holds).track, 10_000 * MS, 5_000 * MS).map(
+function rowsOf(
+  holds: readonly FakeWaitCausePeriod[],
+  steps: readonly CheckpointStep[] = HEALTHY_CHECKPOINT_STEPS,
+) {
+  return lagBreakdownRows(fakeLagHistory(10_000, steps, ...holds).track, 10_000 * MS, 5_000 * MS).map(
     ({ cause, bars }) =>
       `${cause?.says[0] ?? 'usual'} ${bars.map(({ from, to }) => `${from / MS}-${to / MS}`).join(' ')}`,
   );
@@ -65,7 +68,12 @@ test('while the usual lag is not known, the idle time stands in for it', () => {
 });
 
 test('only the row of a failure is marked as one', () => {
-  const { track } = sampledLag(10_000, HEALTHY_CHECKPOINT_STEPS, [6_500, 8_000, DOWN], [8_000, 10_000, SCAN]);
+  const { track } = fakeLagHistory(
+    10_000,
+    HEALTHY_CHECKPOINT_STEPS,
+    [6_500, 8_000, DOWN],
+    [8_000, 10_000, SCAN],
+  );
   expect(lagBreakdownRows(track, 10_000 * MS, 5_000 * MS).map(({ isFailure }) => isFailure)).toEqual([
     false,
     true,

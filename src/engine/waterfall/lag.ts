@@ -9,7 +9,7 @@ import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 type Piece = Omit<WaitCausePeriod, 'blocksSince' | 'blocksUntil'>;
 
 /** The causes that occur all the time in a healthy cluster. */
-export const ORDINARY_CAUSES: ReadonlySet<CauseStatement[0]> = new Set([
+export const HEALTHY_LAG_CAUSES: ReadonlySet<CauseStatement[0]> = new Set([
   'cause.catching-up',
   'cause.next-round',
   'cause.redo',
@@ -21,12 +21,12 @@ const UNEXPLAINED = { says: ['cause.unknown'], chain: [], isFailure: false } as 
 /** The order in which periods are attributed to the normal lag, lowest first. */
 function rank({ says }: Piece): number {
   if (says === UNEXPLAINED.says) return 0;
-  return ORDINARY_CAUSES.has(says[0]) ? 1 : 2;
+  return HEALTHY_LAG_CAUSES.has(says[0]) ? 1 : 2;
 }
 
 /**
  * Divides a lag (the wait of the oldest change that has not arrived) into the normal lag and the parts due to obstacles. The normal lag is
- * filled first with time that had no obstacle, then with time of `ORDINARY_CAUSES`, and then with the earliest of the rest.
+ * filled first with time that had no obstacle, then with time of `HEALTHY_LAG_CAUSES`, and then with the earliest of the rest.
  */
 export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: number): LagRow[] {
   const pieces = piecesOf(track, to - lagUs, to);

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { TxnPhase } from '../../model/txn.ts';
-import type { Waterfall, WriteId } from '../../model/waterfall.ts';
+import type { WriteLatencyWaterfall, WriteId } from '../../model/waterfall.ts';
 import { awaitedRepliesObstacle } from '../causes/awaited.ts';
 import type { MaybeObstacle } from '../causes/wait-obstacle.ts';
 import { processObstacle } from '../causes/obstacles.ts';
@@ -14,7 +14,7 @@ import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { WriteAttempts } from './attempts.ts';
-import type { WriteActivity } from './attempts.ts';
+import type { WriteWaitState } from './attempts.ts';
 import { WaitClassifier } from './waits.ts';
 
 /**
@@ -24,7 +24,9 @@ import { WaitClassifier } from './waits.ts';
 const SAMPLE_SHARE = 0.01;
 const SAMPLE_MIN_US = 100;
 
-type Progress = { -readonly [K in keyof Omit<Waterfall, 'rows' | 'obstacle'>]: Waterfall[K] };
+type Progress = {
+  -readonly [K in keyof Omit<WriteLatencyWaterfall, 'rows' | 'obstacle'>]: WriteLatencyWaterfall[K];
+};
 
 /** Replays one write on a copy of the run, and records what it waits for between any two queue items. */
 export class WriteReplay {
@@ -34,7 +36,7 @@ export class WriteReplay {
   private write: Progress | null = null;
   private thread: ReturnType<typeof threadOf> | null = null;
   private phase: TxnPhase | null = null;
-  private sample: (Pick<WriteActivity, 'wait' | 'found'> & { readonly until: SimTime }) | null = null;
+  private sample: (Pick<WriteWaitState, 'wait' | 'found'> & { readonly until: SimTime }) | null = null;
 
   constructor(
     core: EngineCore,
@@ -64,7 +66,7 @@ export class WriteReplay {
   }
 
   /** The breakdown of the write's latency so far (its waterfall); null if the run has no such write. */
-  get waterfall(): Waterfall | null {
+  get waterfall(): WriteLatencyWaterfall | null {
     const { rows, obstacle } = this.attempts;
     return this.write && { ...this.write, rows, obstacle };
   }
@@ -106,7 +108,7 @@ export class WriteReplay {
     }
   }
 
-  private activityUntil(to: SimTime): WriteActivity {
+  private activityUntil(to: SimTime): WriteWaitState {
     const { request, at } = this.id;
     this.thread ??= threadOf(request, this.run);
     const { client, actor, slot } = this.thread;

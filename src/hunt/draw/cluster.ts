@@ -3,7 +3,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { ClusterSpec, StoreSpec } from '../../scenario/document/document.ts';
 import { FOUR_ZONES } from '../../scenario/library/story.ts';
 import { pick } from '../chance.ts';
-import { fieldsByChance } from './maybe.ts';
+import { randomlyIncludedFields } from './maybe.ts';
 import type { RandomScenarioOutline } from './plots.ts';
 
 export const ZONES = ['az-1', 'az-2', 'az-3'] as const;
@@ -38,8 +38,8 @@ export function drawCluster({ data }: RandomScenarioOutline, rng: Rng): Partial<
     etcd: rng.chance(1, 4) ? { az: pick(ZONES, rng) } : null,
     clientAz: pick(ZONES, rng),
     clients: pick([1, 1, 2, 3], rng),
-    ...fieldsByChance(8, rng, { leaderAz: pick(ZONES, rng) }),
-    ...fieldsByChance(8, rng, {
+    ...randomlyIncludedFields(8, rng, { leaderAz: pick(ZONES, rng) }),
+    ...randomlyIncludedFields(8, rng, {
       distances: [{ between: ['az-1', 'az-3'], roundTripUs: pick([8, 30], rng) * US_PER_MS }],
     }),
     ...(hasHosts && { placement: { locationLabels: ['zone', 'host'], isolationLevel: 'host' } }),

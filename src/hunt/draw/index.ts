@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { scenarioFromParts } from '../../scenario/library/story.ts';
+import { scenarioFromDefinition } from '../../scenario/library/story.ts';
 import { drawCluster } from './cluster.ts';
 import { drawWorkloads } from './load.ts';
 import type { RandomScenarioOutline } from './plots.ts';
@@ -27,7 +27,7 @@ export function drawScenario(plot: RandomScenarioOutline, rng: Rng): ScenarioDoc
   // Turn fencing on if the target is a cluster: without it, a capture that wakes up after its lease has expired breaks guarantees, as in
   // the real system (tiflow#9440).
   const isFenced = plot.target === 'cluster' || plot.target === 'both-ways';
-  const scenario = scenarioFromParts({
+  const scenario = scenarioFromDefinition({
     id: `drawn-${plot.name}`,
     title: 'A cluster drawn by a hunt',
     shows: 'Its stores, load, targets, settings and faults are all chosen by chance.',

@@ -14,7 +14,7 @@ import { DEFAULT_READS, type ReadsWorkload } from '../../scenario/workloads/read
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
 import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
-import { fieldsByChance } from './maybe.ts';
+import { randomlyIncludedFields } from './maybe.ts';
 import type { RandomScenarioOutline } from './plots.ts';
 
 /**
@@ -51,8 +51,8 @@ function readers({ data, target, ending }: RandomScenarioOutline, rng: Rng): Rea
       ...{ replicaRead: pick(REPLICA_READS, rng), keys: pick([0, 1, 2], rng) },
       ...{ stalenessUs, bounded: stalenessUs > 0 && rng.chance(1, 3) },
       ...(rng.chance(3, 4) && { az: pick(ZONES, rng) }),
-      ...fieldsByChance(6, rng, { labels: { host: 'h2' } }),
-      ...fieldsByChance(4, rng, { firstAccount: 1, accounts: 2 }),
+      ...randomlyIncludedFields(6, rng, { labels: { host: 'h2' } }),
+      ...randomlyIncludedFields(4, rng, { firstAccount: 1, accounts: 2 }),
     };
   });
 }
@@ -104,7 +104,7 @@ function journal(rng: Rng): WorkloadSpec {
       deletePercent: pick([10, 25, 60], rng),
       reloadUs: pick([100, 500], rng) * US_PER_MS,
     },
-    ...fieldsByChance(6, rng, { tables: ['bank.journal'] }),
+    ...randomlyIncludedFields(6, rng, { tables: ['bank.journal'] }),
   };
 }
 

@@ -2,7 +2,7 @@ import type { Rng } from '../../base/rng.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import type { ClusterSpec, PlacementSpec } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
-import { fieldsByChance } from './maybe.ts';
+import { randomlyIncludedFields } from './maybe.ts';
 
 /**
  * Draws placement rules: the default rule, and a group that overrides it for some keys with a leader in a given zone, followers, and
@@ -25,7 +25,7 @@ export function drawPlacementRules({ replicas, stores, splitKeys }: ClusterSpec,
       role: 'voter',
       count: replicas,
       locationLabels: ['zone'],
-      ...fieldsByChance(3, rng, { isolationLevel: 'zone' }),
+      ...randomlyIncludedFields(3, rng, { isolationLevel: 'zone' }),
     },
     {
       ...{ ...own, id: 'leader', index: 1, override: rng.chance(1, 2), role: 'leader', count: 1 },

@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
-import { scenarioFromParts } from '../../scenario/library/story.ts';
+import { scenarioFromDefinition } from '../../scenario/library/story.ts';
 import { DEFAULT_RANGES } from '../../scenario/workloads/ranges.ts';
 import { pick } from '../chance.ts';
 import { drawRaceCommands } from '../incidents/race.ts';
@@ -29,7 +29,7 @@ const LIGHT_LOAD = {
 export function drawRegionRaceScenario(rng: Rng): ScenarioDoc {
   const replicas = pick([3, 3, 3, 5], rng);
   const limits = drawLoweredServerLimits(rng.fork('limits'));
-  const calm = scenarioFromParts({
+  const calm = scenarioFromDefinition({
     id: 'drawn-race',
     title: 'A race drawn by a hunt',
     shows:

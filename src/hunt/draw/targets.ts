@@ -4,10 +4,10 @@ import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import { BARRIER_RPCS, COMMIT_SCOPES, type StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ChangefeedSpec, ClusterSpec } from '../../scenario/document/document.ts';
-import { streamingClusterSpec, VIEWS } from '../../scenario/library/streaming-parts.ts';
+import { streamingClusterSpec, MATERIALIZED_VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
-import { fieldsByChance } from './maybe.ts';
+import { randomlyIncludedFields } from './maybe.ts';
 import type { RandomScenarioOutline } from './plots.ts';
 
 /** Draws a cluster's captures and changefeeds, and the targets that they write to. */
@@ -25,7 +25,9 @@ export function drawChangefeedsAndSinks(plot: RandomScenarioOutline, rng: Rng): 
       ...(ending === 'restore' ? [] : [first]),
       ...(second ? [{ ...rangeOf(plot), id: 'cf-2', atUs: 0, spans: 1, sink: 'blackhole://' }] : []),
     ],
-    ...(data.includes('tables') && { tables: [{ name: 'journal', ...fieldsByChance(3, rng, { rows: 8 }) }] }),
+    ...(data.includes('tables') && {
+      tables: [{ name: 'journal', ...randomlyIncludedFields(3, rng, { rows: 8 }) }],
+    }),
     ...(target === 'views' && { streaming: [drawStreaming(rng)] }),
   };
 }
@@ -36,7 +38,7 @@ function drawSecondCluster({ data }: RandomScenarioOutline, rng: Rng): ClusterSp
     ...{ stores, replicas: stores, az: 'dr' },
     // Keep old versions long: a recovery cannot go back to a syncpoint whose versions are gone.
     gcLifeTimeUs: 600 * US_PER_S,
-    ...fieldsByChance(2, rng, { splitKeys: [data.includes('bank') ? 't1_r3' : 'm'] }),
+    ...randomlyIncludedFields(2, rng, { splitKeys: [data.includes('bank') ? 't1_r3' : 'm'] }),
   };
 }
 
@@ -59,7 +61,7 @@ function drawChangefeed(plot: RandomScenarioOutline, rng: Rng): ChangefeedSpec {
     // A changefeed that is created late begins with a scan of all that has been written.
     atUs: isLate ? rng.between(300, 900) * US_PER_MS : 0,
     ...(sink !== null && { sink }),
-    ...(canSplit && data.includes('bank') && fieldsByChance(3, rng, { splitKeys: ['t1_r3'] })),
+    ...(canSplit && data.includes('bank') && randomlyIncludedFields(3, rng, { splitKeys: ['t1_r3'] })),
     ...(target === 'both-ways' && { bdrMode: true }),
     ...drawPrecautions(plot, rng),
   };
@@ -74,13 +76,13 @@ function drawPrecautions({ data, target, ending }: RandomScenarioOutline, rng: R
     ...REDO_DEFAULTS,
     flushUs: pick([100, 500], rng) * US_PER_MS,
     metaFlushUs: pick([100, 300], rng) * US_PER_MS,
-    ...fieldsByChance(3, rng, { fileBytesMax: 1_048_576 }),
+    ...randomlyIncludedFields(3, rng, { fileBytesMax: 1_048_576 }),
   };
   return {
     ...(hasPoints && {
       syncpointIntervalUs: US_PER_S,
-      ...fieldsByChance(2, rng, { syncpointAlign: pick(SYNCPOINT_ALIGNMENTS, rng) }),
-      ...fieldsByChance(3, rng, { syncpointRetentionUs: 3 * US_PER_S }),
+      ...randomlyIncludedFields(2, rng, { syncpointAlign: pick(SYNCPOINT_ALIGNMENTS, rng) }),
+      ...randomlyIncludedFields(3, rng, { syncpointRetentionUs: 3 * US_PER_S }),
     }),
     ...(hasLog && { redo }),
   };
@@ -126,7 +128,7 @@ function drawSink({ target }: RandomScenarioOutline, rng: Rng): string | null {
 }
 
 function drawStreaming(rng: Rng): StreamingSpec {
-  const { accounts, levels, rich, total, alike, ledger, auditTotal, auditAccounts } = VIEWS;
+  const { accounts, levels, rich, total, alike, ledger, auditTotal, auditAccounts } = MATERIALIZED_VIEWS;
   const more = [rich, total, alike, ledger, auditTotal, auditAccounts].filter(() => rng.chance(1, 2));
   return streamingClusterSpec([accounts, levels, ...more], {
     ...{ scope: pick(COMMIT_SCOPES, rng), isolation: rng.chance(3, 4), barrierRpc: pick(BARRIER_RPCS, rng) },

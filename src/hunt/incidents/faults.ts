@@ -2,7 +2,7 @@ import type { Action } from '../../model/command.ts';
 import { captureProcess, type ProcessId } from '../../model/ids.ts';
 import { parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
 import { logUniformUs, pick } from '../chance.ts';
-import type { IncidentSite } from './site.ts';
+import type { FaultInjectionTarget } from './site.ts';
 
 /** A temporary fault: the actions that begin it, and those that end it. */
 export interface TemporaryFault {
@@ -10,7 +10,7 @@ export interface TemporaryFault {
   readonly end: readonly Action[];
 }
 
-type Draw = (place: IncidentSite, lastsUs: number) => TemporaryFault;
+type Draw = (place: FaultInjectionTarget, lastsUs: number) => TemporaryFault;
 
 const storeProcess = (store: number): ProcessId => `store-${store}`;
 
@@ -21,12 +21,12 @@ function faults(kind: string, each: readonly Readonly<Record<string, string | nu
   };
 }
 
-function capturesOf({ scenario }: IncidentSite): ProcessId[] {
+function capturesOf({ scenario }: FaultInjectionTarget): ProcessId[] {
   return scenario.cluster.captures.map((_, i) => captureProcess(i));
 }
 
 /** Returns pairs of a process and a service to which it sends requests. */
-function serviceLinks(place: IncidentSite): (readonly [ProcessId, ProcessId])[] {
+function serviceLinks(place: FaultInjectionTarget): (readonly [ProcessId, ProcessId])[] {
   const { changefeeds, recovery, etcd, pd } = place.scenario.cluster;
   const store = storeProcess(place.victim);
   const targets = changefeeds.flatMap(({ sink }) => {

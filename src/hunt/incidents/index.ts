@@ -7,10 +7,10 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { logUniformUs, pick } from '../chance.ts';
 import { drawTemporaryFault } from './faults.ts';
 import { drawOperation, regionOperations } from './operations.ts';
-import { drawIncidentSite, type IncidentSite } from './site.ts';
+import { drawFaultInjectionTarget, type FaultInjectionTarget } from './site.ts';
 
 /** Draws the commands of an incident (an operation, a fault, or both), with times relative to the first command. */
-type Incident = (place: IncidentSite) => readonly ScenarioCommand[];
+type Incident = (place: FaultInjectionTarget) => readonly ScenarioCommand[];
 
 /** The duration of a long random fault that is injected on its own. It is long because a liveness check reports only after several timeouts. */
 const LONGEST_US = 20 * US_PER_S;
@@ -20,7 +20,7 @@ function timed(actions: readonly Action[], from: SimTime, gapUs = 0): ScenarioCo
   return actions.map((action, i) => ({ at: from + i * gapUs, ...action }));
 }
 
-function hindrance(place: IncidentSite, lastsUs: number): ScenarioCommand[] {
+function hindrance(place: FaultInjectionTarget, lastsUs: number): ScenarioCommand[] {
   const { begin, end } = drawTemporaryFault(place, lastsUs);
   return [...timed(begin, 0), ...timed(end, lastsUs)];
 }
@@ -44,7 +44,7 @@ const INCIDENTS = [operationAlone, hindranceAlone, ...Array<Incident>(4).fill(hi
 
 /** Draws one incident for a cluster from its scenario alone: an operation, a fault, or operations during a fault. */
 export function drawIncident(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
-  return pick(INCIDENTS, rng)(drawIncidentSite(scenario, rng));
+  return pick(INCIDENTS, rng)(drawFaultInjectionTarget(scenario, rng));
 }
 
 /** The most attempts to draw a fault that affects a given process. */
@@ -63,14 +63,14 @@ export function drawReplacementCommands(
   if (first === undefined || last === undefined) return [];
   const hindered = scenario.commands.flatMap(processesOf);
   if ('region' in first) {
-    const place = drawIncidentSite(scenario, rng, first.region, hindered);
+    const place = drawFaultInjectionTarget(scenario, rng, first.region, hindered);
     return timed(pick(regionOperations(place), rng), 0, logUniformUs(300, 1, rng));
   }
   const [process] = processesOf(first);
   if (process === undefined) return [];
   const lastsUs = (last === first ? scenario.untilUs : last.at) - first.at;
   for (let draw = 0; draw < DRAWS_MAX; draw++) {
-    const drawn = hindrance(drawIncidentSite(scenario, rng, undefined, [process]), lastsUs);
+    const drawn = hindrance(drawFaultInjectionTarget(scenario, rng, undefined, [process]), lastsUs);
     if (drawn.some((command) => processesOf(command)[0] === process)) return drawn;
   }
   return [];

@@ -2,9 +2,9 @@ import { DDL_OPS } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import { captureProcess } from '../../model/ids.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
-import { firstBank, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
+import { firstBankWorkload, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { logUniformUs, pick } from '../chance.ts';
-import type { IncidentSite } from './site.ts';
+import type { FaultInjectionTarget } from './site.ts';
 
 /** The actions, in order, that make up one operation of an operator or a client. */
 type Operation = readonly Action[];
@@ -18,7 +18,7 @@ export function regionOperations({
   victim,
   stores,
   rng,
-}: IncidentSite): Operation[] {
+}: FaultInjectionTarget): Operation[] {
   const others = stores.filter((store) => store !== leader);
   const other = victim === leader ? pick(others.length > 0 ? others : stores, rng) : victim;
   const neighbour = region === 1 ? 2 : region - 1;
@@ -43,7 +43,7 @@ export function regionOperations({
 }
 
 /** Returns an operation that replaces a store: a temporary store takes its replicas, and hands them to a new store on the same machine. */
-function ofStores({ scenario, region, leader, stores }: IncidentSite): Operation[] {
+function ofStores({ scenario, region, leader, stores }: FaultInjectionTarget): Operation[] {
   const az = scenario.cluster.stores[leader - 1]?.az ?? '';
   const standIn = stores.length + 1;
   return [
@@ -58,7 +58,7 @@ function ofStores({ scenario, region, leader, stores }: IncidentSite): Operation
 }
 
 /** Returns client requests that no workload sends. A batch may name a key twice. */
-function ofClients({ rng }: IncidentSite): Operation[] {
+function ofClients({ rng }: FaultInjectionTarget): Operation[] {
   const keys = [1, 2, 3, 4].map(() => pick(KEYS, rng));
   const pairs = keys.map((key, i) => `${key}=v${i}`).join();
   return [
@@ -69,7 +69,7 @@ function ofClients({ rng }: IncidentSite): Operation[] {
   ];
 }
 
-function ofChangefeeds({ scenario: { cluster }, rng }: IncidentSite): Operation[] {
+function ofChangefeeds({ scenario: { cluster }, rng }: FaultInjectionTarget): Operation[] {
   if (cluster.changefeeds.length === 0) return [];
   const { id: changefeed, startKey } = pick(cluster.changefeeds, rng);
   const move = (): Action => {
@@ -96,7 +96,7 @@ function ofChangefeeds({ scenario: { cluster }, rng }: IncidentSite): Operation[
  * Returns random operations that run a DDL job, followed by another job or by something that makes the TiCDC owner process the first one
  * again.
  */
-function ofTables(place: IncidentSite): Operation[] {
+function ofTables(place: FaultInjectionTarget): Operation[] {
   const { scenario, rng } = place;
   const { tables = [] } = scenario.cluster;
   if (tables.length === 0) return [];
@@ -111,7 +111,7 @@ function ofTables(place: IncidentSite): Operation[] {
   return [[change()], ...ofChangefeeds(place)].map((after) => [change(), ...after]);
 }
 
-function ofReaders({ scenario, rng }: IncidentSite): Operation[] {
+function ofReaders({ scenario, rng }: FaultInjectionTarget): Operation[] {
   return readWorkloadsOf(scenario).flatMap(({ id: reader }) =>
     [0, logUniformUs(250, 6, rng)].map((stalenessUs): Operation => [
       { do: 'setReads', reader, replicaRead: pick(REPLICA_READS, rng), stalenessUs },
@@ -123,9 +123,9 @@ function ofReaders({ scenario, rng }: IncidentSite): Operation[] {
  * Returns random operations in which one transaction holds row locks, perhaps across a split, merge or other Region change, while another
  * transaction wants the first of those rows.
  */
-function ofTransactions(place: IncidentSite): Operation[] {
+function ofTransactions(place: FaultInjectionTarget): Operation[] {
   const { scenario, rng } = place;
-  const bank = firstBank(scenario);
+  const bank = firstBankWorkload(scenario);
   if (bank === undefined) return [];
   const own = rng.fork('transactions');
   const at = own.below(bank.accounts);
@@ -161,7 +161,7 @@ const LISTS = [
 ];
 
 /** Draws one of the operations that apply to the scenario's cluster. */
-export function drawOperation(place: IncidentSite): Operation {
+export function drawOperation(place: FaultInjectionTarget): Operation {
   return pick(
     LISTS.flatMap((list) => list(place)),
     place.rng,

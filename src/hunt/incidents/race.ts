@@ -6,7 +6,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { logUniformUs, pick } from '../chance.ts';
 import { drawTemporaryFault } from './faults.ts';
 import { regionOperations } from './operations.ts';
-import { drawIncidentSite, type IncidentSite } from './site.ts';
+import { drawFaultInjectionTarget, type FaultInjectionTarget } from './site.ts';
 
 /**
  * Generates random operations on neighbouring Regions, during up to three overlapping faults that are all healed at the end. Times count
@@ -14,7 +14,7 @@ import { drawIncidentSite, type IncidentSite } from './site.ts';
  */
 export function drawRaceCommands(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   const lastsUs = logUniformUs(500, 2, rng);
-  const place = () => drawIncidentSite(scenario, rng);
+  const place = () => drawFaultInjectionTarget(scenario, rng);
   const several = (least: number, most: number, draw: (i: number) => ScenarioCommand[]) =>
     Array.from({ length: rng.between(least, most) }, (_, i) => draw(i)).flat();
   return sortCommands([
@@ -25,7 +25,7 @@ export function drawRaceCommands(scenario: ScenarioDoc, rng: Rng): readonly Scen
 }
 
 /** Draws the commands that begin and end one fault. `name` makes the ids of overlapping faults unique. */
-function fault(place: IncidentSite, name: string, at: SimTime, lastsUs: number): ScenarioCommand[] {
+function fault(place: FaultInjectionTarget, name: string, at: SimTime, lastsUs: number): ScenarioCommand[] {
   const { begin, end } = drawTemporaryFault(place, lastsUs);
   const named = (action: Action): Action =>
     action.do === 'fault' || action.do === 'heal' ? { ...action, id: `${action.id}-${name}` } : action;
@@ -39,7 +39,7 @@ function fault(place: IncidentSite, name: string, at: SimTime, lastsUs: number):
  * Draws the commands of one operation on a Region. PD runs one operator per Region at a time, so most steps first cancel the operator that
  * the stores may still be working on.
  */
-function operation(place: IncidentSite, from: SimTime): ScenarioCommand[] {
+function operation(place: FaultInjectionTarget, from: SimTime): ScenarioCommand[] {
   const { rng } = place;
   const gapUs = logUniformUs(10, 5, rng);
   return pick([...regionOperations(place), moveToNewStore(place)], rng).flatMap((step, i) => {
@@ -54,7 +54,7 @@ function operation(place: IncidentSite, from: SimTime): ScenarioCommand[] {
  * Returns the actions that move a replica to a newly added store. In these small clusters every store has every Region, so there is no
  * other target.
  */
-function moveToNewStore({ scenario, region, victim, stores }: IncidentSite): readonly Action[] {
+function moveToNewStore({ scenario, region, victim, stores }: FaultInjectionTarget): readonly Action[] {
   return [
     { do: 'addStore', az: scenario.cluster.stores[victim - 1]?.az ?? '' },
     { do: 'movePeer', region, from: victim, to: stores.length + 1 },

@@ -4,7 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
 
 /** The Region and stores at which random faults and operations are aimed. Most failures need two or three events in the same place. */
-export interface IncidentSite {
+export interface FaultInjectionTarget {
   readonly scenario: ScenarioDoc;
   readonly region: RegionId;
   /** The store that is likely to lead the Region. A wrong guess may make a command impossible, which does no harm. */
@@ -16,12 +16,12 @@ export interface IncidentSite {
 }
 
 /** Draws the Region and stores for an incident. The victim is one of the `preferred` processes, if any of those is a store. */
-export function drawIncidentSite(
+export function drawFaultInjectionTarget(
   scenario: ScenarioDoc,
   rng: Rng,
   region = rng.between(1, scenario.cluster.splitKeys.length + 1),
   preferred: readonly string[] = [],
-): IncidentSite {
+): FaultInjectionTarget {
   const stores = scenario.cluster.stores.map((_, i) => i + 1);
   // Regions are numbered from 1. Assume that their initial leaders were assigned to the stores round-robin.
   const leader = 1 + ((region - 1) % stores.length);

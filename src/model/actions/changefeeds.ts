@@ -1,9 +1,9 @@
 import type { ZoneId, ChangefeedId, ProcessId } from '../ids.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import {
   declareAction,
   choiceParam,
-  momentParam,
+  pointInTimeParam,
   optional,
   alsoAcceptingTso,
   param,
@@ -45,7 +45,7 @@ export const CHANGEFEED_ACTIONS = {
       ),
       startTs: alsoAcceptingTso(
         optional(
-          momentParam(
+          pointInTimeParam(
             ['now', 'beginning', 'backup'],
             'the changes from when on: now (when omitted), beginning, backup (the backup ts of the newest one), a past moment such as 5s, or a TSO that a sink wrote. It fails where garbage collection has passed that',
           ),
@@ -77,7 +77,7 @@ export const CHANGEFEED_ACTIONS = {
       changefeed: CHANGEFEED,
       overwriteCheckpointTs: alsoAcceptingTso(
         optional(
-          momentParam(
+          pointInTimeParam(
             ['now'],
             'goes on from there instead: now, a past moment such as 5s, or a TSO that a sink wrote. A later one skips changes, an earlier one repeats them',
           ),
@@ -167,7 +167,7 @@ export type ChangefeedActionSentences = {
   'do.add-named-capture': [process: ProcessId, az: ZoneId];
 };
 
-export const changefeedActionWords: WordsFor<ChangefeedActionSentences> = {
+export const changefeedActionWords: TranslationsFor<ChangefeedActionSentences> = {
   'do.create-changefeed': (changefeed) => `create changefeed ${changefeed}`,
   'do.pause-changefeed': (changefeed) => `pause changefeed ${changefeed}`,
   'do.resume-changefeed': (changefeed) => `resume changefeed ${changefeed}`,

@@ -3,7 +3,7 @@ import type { ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { ActionStatement } from './index.ts';
 
 /** Maps each kind of parameter to the type of its value in an action. `src/scenario/actions/shapes.ts` parses each kind. */
-export interface ValueTypes {
+export interface ParamValueTypes {
   readonly region: RegionId;
   readonly store: StoreId;
   readonly process: ProcessId;
@@ -43,10 +43,10 @@ export interface ValueTypes {
   readonly faultParams: Readonly<Record<string, string | number>>;
 }
 
-export type ValueKind = keyof ValueTypes;
+export type ParamValueKind = keyof ParamValueTypes;
 
 export interface Param<
-  V extends ValueKind = ValueKind,
+  V extends ParamValueKind = ParamValueKind,
   Optional extends boolean = boolean,
   Choice extends string = string,
 > {
@@ -64,7 +64,7 @@ export interface Param<
 
 const base = { optional: false, min: 0, max: 0, choices: [] } as const;
 
-export function param<V extends Exclude<ValueKind, 'number' | 'duration' | 'choice' | 'moment'>>(
+export function param<V extends Exclude<ParamValueKind, 'number' | 'duration' | 'choice' | 'moment'>>(
   type: V,
   words: string,
 ): Param<V, false, never> {
@@ -87,7 +87,7 @@ export function choiceParam<const Choice extends string>(
   return { ...base, type: 'choice', words, choices };
 }
 
-export function momentParam<const Choice extends string>(
+export function pointInTimeParam<const Choice extends string>(
   choices: readonly Choice[],
   words: string,
 ): Param<'moment', false, Choice> {
@@ -98,7 +98,7 @@ export function alsoAcceptingTso<P extends Param>(given: P): P & { readonly tso:
   return { ...given, tso: true };
 }
 
-export function optional<V extends ValueKind, Choice extends string>(
+export function optional<V extends ParamValueKind, Choice extends string>(
   given: Param<V, false, Choice>,
 ): Param<V, true, Choice> {
   return { ...given, optional: true };
@@ -111,7 +111,7 @@ type ValueOf<P extends Param> = P['type'] extends 'choice'
   ? P['choices'][number]
   : P['type'] extends 'moment'
     ? P['choices'][number] | number
-    : ValueTypes[P['type']];
+    : ParamValueTypes[P['type']];
 
 type TsoOf<P extends Param> = P extends { readonly tso: true } ? RealTsoText : never;
 

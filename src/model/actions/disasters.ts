@@ -1,6 +1,6 @@
 import { RECOVERY_METHODS, UNDO_MODES } from '../recovery.ts';
 import type { RecoveryMethod } from '../recovery.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 const STORAGE = param('storage', 'a folder of the object store, such as s3://backup/monday');
@@ -106,7 +106,7 @@ export type DisasterActionSentences = {
   'do.recover': [way: RecoveryMethod];
 };
 
-export const disasterActionWords: WordsFor<DisasterActionSentences> = {
+export const disasterActionWords: TranslationsFor<DisasterActionSentences> = {
   'do.disaster': 'lose the upstream cluster for good',
   'do.switchover': 'switch over to the downstream cluster',
   'do.redo-meta': (storage) => `read how far the redo log in ${storage} reaches`,

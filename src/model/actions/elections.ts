@@ -1,5 +1,5 @@
 import type { ProcessId } from '../ids.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction } from './declaration.ts';
 
 /** Actions that make a leader elected through etcd resign: the TiCDC owner or the PD leader. */
@@ -26,7 +26,7 @@ export type ElectionActionSentences = {
   'do.resign-pd-member': [leader: ProcessId];
 };
 
-export const electionActionWords: WordsFor<ElectionActionSentences> = {
+export const electionActionWords: TranslationsFor<ElectionActionSentences> = {
   'do.resign-owner': 'make the owner of the captures resign',
   'do.resign-pd-leader': 'make the leader of PD resign',
   'do.resign-pd-member': (leader) => `make ${leader} resign as leader of PD`,

@@ -1,5 +1,5 @@
 import type { FaultStatement } from '../words/faults.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, param, rangeParam } from './declaration.ts';
 
 const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
@@ -51,7 +51,7 @@ export type FaultActionSentences = {
   'do.begin-fault': [id: string, fault: FaultStatement];
 };
 
-export const faultActionWords: WordsFor<FaultActionSentences> = {
+export const faultActionWords: TranslationsFor<FaultActionSentences> = {
   'do.begin-fault-of-kind': (id, kind) => `begin fault ${id}: ${kind}`,
   'do.reroll': (salt) => `change the random draws from here on (future ${salt})`,
   'do.expect-recovery': 'demand that the cluster recovers',

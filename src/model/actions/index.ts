@@ -1,5 +1,5 @@
 import type { Action, ActionKind, ActionOf } from '../command.ts';
-import type { StatementOf, WordsFor } from '../words/statement.ts';
+import type { StatementOf, TranslationsFor } from '../words/statement.ts';
 import { regionActionWords, REGION_ACTIONS } from './regions.ts';
 import type { RegionActionSentences } from './regions.ts';
 import { pdActionWords, PD_ACTIONS } from './pd.ts';
@@ -75,7 +75,7 @@ export type ActionSentences = RegionActionSentences &
 
 export type ActionStatement = StatementOf<ActionSentences>;
 
-export const actionWords: WordsFor<ActionSentences> = {
+export const actionWords: TranslationsFor<ActionSentences> = {
   ...regionActionWords,
   ...pdActionWords,
   ...storeActionWords,

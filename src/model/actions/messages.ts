@@ -1,5 +1,5 @@
 import type { ProcessId } from '../ids.ts';
-import type { StatementOf, WordsFor } from '../words/statement.ts';
+import type { StatementOf, TranslationsFor } from '../words/statement.ts';
 import { formatDuration, US_PER_S } from '../time.ts';
 import { declareAction, optional, rangeParam } from './declaration.ts';
 
@@ -67,7 +67,7 @@ export type MessageActionSentences = {
   'message.on-its-way': [label: string, from: ProcessId, to: ProcessId];
 };
 
-export const messageActionWords: WordsFor<MessageActionSentences> = {
+export const messageActionWords: TranslationsFor<MessageActionSentences> = {
   'do.drop-message': (message) => `drop ${message}`,
   'do.delay-message': (message, byUs) => `delay ${message} by ${formatDuration(byUs)}`,
   'do.duplicate-message': (message, laterUs) =>

@@ -1,5 +1,5 @@
 import type { RegionId, StoreId } from '../ids.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { PD_OPTIONS } from '../settings/pd-options.ts';
 import { PD_SCHEDULERS } from '../settings/pd.ts';
 import { declareAction, choiceParam, param } from './declaration.ts';
@@ -51,7 +51,7 @@ export type PdActionSentences = {
   'do.set-pd-option': [name: string, value: string];
 };
 
-export const pdActionWords: WordsFor<PdActionSentences> = {
+export const pdActionWords: TranslationsFor<PdActionSentences> = {
   'do.remove-operator': (region) => `remove PD's operator of Region ${region}`,
   'do.label-store': (store, zone) => `label store ${store} as in ${zone}`,
   'do.switch-scheduler': (name, state) => `switch PD's ${name} ${state}`,

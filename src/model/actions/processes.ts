@@ -1,5 +1,5 @@
 import type { ZoneId, ProcessId } from '../ids.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, param } from './declaration.ts';
 
 /** Actions that signal a process, or cut the power of a whole zone. */
@@ -63,7 +63,7 @@ export type ProcessActionSentences = {
   'do.restart-zone': [az: ZoneId];
 };
 
-export const processActionWords: WordsFor<ProcessActionSentences> = {
+export const processActionWords: TranslationsFor<ProcessActionSentences> = {
   'do.kill': (process) => `kill ${process}`,
   'do.restart': (process) => `restart ${process}`,
   'do.pause': (process) => `pause ${process}`,

@@ -1,5 +1,5 @@
 import { TYPED_VALUE_BYTES_MAX } from '../command.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import type { ActionStatement } from './index.ts';
 import { formatFields } from './format-fields.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
@@ -105,7 +105,7 @@ export type RawActionSentences = {
   'do.typed': [text: string];
 };
 
-export const rawActionWords: WordsFor<RawActionSentences> = {
+export const rawActionWords: TranslationsFor<RawActionSentences> = {
   'do.typed': (text) => text,
 };
 

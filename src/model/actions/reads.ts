@@ -3,7 +3,7 @@ import { REPLICA_READS } from '../reads.ts';
 import type { ReadPolicy } from '../reads.ts';
 import { US_PER_S } from '../time.ts';
 import { formatStaleness } from '../words/amounts.ts';
-import type { StatementOf, WordsFor } from '../words/statement.ts';
+import type { StatementOf, TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Actions on a `reads` workload: changing its read policy, and reading one record. */
@@ -77,7 +77,7 @@ const REPLICAS: Readonly<Record<ReadPolicy['replicaRead'], string>> = {
   learner: 'a learner',
 };
 
-export const readActionWords: WordsFor<ReadActionSentences> = {
+export const readActionWords: TranslationsFor<ReadActionSentences> = {
   'do.set-reads': (reader, when, replicas) =>
     `let reader ${reader} read${when === null ? '' : ` ${when}`}${replicas === null ? '' : ` from ${REPLICAS[replicas]}`}`,
   'do.read': (reader, key, store) =>

@@ -1,5 +1,5 @@
 import type { RegionId, StoreId } from '../ids.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, optional, param } from './declaration.ts';
 
 /** Actions that ask PD to change a Region. */
@@ -76,7 +76,7 @@ export type RegionActionSentences = {
   'do.move-replica': [region: RegionId, from: StoreId, to: StoreId];
 };
 
-export const regionActionWords: WordsFor<RegionActionSentences> = {
+export const regionActionWords: TranslationsFor<RegionActionSentences> = {
   'do.split-region-in-the-middle': (region) => `split Region ${region} in the middle of its data`,
   'do.split-region': (region, key) => `split Region ${region} at ${JSON.stringify(key)}`,
   'do.merge-region-into-neighbour': (region) => `merge Region ${region} into its neighbour`,

@@ -1,6 +1,6 @@
 import type { RegionId } from '../ids.ts';
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Actions that act on the simulation rather than on a server: continuing a run, and adding load. */
@@ -37,7 +37,7 @@ export type RunActionSentences = {
   'do.hot-region': [region: RegionId, perSecond: number, forUs: number];
 };
 
-export const runActionWords: WordsFor<RunActionSentences> = {
+export const runActionWords: TranslationsFor<RunActionSentences> = {
   'do.continue-run': 'keep the run going',
   'do.hot-region': (region, perSecond, forUs) =>
     `make Region ${region} hot with ${perSecond} writes a second for ${forUs / US_PER_S} s`,

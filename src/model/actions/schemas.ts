@@ -1,5 +1,5 @@
 import { DDL_OPS, qualifiedTableName, ddlVerbOf } from '../catalogue.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** The action that runs DDL in TiDB. The statement is built from the parameters; no SQL is parsed. */
@@ -24,6 +24,6 @@ export const SCHEMA_ACTIONS = {
 
 export type SchemaActionSentences = { 'do.ddl': [verb: string, table: string] };
 
-export const schemaActionWords: WordsFor<SchemaActionSentences> = {
+export const schemaActionWords: TranslationsFor<SchemaActionSentences> = {
   'do.ddl': (verb, table) => `run ${verb} on ${table}`,
 };

@@ -1,6 +1,6 @@
 import type { ZoneId, StoreId } from '../ids.ts';
 import { DISK_GIB_MAX } from '../placement/store-spec.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Actions that add, remove or restart whole stores, or evict their leaders. */
@@ -93,7 +93,7 @@ export type StoreActionSentences = {
   'do.lose-disk': [store: StoreId];
 };
 
-export const storeActionWords: WordsFor<StoreActionSentences> = {
+export const storeActionWords: TranslationsFor<StoreActionSentences> = {
   'do.delete-store': (store) => `take store ${store} out of service`,
   'do.cancel-delete-store': (store) => `keep store ${store} in service`,
   'do.add-store': (zone) => `add a store in zone ${zone}`,

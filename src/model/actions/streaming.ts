@@ -1,6 +1,6 @@
 import { STREAM_LIMITS } from '../streaming/spec.ts';
 import { formatDuration } from '../time.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, optional, param, rangeParam } from './declaration.ts';
 
 const stream = optional(param('name', 'the streaming cluster; all of them when left out'));
@@ -66,7 +66,7 @@ export type StreamActionSentences = {
   'do.fail-commit': [];
 };
 
-export const streamActionWords: WordsFor<StreamActionSentences> = {
+export const streamActionWords: TranslationsFor<StreamActionSentences> = {
   'do.sql': (text) => `run ${text}`,
   'do.slow-view': (name, rowUs) => `set ${name} to ${formatDuration(rowUs)} per row`,
   'do.fail-actor': (name) => `fail the actor of ${name}`,

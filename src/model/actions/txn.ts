@@ -1,7 +1,7 @@
 import type { ProcessId } from '../ids.ts';
 import { TXN_MODES } from '../txn.ts';
 import type { TxnMode } from '../txn.ts';
-import type { WordsFor } from '../words/statement.ts';
+import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /**
@@ -77,7 +77,7 @@ export type TxnActionSentences = {
   'do.txn-rollback': [txn: string];
 };
 
-export const txnActionWords: WordsFor<TxnActionSentences> = {
+export const txnActionWords: TranslationsFor<TxnActionSentences> = {
   'do.txn-begin': (txn, mode, process) =>
     `begin the ${mode} transaction “${txn}”${process === null ? '' : ` on ${process}`}`,
   'do.txn-update': (txn, account, rows) =>

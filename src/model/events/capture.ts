@@ -1,6 +1,6 @@
 import type { CaptureId, ChangefeedId, ProcessId, RegionId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
-import type { HoldReason } from '../words/held.ts';
+import type { ResolvedTsHoldReason } from '../words/held.ts';
 import type { ChangefeedStateReason } from '../words/servers.ts';
 
 export type SpanState = 'Absent' | 'Prepare' | 'Commit' | 'Replicating' | 'Removing';
@@ -65,7 +65,7 @@ export type CaptureEvent =
       resolved: Ts;
       pdNow: Ts;
       /** The chain of reasons that hold the checkpoint back, from the direct reason to the root cause. */
-      heldBy: readonly HoldReason[];
+      heldBy: readonly ResolvedTsHoldReason[];
     }
   /** An operator overwrote the checkpoint, so changes up to it are not guaranteed to be replicated. */
   | { kind: 'changefeed.overwritten'; changefeed: ChangefeedId; checkpoint: Ts }

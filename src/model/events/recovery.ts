@@ -1,7 +1,7 @@
 import type { ChangefeedId, ProcessId } from '../ids.ts';
 import type { PointInTimeMethod, RecoveryPhase, RecoveryToolName } from '../recovery.ts';
 import type { Ts } from '../ts.ts';
-import type { ToolError } from '../words/tools.ts';
+import type { RecoveryToolError } from '../words/tools.ts';
 
 /** Trace events of disaster recovery: syncpoints, redo logs, backups and the recovery itself. */
 export type RecoveryEvent =
@@ -26,9 +26,9 @@ export type RecoveryEvent =
     }
   | { kind: 'recovery.phase'; process: ProcessId; phase: RecoveryPhase; keys: number }
   /** A recovery tool refused to run, and wrote nothing. */
-  | { kind: 'recovery.refused'; process: ProcessId; way: RecoveryToolName; reason: ToolError }
+  | { kind: 'recovery.refused'; process: ProcessId; way: RecoveryToolName; reason: RecoveryToolError }
   /** A recovery tool failed, and may have written something. */
-  | { kind: 'recovery.failed'; process: ProcessId; way: RecoveryToolName; reason: ToolError }
+  | { kind: 'recovery.failed'; process: ProcessId; way: RecoveryToolName; reason: RecoveryToolError }
   | { kind: 'recovery.ended'; process: ProcessId; way: PointInTimeMethod; claimedTs: Ts }
   /** Replication was reversed: the downstream cluster is now the source, and this changefeed writes to the former upstream. */
   | { kind: 'recovery.reversed'; changefeed: ChangefeedId }

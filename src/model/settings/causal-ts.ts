@@ -1,34 +1,34 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { count, flag, oneOf, interval } from './setting.ts';
+import { countSetting, booleanSetting, enumSetting, intervalSetting } from './setting.ts';
 
 /** How a store gets the timestamps of raw writes. */
-export const CAUSAL_TS = {
+export const CAUSAL_TS_SETTINGS = {
   /**
    * Where the timestamps come from. `batch-tso`: a cache of timestamps from PD, the design that shipped
    * (docs/protocols/timestamps.md#cached-timestamps). `hlc`: a hybrid logical clock, the design that was proposed first
    * (rfcs#86, docs/protocols/timestamps.md#hybrid-clocks).
    */
-  generation: oneOf(['hlc', 'batch-tso'], 'batch-tso'),
+  generation: enumSetting(['hlc', 'batch-tso'], 'batch-tso'),
   /** With `batch-tso`: whether a store caches timestamps. Without a cache each raw write asks PD, which is what the design avoids. */
-  cache: flag(true),
+  cache: booleanSetting(true),
   /** With `hlc`: how often a store takes over the physical part of a timestamp from PD. As proposed in rfcs#86. */
-  hlcRefreshUs: interval(500 * US_PER_MS),
+  hlcRefreshUs: intervalSetting(500 * US_PER_MS),
   /**
    * With `batch-tso`: when a store flushes its cache for a Region that it comes to lead, and whether writes wait.
    * `leader-gated`: once elected, and writes are refused until the flush is done (the final design, since tikv#13520).
    * `leader`: once elected, but writes do not wait (tikv#12573). `candidate`: when it campaigns, and not after the election
    * (migration#196).
    */
-  flushOn: oneOf(['leader-gated', 'leader', 'candidate'], 'leader-gated'),
+  flushOn: enumSetting(['leader-gated', 'leader', 'candidate'], 'leader-gated'),
   /**
    * How often a store asks PD for a new batch of timestamps. TiKV: `causal-ts.renew-interval`. Fast timers leave it alone: ten
    * times as many requests would bury everything else in the page.
    */
-  renewUs: interval(100 * US_PER_MS),
+  renewUs: intervalSetting(100 * US_PER_MS),
   /** For how long the cached timestamps should last at the current rate of writes. TiKV: `causal-ts.alloc-ahead-buffer`. */
-  allocAheadUs: interval(3 * US_PER_S, 300 * US_PER_MS),
+  allocAheadUs: intervalSetting(3 * US_PER_S, 300 * US_PER_MS),
   /** The fewest timestamps that a store asks for at once. TiKV: `causal-ts.renew-batch-min-size`. */
-  batchMin: count(100),
+  batchMin: countSetting(100),
   /** The most timestamps that a store asks for at once. TiKV: `causal-ts.renew-batch-max-size`. */
-  batchMax: count(8_192),
+  batchMax: countSetting(8_192),
 };

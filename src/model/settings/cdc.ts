@@ -1,47 +1,47 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, MIB, oneOf, interval, time } from './setting.ts';
+import { bytesSetting, countSetting, MIB, enumSetting, intervalSetting, durationSetting } from './setting.ts';
 
 export const RAW_RESOLVED_TS = ['memory-lock', 'lock-free'] as const;
 export type RawResolvedTs = (typeof RAW_RESOLVED_TS)[number];
 
 /** Change data capture inside TiKV: resolved timestamps, incremental scans and the streams to captures. */
-export const CDC = {
+export const CDC_SETTINGS = {
   /**
    * How often a store advances the resolved ts of its captured Regions. TiKV: `cdc.min-ts-interval`. The fast value is the
    * default of TiKV 6.5.0, and of that release only (tikv#12839).
    */
-  minTsIntervalUs: interval(1 * US_PER_S, 200 * US_PER_MS),
+  minTsIntervalUs: intervalSetting(1 * US_PER_S, 200 * US_PER_MS),
   /**
    * How long a store waits for a quorum to confirm that it still leads, before it gives up that round. TiKV: the timeout of
    * `CheckLeader`.
    */
-  checkLeaderTimeoutUs: interval(5 * US_PER_S, 500 * US_PER_MS),
+  checkLeaderTimeoutUs: intervalSetting(5 * US_PER_S, 500 * US_PER_MS),
   /** Incremental scans that a store runs at once. TiKV: `cdc.incremental-scan-concurrency`. */
-  scanConcurrency: count(6),
+  scanConcurrency: countSetting(6),
   /** How fast all incremental scans of a store may read together. TiKV: `cdc.incremental-scan-speed-limit`. */
-  scanBytesPerS: bytes(128 * MIB),
+  scanBytesPerS: bytesSetting(128 * MIB),
   /** How long one task takes the CDC endpoint. Modelled: the endpoint is one thread, and each task costs the same. */
-  endpointTaskUs: time(20),
+  endpointTaskUs: durationSetting(20),
   /**
    * Incremental scans that may wait for a thread. A subscription beyond that is refused with `ServerIsBusy`. TiKV:
    * `cdc.incremental-scan-concurrency-limit`.
    */
-  scanQueueMax: count(10_000),
+  scanQueueMax: countSetting(10_000),
   /** Bytes that may wait in a store to be sent, to all captures together (R-CONGESTION). TiKV: `cdc.sink-memory-quota`. */
-  sinkMemoryQuotaBytes: bytes(512 * MIB),
+  sinkMemoryQuotaBytes: bytesSetting(512 * MIB),
   /**
    * Bytes that a store may send to a capture before the capture must acknowledge some. TiKV:
    * `server.grpc-stream-initial-window-size`.
    */
-  streamWindowBytes: bytes(2 * MIB),
+  streamWindowBytes: bytesSetting(2 * MIB),
   /**
    * Whether a store has its leadership confirmed by a quorum before or after it chooses the candidate for the resolved ts
    * (R-CHECK-LEADER). If after, the timestamps of any later leader are above the candidate.
    */
-  checkLeader: oneOf(['beforeMinTs', 'afterMinTs'], 'afterMinTs'),
+  checkLeader: enumSetting(['beforeMinTs', 'afterMinTs'], 'afterMinTs'),
   /**
    * What keeps the resolved ts below raw writes in flight. `memory-lock`: a lock in memory for each write, as shipped.
    * `lock-free`: the order of the Region's log (docs/protocols/change-data-capture.md#resolved-ts-without-locks).
    */
-  rawResolvedTs: oneOf(RAW_RESOLVED_TS, 'memory-lock'),
+  rawResolvedTs: enumSetting(RAW_RESOLVED_TS, 'memory-lock'),
 };

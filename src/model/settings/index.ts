@@ -1,15 +1,15 @@
-import { CAUSAL_TS } from './causal-ts.ts';
-import { CDC } from './cdc.ts';
-import { CLIENT } from './client.ts';
-import { DISK } from './disk.ts';
-import { NET } from './net.ts';
-import { PD } from './pd.ts';
-import { RAFT } from './raft.ts';
-import { READS } from './reads.ts';
-import { REPLICATION } from './replication.ts';
-import { STORE } from './store.ts';
-import { TICDC } from './ticdc.ts';
-import { TXN } from './txn.ts';
+import { CAUSAL_TS_SETTINGS } from './causal-ts.ts';
+import { CDC_SETTINGS } from './cdc.ts';
+import { CLIENT_SETTINGS } from './client.ts';
+import { DISK_SETTINGS } from './disk.ts';
+import { NET_SETTINGS } from './net.ts';
+import { PD_SETTINGS } from './pd.ts';
+import { RAFT_SETTINGS } from './raft.ts';
+import { READ_SETTINGS } from './reads.ts';
+import { REPLICATION_SETTINGS } from './replication.ts';
+import { STORE_SETTINGS } from './store.ts';
+import { TICDC_SETTINGS } from './ticdc.ts';
+import { TXN_SETTINGS } from './txn.ts';
 
 /**
  * Every setting, by server. Types, defaults and the shape of documents follow from this list. Times are µs unless a name says
@@ -18,16 +18,16 @@ import { TXN } from './txn.ts';
  * docs/protocols/README.md#default-settings says which file has it.
  */
 export const SETTINGS = {
-  raft: RAFT,
-  store: STORE,
-  pd: PD,
-  causalTs: CAUSAL_TS,
-  cdc: CDC,
-  ticdc: TICDC,
-  client: CLIENT,
-  net: NET,
-  disk: DISK,
-  replication: REPLICATION,
-  reads: READS,
-  txn: TXN,
+  raft: RAFT_SETTINGS,
+  store: STORE_SETTINGS,
+  pd: PD_SETTINGS,
+  causalTs: CAUSAL_TS_SETTINGS,
+  cdc: CDC_SETTINGS,
+  ticdc: TICDC_SETTINGS,
+  client: CLIENT_SETTINGS,
+  net: NET_SETTINGS,
+  disk: DISK_SETTINGS,
+  replication: REPLICATION_SETTINGS,
+  reads: READ_SETTINGS,
+  txn: TXN_SETTINGS,
 };

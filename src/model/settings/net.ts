@@ -1,42 +1,42 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, interval, time, integerSetting } from './setting.ts';
+import { bytesSetting, intervalSetting, durationSetting, integerSetting } from './setting.ts';
 
 /** The network between all processes. */
-export const NET = {
+export const NET_SETTINGS = {
   /** The one-way latency within a zone. Modelled: half of a round trip of 0.5 ms. */
-  intraAzUs: time(250),
+  intraAzUs: durationSetting(250),
   /**
    * The one-way latency between two zones, unless `cluster.distances` names the pair. Modelled: half of a round trip of 1 ms
    * between zones of one city.
    */
-  crossAzUs: time(500),
+  crossAzUs: durationSetting(500),
   /**
    * The mean of a random time that is added to each message. Modelled: an exponential tail stands for the long tail of real
    * networks.
    */
-  jitterUs: time(50),
+  jitterUs: durationSetting(50),
   /**
    * The least one-way latency between servers of the upstream and the downstream cluster. Half of a round trip of 30 ms between cities
    * (rfcs: text/0083-rawkv-change-data-capture.md).
    */
-  crossClusterUs: time(15 * US_PER_MS),
+  crossClusterUs: durationSetting(15 * US_PER_MS),
   /** How fast a link carries messages. Modelled: 10 Gbit/s. */
-  bandwidthBytesPerS: bytes(1_250_000_000),
+  bandwidthBytesPerS: bytesSetting(1_250_000_000),
   /**
    * How long a connection to a paused process lives. Behind a cut or to a machine without power, a gRPC connection ends once its data
    * has waited for 3/13 of this. TiKV: `server.grpc-keepalive-time` (10 s) plus `grpc-keepalive-timeout` (3 s), in
    * tikv: src/server/config.rs.
    */
-  keepaliveTimeoutUs: interval(13 * US_PER_S, 1_300 * US_PER_MS),
+  keepaliveTimeoutUs: intervalSetting(13 * US_PER_S, 1_300 * US_PER_MS),
   /**
    * How long the handshake of a new connection may take, unless a capture opens it. client-go: `dialTimeout`, in
    * client-go: internal/client/client.go. A store waits as long (tikv: src/server/raft_client.rs).
    */
-  connectTimeoutUs: interval(5 * US_PER_S, 500 * US_PER_MS),
+  connectTimeoutUs: intervalSetting(5 * US_PER_S, 500 * US_PER_MS),
   /** How long a capture's handshake may take. TiCDC: `MinConnectTimeout`, in tiflow: cdc/kv/sharedconn/conn_and_client.go. */
-  captureConnectTimeoutUs: interval(3 * US_PER_S, 300 * US_PER_MS),
+  captureConnectTimeoutUs: intervalSetting(3 * US_PER_S, 300 * US_PER_MS),
   /** How often a handshake is tried across a cut link. Modelled: TCP's first retransmission timeout, without its backoff. */
-  connectRetryUs: interval(US_PER_S, 100 * US_PER_MS),
+  connectRetryUs: intervalSetting(US_PER_S, 100 * US_PER_MS),
   /**
    * How many messages may wait on one connection, behind a cut or for the handshake. One more loses them all and breaks the
    * connection, so with 0 even the shortest cut does. Modelled: it stands for the buffers of a sender and its socket.

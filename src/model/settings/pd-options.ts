@@ -1,6 +1,6 @@
 import type { PdConfig } from '../config.ts';
 import { parseDuration } from '../time.ts';
-import { PD } from './pd.ts';
+import { PD_SETTINGS } from './pd.ts';
 import { MIB } from './setting.ts';
 
 type NumberSetting = {
@@ -32,7 +32,7 @@ export const PD_OPTIONS = Object.keys(OPTIONS) as readonly PdOption[];
 export function readPdOption(option: PdOption, text: string): Partial<PdConfig> | null {
   const [setting, unit] = OPTIONS[option];
   const given = unit === 'duration' ? parseDuration(text) : parseWhole(text);
-  const { kind } = PD[setting];
+  const { kind } = PD_SETTINGS[setting];
   if (given === null || (kind.type !== 'whole' && kind.type !== 'time')) return null;
   const value = unit === 'MiB' ? given * MIB : given;
   return value < kind.min || value > kind.max ? null : { [setting]: value };
@@ -40,7 +40,7 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
 
 /** Returns the bounds of a PD option in µs; null if the option is not a duration. */
 export function pdOptionTimeBounds(option: PdOption): { readonly min: number; readonly max: number } | null {
-  const { kind } = PD[OPTIONS[option][0]];
+  const { kind } = PD_SETTINGS[OPTIONS[option][0]];
   return kind.type === 'time' ? kind : null;
 }
 

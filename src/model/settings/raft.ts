@@ -1,59 +1,68 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, flag, MIB, interval, ticks, time, integerSetting } from './setting.ts';
+import {
+  bytesSetting,
+  countSetting,
+  booleanSetting,
+  MIB,
+  intervalSetting,
+  ticksSetting,
+  durationSetting,
+  integerSetting,
+} from './setting.ts';
 
 /** The Raft group of each Region, in TiKV. */
-export const RAFT = {
+export const RAFT_SETTINGS = {
   /** The length of one Raft tick, the unit of `heartbeatTicks` and `electionTicks`. TiKV: `raftstore.raft-base-tick-interval`. */
-  tickUs: interval(1 * US_PER_S, 100 * US_PER_MS),
+  tickUs: intervalSetting(1 * US_PER_S, 100 * US_PER_MS),
   /** Ticks between a leader's heartbeats. TiKV: `raftstore.raft-heartbeat-ticks`. */
-  heartbeatTicks: ticks(2),
+  heartbeatTicks: ticksSetting(2),
   /**
    * The fewest ticks without a leader before a follower campaigns. Each timeout is drawn from this number up to, but not
    * including, twice as many. TiKV: `raftstore.raft-election-timeout-ticks`.
    */
-  electionTicks: ticks(10),
+  electionTicks: ticksSetting(10),
   /**
    * How long a leader may answer reads without asking a quorum. It is less than the shortest election timeout, so the lease
    * ends before any follower may campaign. TiKV: `raftstore.raft-store-max-leader-lease`.
    */
-  leaderLeaseUs: time(9 * US_PER_S, 900 * US_PER_MS),
+  leaderLeaseUs: durationSetting(9 * US_PER_S, 900 * US_PER_MS),
   /** Whether a peer asks if it would win an election before it raises its term. TiKV: `raftstore.prevote`. */
-  preVote: flag(true),
+  preVote: booleanSetting(true),
   /** Whether a leader steps down when it has not heard from a quorum for an election timeout. Always on in TiKV. */
-  checkQuorum: flag(true),
+  checkQuorum: booleanSetting(true),
   /** The most bytes of entries in one append message. TiKV: `raftstore.raft-max-size-per-msg`. */
-  maxSizePerMsgBytes: bytes(1 * MIB),
+  maxSizePerMsgBytes: bytesSetting(1 * MIB),
   /** Append messages that may be on their way to one follower without an answer. TiKV: `raftstore.raft-max-inflight-msgs`. */
-  maxInflightMsgs: count(256),
+  maxInflightMsgs: countSetting(256),
   /**
    * Entries that all peers must have before the log is compacted at once. With fewer, compaction is put off a few times. TiKV:
    * `raftstore.raft-log-gc-threshold`.
    */
-  logGcThreshold: count(50),
+  logGcThreshold: countSetting(50),
   /** How often a leader checks whether its log can be compacted. TiKV: `raftstore.raft-log-gc-tick-interval`. */
-  logGcTickUs: interval(3 * US_PER_S, 300 * US_PER_MS),
+  logGcTickUs: intervalSetting(3 * US_PER_S, 300 * US_PER_MS),
   /**
    * The most entries that are kept for a peer that lags; beyond that it needs a snapshot. TiKV:
    * `raftstore.raft-log-gc-count-limit`, three quarters of `coprocessor.region-split-size` in entries of 1 KiB.
    */
-  logGcCountLimit: count(196_608),
+  logGcCountLimit: countSetting(196_608),
   /**
    * The most bytes of log that are kept for a peer that lags; beyond that it needs a snapshot. TiKV:
    * `raftstore.raft-log-gc-size-limit`, three quarters of `coprocessor.region-split-size`.
    */
-  logGcSizeLimitBytes: bytes(192 * MIB),
+  logGcSizeLimitBytes: bytesSetting(192 * MIB),
   /**
    * Entries that a leader may apply when a quorum has them on disk and its own disk does not yet. TiKV:
    * `raftstore.max-apply-unpersisted-log-limit`.
    */
   maxApplyUnpersisted: integerSetting(0, 1_000_000, 1_024),
   /** Entries that a follower may lag behind and still be handed the leadership. TiKV: `raftstore.leader-transfer-max-log-lag`. */
-  leaderTransferMaxLogLag: count(128),
+  leaderTransferMaxLogLag: countSetting(128),
   /** Has no effect, as in TiKV: nothing has read `raftstore.raft-reject-transfer-leader-duration` since tikv#6539. */
-  rejectTransferUs: time(3 * US_PER_S, 300 * US_PER_MS),
+  rejectTransferUs: durationSetting(3 * US_PER_S, 300 * US_PER_MS),
   /**
    * Whether idle Regions stop ticking, and followers between their leader's messages. TiKV: `raftstore.hibernate-regions`. It is off on fast timers, because a Region that
    * stands still looks broken to whoever watches its clocks.
    */
-  hibernate: flag(true, false),
+  hibernate: booleanSetting(true, false),
 };

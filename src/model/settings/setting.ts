@@ -17,7 +17,7 @@ export interface Setting<T> {
 }
 
 /** The values of a group of settings. */
-export type ValuesOf<S> = { readonly [N in keyof S]: S[N] extends Setting<infer T> ? T : never };
+export type SettingValuesOf<S> = { readonly [N in keyof S]: S[N] extends Setting<infer T> ? T : never };
 
 export const MIB = 1_024 * 1_024;
 
@@ -25,22 +25,22 @@ const DAY_US = 86_400 * US_PER_S;
 const TIB = 1_024 * 1_024 * MIB;
 
 /** Declares a duration setting in µs, from 0 up to the length of the longest run. */
-export const time = (real: number, watchable = real): Setting<number> => ({
+export const durationSetting = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: 0, max: 3_600 * US_PER_S }, real, watchable },
 });
 
 /** Declares an interval setting of at least 1 ms. A shorter interval would flood the event queue and starve everything else. */
-export const interval = (real: number, watchable = real): Setting<number> => ({
+export const intervalSetting = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max: 3_600 * US_PER_S }, real, watchable },
 });
 
 /** Declares a duration setting with a maximum, above which the real system refuses to start. */
-export const durationUpTo = (max: number, real: number, watchable = real): Setting<number> => ({
+export const boundedDurationSetting = (max: number, real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max }, real, watchable },
 });
 
 /** Declares a duration setting that may be longer than a run: real stores wait hours for a lost leader. */
-export const longDuration = (real: number, watchable = real): Setting<number> => ({
+export const longDurationSetting = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max: DAY_US }, real, watchable },
 });
 
@@ -53,15 +53,15 @@ export const integerSetting = (
   ...{ kind: { type: 'whole', min, max }, real, watchable },
 });
 
-export const ticks = (real: number, watchable = real) => integerSetting(1, 1_000, real, watchable);
-export const count = (real: number, watchable = real) => integerSetting(1, 1_000_000, real, watchable);
-export const bytes = (real: number, watchable = real) => integerSetting(1, TIB, real, watchable);
+export const ticksSetting = (real: number, watchable = real) => integerSetting(1, 1_000, real, watchable);
+export const countSetting = (real: number, watchable = real) => integerSetting(1, 1_000_000, real, watchable);
+export const bytesSetting = (real: number, watchable = real) => integerSetting(1, TIB, real, watchable);
 
-export const flag = (real: boolean, watchable = real): Setting<boolean> => ({
+export const booleanSetting = (real: boolean, watchable = real): Setting<boolean> => ({
   ...{ kind: { type: 'flag' }, real, watchable },
 });
 
-export const oneOf = <const T extends string>(of: readonly T[], real: NoInfer<T>): Setting<T> => ({
+export const enumSetting = <const T extends string>(of: readonly T[], real: NoInfer<T>): Setting<T> => ({
   ...{ kind: { type: 'one', of }, real, watchable: real },
 });
 

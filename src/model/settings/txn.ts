@@ -1,17 +1,17 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { oneOf, interval } from './setting.ts';
+import { enumSetting, intervalSetting } from './setting.ts';
 
 /** Settings of pessimistic transactions. Optimistic ones use none of them. */
-export const TXN = {
+export const TXN_SETTINGS = {
   /**
    * Where a leader keeps a pessimistic lock: in its `memory` only, in the Raft log but answered once proposed (`pipelined`), or answered
    * once applied (`sync`). TiKV: `pessimistic-txn.in-memory` and `pessimistic-txn.pipelined`.
    */
-  pessimisticLocks: oneOf(['memory', 'pipelined', 'sync'], 'memory'),
+  pessimisticLocks: enumSetting(['memory', 'pipelined', 'sync'], 'memory'),
   /** How long a pessimistic transaction's locks outlive its last sign of life. It sends a heartbeat at half of this. client-go: `ManagedLockTTL`. */
-  managedTtlUs: interval(20 * US_PER_S, 2 * US_PER_S),
+  managedTtlUs: intervalSetting(20 * US_PER_S, 2 * US_PER_S),
   /** How long a request waits for a lock at the store, before its client checks on the holder. TiKV: `wait-for-lock-timeout`. */
-  lockWaitUs: interval(1 * US_PER_S, 100 * US_PER_MS),
+  lockWaitUs: intervalSetting(1 * US_PER_S, 100 * US_PER_MS),
   /** How long a statement waits for locks in all. TiDB: `innodb_lock_wait_timeout`. */
-  lockWaitTimeoutUs: interval(50 * US_PER_S, 5 * US_PER_S),
+  lockWaitTimeoutUs: intervalSetting(50 * US_PER_S, 5 * US_PER_S),
 };

@@ -9,7 +9,7 @@ type PlacedView = Pick<ViewRow, 'name' | 'process' | 'movedFrom'>;
  * paused. If that is all views, returns only the slowed and failed ones. These views are late under any checkpoint scope, so comparisons of
  * scopes leave them out.
  */
-export function viewsHitByCommands<V extends PlacedView>(
+export function viewsAffectedByFaults<V extends PlacedView>(
   views: readonly V[],
   commands: readonly (Action & { readonly at: SimTime })[],
   at: SimTime,

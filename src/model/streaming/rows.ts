@@ -28,11 +28,11 @@ export interface StreamRow {
   /** The statement that the SQL session is executing; '' if it is idle. */
   readonly running: string;
   /** One account's balance at each stage of the pipeline. Only if this is the run's sole streaming cluster. */
-  readonly way: BalanceByStage | null;
+  readonly way: BalanceAlongPipeline | null;
 }
 
 /** One account's balance at each stage, from the client's commit in TiKV to what a query of the streaming table reads. */
-export interface BalanceByStage {
+export interface BalanceAlongPipeline {
   readonly account: number;
   readonly table: ViewName;
   readonly tikv: Cell;
@@ -69,10 +69,10 @@ export interface ViewRow {
   readonly logFor: readonly ViewName[];
   readonly inputs: readonly InputQueueRow[];
   /** Up to eight of the view's epochs, oldest first. Views that get the same barriers list the same epochs where possible. */
-  readonly epochs: readonly EpochCell[];
+  readonly epochs: readonly ViewEpochStatus[];
 }
 
-export interface EpochCell {
+export interface ViewEpochStatus {
   readonly epoch: Epoch;
   /**
    * The state of one epoch of a view. `logged`: committed, and kept in the change log for another view. `ready`: finished, but not

@@ -1,8 +1,8 @@
 import { US_PER_MS } from '../time.ts';
 import { countWithNoun, formatRoundedMs } from './amounts.ts';
 import type { RefusalStatement } from './refusals.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
-import type { ToolError } from './tools.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
+import type { RecoveryToolError } from './tools.ts';
 import type { ViolationStatement } from './violations/index.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { ViolationStatement } from './violations/index.ts';
  */
 export type CaveatSentences = {
   'damage.disaster': [lost: number, torn: number];
-  'damage.unrecovered': [lost: number, torn: number, why: ToolError];
+  'damage.unrecovered': [lost: number, torn: number, why: RecoveryToolError];
   'damage.findings': [check: string, count: number, first: ViolationStatement];
   'damage.left-behind': [count: number, keys: string];
   'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
@@ -27,7 +27,7 @@ export type CaveatSentences = {
   'unjudged.unfinished': [changefeed: string, changes: number];
   'unjudged.memory': [atUs: number, untilUs: number];
   'unjudged.script': [commands: number, firstUs: number];
-  'unjudged.gave-up': [why: ToolError];
+  'unjudged.gave-up': [why: RecoveryToolError];
   'unjudged.refused': [action: string, why: RefusalStatement];
   'unjudged.recovering': [];
   'unjudged.unsafe-recovery': [];
@@ -43,7 +43,7 @@ export type CaveatStatement = StatementOf<CaveatSentences>;
 const lacking = (lost: number, torn: number) =>
   `downstream lacks ${countWithNoun(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
 
-export const caveatWords: WordsFor<CaveatSentences> = {
+export const caveatWords: TranslationsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => lacking(lost, torn),
   'damage.unrecovered': (lost, torn, why) => `${lacking(lost, torn)}; the recovery gave up: ${why}`,
   'damage.findings': (check, count, first) =>

@@ -4,10 +4,10 @@ import type { Ts } from '../ts.ts';
 import { formatTs, TS_ZERO } from '../ts.ts';
 import type { CommitProtocol } from '../txn.ts';
 import type { NoTimestampReason } from './servers.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Messages for why a client's operation was retried or given up. Errors of the real system keep their names. */
-export type FailureSentences = {
+export type ClientFailureSentences = {
   'failure.timed-out': [];
   'failure.connection-lost': [];
   'failure.no-route': [];
@@ -51,14 +51,14 @@ export type FailureSentences = {
 type VersionSentences = { 'region.at-version': [region: RegionId, version: number] };
 
 /** Messages for why a store rejects a request as busy. */
-export type BusySentences = {
+export type StoreBusySentences = {
   'busy.timestamps-used-up': [];
   'busy.no-timestamps': [why: NoTimestampReason];
   'busy.clock-not-set': [];
 };
 
 /** Messages with which the console answers a typed operation. `found` has as many rows as fit; `more` is 1 if there are others. */
-export type AnswerSentences = {
+export type ConsoleAnswerSentences = {
   'answer.written': [ts: Ts];
   'answer.read': [value: string, ts: Ts];
   /** The console's answer for a missing key. `ts` is when it was deleted, or the version that has expired; 0 if the key never existed. */
@@ -89,7 +89,7 @@ type RowSentences = {
 };
 
 /** Messages that describe the purpose of a workload's transaction. */
-export type PurposeSentences = {
+export type TxnPurposeSentences = {
   'append.steps': [reads: number, appends: number];
   'bank.open': [];
   'ddl.job': [verb: string, table: string];
@@ -104,18 +104,18 @@ export type PurposeSentences = {
 };
 
 export type VersionStatement = StatementOf<VersionSentences>;
-export type BusyReason = StatementOf<BusySentences>;
-export type ClientFailure = StatementOf<FailureSentences>;
+export type BusyReason = StatementOf<StoreBusySentences>;
+export type ClientFailure = StatementOf<ClientFailureSentences>;
 export type RowStatement = StatementOf<RowSentences>;
-export type ConsoleAnswer = StatementOf<AnswerSentences>;
-export type TxnPurpose = StatementOf<PurposeSentences>;
+export type ConsoleAnswer = StatementOf<ConsoleAnswerSentences>;
+export type TxnPurpose = StatementOf<TxnPurposeSentences>;
 
-export type ClientSentences = FailureSentences &
+export type ClientSentences = ClientFailureSentences &
   VersionSentences &
-  BusySentences &
-  AnswerSentences &
+  StoreBusySentences &
+  ConsoleAnswerSentences &
   RowSentences &
-  PurposeSentences;
+  TxnPurposeSentences;
 
 export const READ_METHOD_TEXT: Readonly<Record<ReadMethod, string>> = {
   lease: 'under the leader’s lease',
@@ -134,7 +134,7 @@ export const COMMIT_PROTOCOL_TEXT: Readonly<Record<CommitProtocol, string>> = {
  * Returns the English console answers that mention a key's version, formatted with `spell`. The command line prints a version as a number,
  * and the page like any other timestamp.
  */
-export function versionAnswerWords(spell: (ts: Ts) => string) {
+export function keyVersionAnswerTexts(spell: (ts: Ts) => string) {
   return {
     'answer.written': (ts) => `ok, version ${spell(ts)}`,
     'answer.read': (value, ts) => `${JSON.stringify(value)}, version ${spell(ts)}`,
@@ -143,10 +143,10 @@ export function versionAnswerWords(spell: (ts: Ts) => string) {
     'answer.swapped': (ts) => `swapped, version ${spell(ts)}`,
     'row.version': (key, value, ts) =>
       `${key}: ${value === null ? 'not found' : `${JSON.stringify(value)}, version ${spell(ts)}`}`,
-  } satisfies Partial<WordsFor<ClientSentences>>;
+  } satisfies Partial<TranslationsFor<ClientSentences>>;
 }
 
-export const clientWords: WordsFor<ClientSentences> = {
+export const clientWords: TranslationsFor<ClientSentences> = {
   'failure.timed-out': 'timed out',
   'failure.connection-lost': 'connection lost',
   'failure.no-route': 'no route',
@@ -192,7 +192,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'busy.no-timestamps': (why) => `TsoBatchUsedUp: ${why}`,
   'busy.clock-not-set': 'the clock is not set yet',
 
-  ...versionAnswerWords(String),
+  ...keyVersionAnswerTexts(String),
   'answer.served': (value, readTs, store, way) =>
     `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${READ_METHOD_TEXT[way]}`,
   'answer.not-swapped': (value) =>

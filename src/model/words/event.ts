@@ -1,13 +1,13 @@
 import type { EventOf, TraceEvent, TraceKind } from '../trace.ts';
 import { isStatement, formatStatement, formatCauseChain } from './statement.ts';
-import type { AnyStatement, MessageTexts, Formatted } from './statement.ts';
+import type { AnyStatement, MessageTexts, WithStatementsFormatted } from './statement.ts';
 
 /** A trace event as it is printed: its translatable messages are formatted as text, and the field `says` is renamed to `words`. */
 export type FormattedEvent<K extends TraceKind = TraceKind> = {
   [E in K]: {
     readonly [
       F in keyof EventOf<E> as F extends 'says' ? 'words' : F
-    ]: EventOf<E>[F] extends readonly AnyStatement[] ? string : Formatted<EventOf<E>[F]>;
+    ]: EventOf<E>[F] extends readonly AnyStatement[] ? string : WithStatementsFormatted<EventOf<E>[F]>;
   };
 }[K];
 

@@ -1,7 +1,7 @@
 import type { ZoneId, ProcessId, RegionId } from '../ids.ts';
 import type { TargetErrorId, WriteRefusal } from '../target-errors.ts';
 import { formatDuration } from '../time.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** The directions of a link that a fault affects: `both`, or `one`, from the first end to the other. */
 export type LinkDirections = 'both' | 'one';
@@ -37,7 +37,7 @@ const WRITES = {
   metadata: 'writes of metadata',
 };
 
-export const faultWords: WordsFor<FaultSentences> = {
+export const faultWords: TranslationsFor<FaultSentences> = {
   'fault.zone-cut-off': (zone) => `zone ${zone} is cut off from the others`,
   'fault.link-cut': (from, to, ways) => `nothing passes ${link(from, to, ways)}`,
   'fault.link-slow': (from, to, ways, addUs) =>

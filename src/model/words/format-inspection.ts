@@ -1,11 +1,11 @@
 import type { Inspection } from '../inspection.ts';
-import type { Phrase } from './index.ts';
+import type { TextOrStatement } from './index.ts';
 import { formatStatement } from './statement.ts';
 import type { MessageTexts } from './statement.ts';
 
 /** Formats the inspector's details of a selected Region, store or other entity as text in one language. */
 export function formatInspection(inspection: Inspection, words: MessageTexts): Inspection<string> {
-  const text = (phrase: Phrase): string =>
+  const text = (phrase: TextOrStatement): string =>
     typeof phrase === 'string' ? phrase : formatStatement(phrase, words);
   const facts = inspection.facts.map(({ group, name, value, term }) => ({
     group: text(group),

@@ -3,13 +3,13 @@ import { formatDuration } from '../time.ts';
 import type { Ts } from '../ts.ts';
 import { formatTs } from '../ts.ts';
 import type { SinkError } from './servers.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /**
  * Messages for what holds a resolved ts or a checkpoint back. A `…Us` parameter is how long that has lasted; `stillUs` is how long the
  * resolved ts has not risen, or 0 if that is not long.
  */
-export type HeldSentences = {
+export type ResolvedTsHoldSentences = {
   'held.no-leader': [];
   'held.waits-for-snapshot': [sinceUs: number];
   'held.scan-queued': [scansAhead: number, sinceUs: number];
@@ -62,9 +62,9 @@ export type HeldSentences = {
   'held.region-without-leader': [region: RegionId];
 };
 
-export type HoldReason = StatementOf<HeldSentences>;
+export type ResolvedTsHoldReason = StatementOf<ResolvedTsHoldSentences>;
 
-export const heldWords: WordsFor<HeldSentences> = {
+export const resolvedTsHoldWords: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.no-leader': 'no leader',
   'held.index-not-applied': (index, applied) => `the next one needs entry ${index}; applied up to ${applied}`,
   'held.no-word-from-leader': 'no newer one has come from the leader',

@@ -8,14 +8,14 @@ import { clientWords } from './clients.ts';
 import type { ClientSentences } from './clients.ts';
 import { faultWords } from './faults.ts';
 import type { FaultSentences } from './faults.ts';
-import { heldWords } from './held.ts';
-import type { HeldSentences } from './held.ts';
+import { resolvedTsHoldWords } from './held.ts';
+import type { ResolvedTsHoldSentences } from './held.ts';
 import { inspectionWords } from './inspection.ts';
 import type { InspectionSentences } from './inspection.ts';
-import { markWords } from './marks.ts';
-import type { MarkSentences } from './marks.ts';
-import { cancelWords, operatorWords, recoveryWords } from './operators.ts';
-import type { CancelSentences, OperatorSentences, RecoverySentences } from './operators.ts';
+import { timeAxisMarkWords } from './marks.ts';
+import type { TimeAxisMarkSentences } from './marks.ts';
+import { cancelReasonWords, operatorWords, recoveryWords } from './operators.ts';
+import type { CancelReasonSentences, OperatorSentences, RecoverySentences } from './operators.ts';
 import { outcomeWords } from './outcome.ts';
 import type { OutcomeSentences } from './outcome.ts';
 import { refusalWords } from './refusals.ts';
@@ -24,9 +24,9 @@ import { pdIdleWords } from './pd-idle.ts';
 import type { PdIdleSentences } from './pd-idle.ts';
 import { serverWords } from './servers.ts';
 import type { ServerSentences } from './servers.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
-import type { ToolSentences } from './tools.ts';
-import { toolWords } from './tools.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
+import type { RecoveryToolSentences } from './tools.ts';
+import { recoveryToolWords } from './tools.ts';
 import { violationWords } from './violations/index.ts';
 import type { ViolationSentences } from './violations/index.ts';
 import { workloadWords } from './workloads.ts';
@@ -35,20 +35,20 @@ import { streamWords } from './streaming.ts';
 import type { StreamSentences } from './streaming.ts';
 
 /** Every message that the engine can produce, with its parameters. */
-export type Sentences = HeldSentences &
+export type Sentences = ResolvedTsHoldSentences &
   CauseSentences &
   ActionSentences &
   InspectionSentences &
-  MarkSentences &
+  TimeAxisMarkSentences &
   FaultSentences &
   OperatorSentences &
-  CancelSentences &
+  CancelReasonSentences &
   RecoverySentences &
   RefusalSentences &
   ExpectationSentences &
   PdIdleSentences &
   ServerSentences &
-  ToolSentences &
+  RecoveryToolSentences &
   CaveatSentences &
   OutcomeSentences &
   ClientSentences &
@@ -65,27 +65,27 @@ type Parameterless = {
  */
 export type Statement = readonly [Parameterless] | StatementOf<Omit<Sentences, Parameterless>>;
 /** A translatable message, or a text that is the same in every language. */
-export type Phrase = string | Statement;
+export type TextOrStatement = string | Statement;
 
 /** The English text of every message. */
-export const english: WordsFor<Sentences> = {
-  ...heldWords,
+export const english: TranslationsFor<Sentences> = {
+  ...resolvedTsHoldWords,
   ...waitCauseWords,
   ...actionWords,
   ...faultWords,
   ...operatorWords,
-  ...cancelWords,
+  ...cancelReasonWords,
   ...recoveryWords,
   ...refusalWords,
   ...pdIdleWords,
   ...serverWords,
-  ...toolWords,
+  ...recoveryToolWords,
   ...caveatWords,
   ...outcomeWords,
   ...clientWords,
   ...streamWords,
   ...workloadWords,
-  ...markWords,
+  ...timeAxisMarkWords,
   ...inspectionWords,
   ...violationWords,
 };

@@ -1,24 +1,24 @@
 import type { ActionStatement } from '../actions/index.ts';
 import type { FaultStatement } from './faults.ts';
 import type { RefusalStatement } from './refusals.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 import type { ViolationStatement } from './violations/index.ts';
 
 /** Messages for the marks on the chart's time axis. The log has a fuller description of each. */
-export type MarkSentences = {
+export type TimeAxisMarkSentences = {
   'mark.healed': [fault: FaultStatement];
   'mark.drained': [];
   'mark.outage': [region: number, more: number];
 };
 
-export type MarkStatement =
-  | StatementOf<MarkSentences>
+export type TimeAxisMarkStatement =
+  | StatementOf<TimeAxisMarkSentences>
   | ActionStatement
   | FaultStatement
   | RefusalStatement
   | ViolationStatement;
 
-export const markWords: WordsFor<MarkSentences> = {
+export const timeAxisMarkWords: TranslationsFor<TimeAxisMarkSentences> = {
   'mark.healed': (fault) => `healed: ${fault}`,
   'mark.outage': (region, more) =>
     `no working leader in Region ${region}${more > 0 ? ` and ${more} more` : ''}`,

@@ -1,7 +1,7 @@
 import type { ZoneId, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { ActionStatement } from '../actions/index.ts';
 import type { RefusalStatement } from './refusals.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Messages for the operators that PD creates on its own initiative. */
 export type OperatorSentences = {
@@ -43,7 +43,7 @@ export type RecoverySentences = {
 };
 export type RecoveryStatement = StatementOf<RecoverySentences>;
 
-export type CancelSentences = {
+export type CancelReasonSentences = {
   'cancel.removed-by-hand': [];
   'cancel.replaced': [operator: number];
   'cancel.timed-out': [];
@@ -90,10 +90,10 @@ export type CancelSentences = {
 /** Describes a PD operator: one that a user requested, or one that PD created itself. */
 export type OperatorStatement = StatementOf<OperatorSentences> | ActionStatement;
 /** A store's reason for refusing a step of a PD operator. */
-export type OperatorStepFailure = StatementOf<CancelSentences>;
+export type OperatorStepFailure = StatementOf<CancelReasonSentences>;
 export type CancelStatement = OperatorStepFailure | RefusalStatement;
 
-export const operatorWords: WordsFor<OperatorSentences> = {
+export const operatorWords: TranslationsFor<OperatorSentences> = {
   'operator.balance-leaders': (region, from, to) =>
     `balance leaders: Region ${region} from store ${from} to store ${to}`,
   'operator.balance-replicas': (region, from, to) =>
@@ -130,7 +130,7 @@ export const operatorWords: WordsFor<OperatorSentences> = {
   'operator.leave-joint-state': (region) => `lead Region ${region} out of its joint state`,
 };
 
-export const recoveryWords: WordsFor<RecoverySentences> = {
+export const recoveryWords: TranslationsFor<RecoverySentences> = {
   'recovery.begun': (stores) =>
     `started: stores ${stores} are given up, and the others report their replicas`,
   'recovery.forced': (regions) =>
@@ -147,7 +147,7 @@ export const recoveryWords: WordsFor<RecoverySentences> = {
   'recovery.timed-out': 'failed: the time ran out before every key had a Region with a majority',
 };
 
-export const cancelWords: WordsFor<CancelSentences> = {
+export const cancelReasonWords: TranslationsFor<CancelReasonSentences> = {
   'cancel.removed-by-hand': 'removed by hand',
   'cancel.replaced': (operator) => `replaced by operator ${operator}, which has a higher priority`,
   'cancel.timed-out': 'timed out',

@@ -7,7 +7,7 @@ import type { CaveatStatement } from './caveats.ts';
 import type { ChangefeedStateReason } from './servers.ts';
 import type { CancelStatement } from './operators.ts';
 import type { RefusalStatement } from './refusals.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 import type { ViewHoldReason } from './streaming.ts';
 
 type ReasonSentences = {
@@ -23,7 +23,7 @@ type NameSentences = {
   'name.second-cluster': [];
   'name.changefeed': [id: string];
 };
-export type DeliveryName = StatementOf<NameSentences>;
+export type ReplicationTargetName = StatementOf<NameSentences>;
 
 /**
  * Phrases that compare a read client's metric between two runs. `figure` is the value in the run that the sentence is about, and `other`
@@ -32,10 +32,10 @@ export type DeliveryName = StatementOf<NameSentences>;
 type ReaderSentences = {
   [Figure in ReadClientMetric as `effect.${Figure}`]: [reader: string, figure: number, other: number];
 };
-export type ReadEffectClause = StatementOf<ReaderSentences>;
+export type ReadDifferenceStatement = StatementOf<ReaderSentences>;
 
 /** The Regions that a sentence names: their ids, or for a sampled cluster only the number of real Regions that they represent. */
-export type NamedRegions = readonly RegionId[] | number;
+export type RegionIdsOrCount = readonly RegionId[] | number;
 
 /** Whole sentences about a run's outcome; `describe-outcome.ts` chooses them. Times are in ms, and an empty list of Regions means all keys. */
 type SummarySentences = {
@@ -44,10 +44,10 @@ type SummarySentences = {
   'outcome.all-answered': [count: number, slowestMs: number];
   'outcome.answered-in-the-end': [count: number];
   'outcome.failed': [failed: number, offered: number];
-  'outcome.silent': [regions: NamedRegions, ms: number];
-  'outcome.silent-twice': [first: NamedRegions, ms: number, second: NamedRegions, otherMs: number];
-  'outcome.gap-open': [regions: NamedRegions, ms: number];
-  'outcome.gap-over': [regions: NamedRegions, ms: number];
+  'outcome.silent': [regions: RegionIdsOrCount, ms: number];
+  'outcome.silent-twice': [first: RegionIdsOrCount, ms: number, second: RegionIdsOrCount, otherMs: number];
+  'outcome.gap-open': [regions: RegionIdsOrCount, ms: number];
+  'outcome.gap-over': [regions: RegionIdsOrCount, ms: number];
   'outcome.locked': [key: string, ms: number, isOver: boolean];
   'outcome.client-stopped': [ms: number];
   'outcome.down': [ms: number];
@@ -61,16 +61,16 @@ type SummarySentences = {
   'outcome.readers-silent': [first: string, readers: number, longestMs: number];
   'outcome.read-gap': [reader: string, fromMs: number, ms: number];
   'outcome.lost': [count: number, isTransactions: boolean];
-  'outcome.starting': [name: DeliveryName];
-  'outcome.follows': [name: DeliveryName, lagMs: number];
-  'outcome.has-all': [name: DeliveryName];
-  'outcome.behind': [name: DeliveryName, lagMs: number, lacking: number, isOnlyTrouble: boolean];
+  'outcome.starting': [name: ReplicationTargetName];
+  'outcome.follows': [name: ReplicationTargetName, lagMs: number];
+  'outcome.has-all': [name: ReplicationTargetName];
+  'outcome.behind': [name: ReplicationTargetName, lagMs: number, lacking: number, isOnlyTrouble: boolean];
   'outcome.in-error': [id: string, sinceMs: number, restarts: number, why: DeliveryReason | CauseStatement];
   'outcome.stopped': [id: string, sinceMs: number, lagMs: number];
   'outcome.has-failed': [id: string, sinceMs: number, why: DeliveryReason | CauseStatement];
   'outcome.more-stuck': [count: number];
-  'outcome.wrong': [name: DeliveryName, keys: number];
-  'outcome.overtaken': [name: DeliveryName, keys: number];
+  'outcome.wrong': [name: ReplicationTargetName, keys: number];
+  'outcome.overtaken': [name: ReplicationTargetName, keys: number];
   'outcome.views-follow': [count: number, oldestMs: number];
   'outcome.views-old': [count: number, oldestMs: number, changefeedsFollow: boolean];
   'outcome.views-stopped': [count: number, why: DeliveryReason | CauseStatement];
@@ -93,19 +93,19 @@ const some = (count: number, noun: string) =>
   `${capital(spellCount(count))} ${noun}${count === 1 ? '' : 's'}`;
 const verb = (count: number, one: string, many: string) => (count === 1 ? one : many);
 
-export function countOfRegions(regions: NamedRegions): number {
+export function countOfRegions(regions: RegionIdsOrCount): number {
   return typeof regions === 'number' ? regions : regions.length;
 }
 
 /** Formats Regions for a sentence: `Region 2`, `Regions 1 and 4`, `12 Regions`. */
-export function formatRegions(regions: NamedRegions): string {
+export function formatRegions(regions: RegionIdsOrCount): string {
   if (typeof regions === 'number' || regions.length > REGIONS_NAMED_MAX)
     return countWithNoun(countOfRegions(regions), 'Region');
   if (regions.length === 1) return `Region ${regions.join()}`;
   return `Regions ${regions.slice(0, -1).join(', ')} and ${regions.at(-1)}`;
 }
 
-export const outcomeWords: WordsFor<OutcomeSentences> = {
+export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}; the last error: ${error}`,
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} was removed`,
   'delivery.source-unreadable': (changefeed) =>

@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from '../ids.ts';
 import { formatDuration } from '../time.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Messages for why a PD scheduler or checker does nothing. Sizes are in MiB, as PD counts them: an empty Region has 1. */
 export type PdIdleSentences = {
@@ -59,7 +59,7 @@ type NeighbourRests = readonly ['rest.neighbour', StatementOf<Omit<PdIdleSentenc
 
 const regions = (count: number): string => (count === 1 ? 'one Region' : `${count} Regions`);
 
-export const pdIdleWords: WordsFor<PdIdleSentences> = {
+export const pdIdleWords: TranslationsFor<PdIdleSentences> = {
   'rest.off': (name) => `${name} is off`,
   'rest.busy': (region) => `an operator is under way for Region ${region}`,
   'rest.schedule-limit': (setting, limit) => `as many operators as ${setting} allows are under way: ${limit}`,

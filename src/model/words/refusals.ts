@@ -2,7 +2,7 @@ import type { ZoneId, ChangefeedId, ProcessId, RegionId, StoreId } from '../ids.
 import type { SimTime } from '../time.ts';
 import { formatTimeToMs } from '../time.ts';
 import type { OperatorStatement } from './operators.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 import type { SqlErrors, StreamRefusals } from './streaming.ts';
 
 /** Messages for why an action is impossible. `all` lists the valid alternatives, separated by commas. */
@@ -198,7 +198,7 @@ export type ExpectationSentences = {
 export type RefusalStatement = StatementOf<RefusalSentences & StreamRefusals & SqlErrors>;
 export type ExpectationStatement = StatementOf<ExpectationSentences>;
 
-export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
+export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentences> = {
   'no.etcd-process': (members) => `etcd is embedded in PD in this scenario: use ${members}`,
   'no.process': (process, all) => `there is no process ${JSON.stringify(process)}; there are ${all}`,
   'no.zones-left': (most) => `a run has at most ${most} zones`,

@@ -2,10 +2,10 @@ import type { CaptureId, RegionId } from '../ids.ts';
 import { formatDuration } from '../time.ts';
 import type { Ts } from '../ts.ts';
 import { formatTs } from '../ts.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Why a message did not arrive. */
-export type LossSentences = {
+export type MessageLossSentences = {
   'loss.backlog-full': [];
   'loss.sender-down': [];
   'loss.receiver-restarted': [];
@@ -76,21 +76,21 @@ export type ChangefeedStateSentences = {
   'feed.checkpoint-too-old': [gcTtlUs: number];
 };
 
-export type MessageLossReason = StatementOf<LossSentences>;
+export type MessageLossReason = StatementOf<MessageLossSentences>;
 export type PeerGoneReason = StatementOf<PeerGoneSentences>;
 export type StepDownReason = StatementOf<StepDownSentences>;
 export type NoTimestampReason = StatementOf<NoTimestampSentences>;
 export type SinkError = StatementOf<SinkErrorSentences>;
 export type ChangefeedStateReason = StatementOf<ChangefeedStateSentences>;
 
-export type ServerSentences = LossSentences &
+export type ServerSentences = MessageLossSentences &
   PeerGoneSentences &
   StepDownSentences &
   NoTimestampSentences &
   SinkErrorSentences &
   ChangefeedStateSentences;
 
-export const serverWords: WordsFor<ServerSentences> = {
+export const serverWords: TranslationsFor<ServerSentences> = {
   'loss.backlog-full': 'no more messages can wait',
   'loss.sender-down': 'the sender died before it got through',
   'loss.receiver-restarted': 'the receiver has restarted, and resets the old connection',

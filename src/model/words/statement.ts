@@ -13,7 +13,7 @@ export type StatementOf<M> = {
 }[keyof M];
 
 /** One language's texts for the messages `M`: a string, or a function that formats the message's parameters. */
-export type WordsFor<M> = {
+export type TranslationsFor<M> = {
   readonly [K in keyof M]: M[K] extends readonly []
     ? string
     : (...about: InWords<Extract<M[K], readonly unknown[]>>) => string;
@@ -27,10 +27,10 @@ export type SentencesOf<W> = {
 type OrStatements<P> = { [I in keyof P]: string extends P[I] ? P[I] | AnyStatement : P[I] };
 
 /** A message's parameters as its formatter receives them, with nested messages already formatted as text. */
-type InWords<P extends readonly unknown[]> = { [I in keyof P]: Formatted<P[I]> };
+type InWords<P extends readonly unknown[]> = { [I in keyof P]: WithStatementsFormatted<P[I]> };
 
 /** The type of a value after the translatable messages in it have been formatted as text. */
-export type Formatted<V> = V extends AnyStatement
+export type WithStatementsFormatted<V> = V extends AnyStatement
   ? string
   : V extends readonly AnyStatement[]
     ? readonly string[]

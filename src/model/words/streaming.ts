@@ -1,6 +1,6 @@
 import type { RestartCause } from '../streaming/spec.ts';
 import { formatDuration } from '../time.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Messages for why a SQL statement fails. */
 export type SqlErrors = {
@@ -34,7 +34,7 @@ type SqlResults = {
   'sql.dropped': [views: string];
   'sql.flushed': [epoch: number];
   'sql.jobs': [jobs: readonly ViewHoldReason[]];
-  'sql.rows': [rows: number, why: EpochChoice];
+  'sql.rows': [rows: number, why: QueryEpochReason];
 };
 
 /** Which epoch a query reads, and why. `each` lists views with their committed epochs. */
@@ -83,7 +83,7 @@ export type StreamRefusals = {
 
 export type SqlError = StatementOf<SqlErrors>;
 export type SqlOutcome = SqlError | StatementOf<SqlResults>;
-export type EpochChoice = StatementOf<EpochChoices>;
+export type QueryEpochReason = StatementOf<EpochChoices>;
 export type ViewHoldReason = StatementOf<ViewHolds>;
 /**
  * True if `each`, a list of views with their epochs, has only one entry. A sentence then needs other wording, since a lone “total 2999”
@@ -110,7 +110,7 @@ export function restartCauseText(cause: RestartCause, culprit: string): string {
   }[cause];
 }
 
-export const streamWords: WordsFor<StreamSentences> = {
+export const streamWords: TranslationsFor<StreamSentences> = {
   'sql.syntax': (at, expected, got) => `syntax error at character ${at}: expected ${expected}, got ${got}`,
   'sql.no-view': (view, all) => `there is no view ${view}; there are ${all}`,
   'sql.no-column': (column, all) => `there is no column ${column}; there are ${all}`,

@@ -1,10 +1,10 @@
 import type { Ts } from '../ts.ts';
 import { formatTs } from '../ts.ts';
 import type { BusyReason } from './clients.ts';
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Messages for why a disaster recovery tool gives up, in the wording of the real tool if there is one. */
-export type ToolSentences = {
+export type RecoveryToolSentences = {
   'tool.no-syncpoint': [];
   'tool.not-a-syncpoint': [tso: Ts, newest: Ts];
   'tool.future': [];
@@ -26,9 +26,9 @@ export type ToolSentences = {
   'tool.checksum': [inFiles: number, inCluster: number];
 };
 
-export type ToolError = StatementOf<ToolSentences>;
+export type RecoveryToolError = StatementOf<RecoveryToolSentences>;
 
-export const toolWords: WordsFor<ToolSentences> = {
+export const recoveryToolWords: TranslationsFor<RecoveryToolSentences> = {
   'tool.no-syncpoint': 'no syncpoint was written downstream',
   'tool.not-a-syncpoint': (tso, newest) =>
     `expected the secondary_ts of a recent syncpoint, such as ${newest}, got ${tso}`,

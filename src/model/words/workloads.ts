@@ -1,4 +1,4 @@
-import type { StatementOf, WordsFor } from './statement.ts';
+import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Messages that describe a workload. Shares are in percent. */
 export type WorkloadSentences = {
@@ -19,7 +19,7 @@ export type WorkloadSentences = {
 export type YcsbMix = 'a' | 'b' | 'c' | 'd' | 'f';
 export type WorkloadStatement = StatementOf<WorkloadSentences>;
 
-export const workloadWords: WordsFor<WorkloadSentences> = {
+export const workloadWords: TranslationsFor<WorkloadSentences> = {
   'workload.append': (threads, lists) =>
     `${threads} threads read and append to ${lists} lists in transactions`,
   'workload.bank': (threads, accounts, transfers, sums) =>

@@ -1,4 +1,4 @@
-import type { Param, ValueKind } from '../../model/actions/declaration.ts';
+import type { Param, ParamValueKind } from '../../model/actions/declaration.ts';
 import { formatFields } from '../../model/actions/format-fields.ts';
 import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import type { ActionKind, ActionOf, TimedCommand } from '../../model/command.ts';
@@ -36,7 +36,7 @@ export interface ActionParam {
 }
 
 /** The type that action lists show for each kind of parameter. Several kinds share a type, because they are written alike. */
-const LISTED_AS: Readonly<Record<ValueKind, ActionParam['type']>> = {
+const LISTED_AS: Readonly<Record<ParamValueKind, ActionParam['type']>> = {
   region: 'region',
   store: 'store',
   process: 'process',

@@ -8,20 +8,20 @@ import { LIMITS } from '../document/limits.ts';
 import {
   keyBoundarySchema,
   literalSchema,
-  key,
+  userKeySchema,
   patternSchema,
-  name,
+  nameSchema,
   numericIdSchema,
-  oneOf,
+  enumSchema,
   scalarSchema,
-  sqlName,
-  text,
-  time,
+  sqlNameSchema,
+  textSchema,
+  durationSchema,
   consoleKeySchema,
   integerSchema,
   withFilterRuleCheck,
 } from '../document/schema-parts.ts';
-import type { Param, ValueKind, ValueTypes } from '../../model/actions/declaration.ts';
+import type { Param, ParamValueKind, ParamValueTypes } from '../../model/actions/declaration.ts';
 import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 
 /**
@@ -87,37 +87,39 @@ const faultParams = v.pipe(
   }),
 );
 
-const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unknown, ValueTypes[V]> } = {
+const VALUES: {
+  readonly [V in ParamValueKind]: (param: Param) => v.GenericSchema<unknown, ParamValueTypes[V]>;
+} = {
   region: () => numericIdSchema,
   store: () => numericIdSchema,
-  process: () => name,
-  az: () => name,
-  name: () => name,
+  process: () => nameSchema,
+  az: () => nameSchema,
+  name: () => nameSchema,
   // A `-scheduler` suffix is dropped, because pd-ctl writes names such as balance-leader-scheduler.
   choice: ({ choices }) =>
     v.pipe(
       v.unknown(),
       v.metadata({ anyOf: [{ enum: choices }, { type: 'string', pattern: '-scheduler$' }] }),
       v.transform((given) => (typeof given === 'string' ? given.replace(/-scheduler$/, '') : given)),
-      oneOf(choices),
+      enumSchema(choices),
     ),
-  sqlName: () => sqlName,
+  sqlName: () => sqlNameSchema,
   sqlNames: () => sqlNames,
-  filter: () => withFilterRuleCheck(text(), splitRules),
-  key: () => key,
+  filter: () => withFilterRuleCheck(textSchema(), splitRules),
+  key: () => userKeySchema,
   boundary: () => keyBoundarySchema,
   typedKey: () => consoleKeySchema,
-  text: () => text(),
+  text: () => textSchema(),
   pairs: () => pairList,
   keys: () => keyList,
   seconds: () => seconds,
   number: ({ min, max }) => integerSchema(min, max),
-  duration: ({ min, max }) => time(min, max),
+  duration: ({ min, max }) => durationSchema(min, max),
   moment: ({ choices }) =>
     scalarSchema<string | number>(
       `${choices.join(', ')} or a moment such as 5s`,
       (input) => {
-        const us = v.safeParse(time(US_PER_MS), input);
+        const us = v.safeParse(durationSchema(US_PER_MS), input);
         return us.success ? us.output : choices.find((choice) => choice === input);
       },
       { ...TEXT_OR_WHOLE, examples: choices },
@@ -125,13 +127,13 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   // The error does not repeat the input, which may hold a secret.
   storage: () =>
     v.pipe(
-      text(),
+      textSchema(),
       v.rawCheck(({ dataset, addIssue }) => {
         if (dataset.typed && storageFolderOf(dataset.value) === null)
           addIssue({ message: 'expected s3://bucket/prefix without parameters, since links are shared' });
       }),
     ),
-  fault: () => name,
+  fault: () => nameSchema,
   faultParams: () => faultParams,
 };
 

@@ -6,14 +6,14 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { runsUpstream, writesRawKeys, writesRows } from '../workloads/traits.ts';
+import { runsOnUpstreamCluster, writesRawKeys, writesRows } from '../workloads/traits.ts';
 import { moveZoneToCity, hasCityNames } from './cities.ts';
 import { RECOVERY_ZONE } from './distances.ts';
 import { withFieldChanges, type EditResult, type EditRefusal, withClusterChanges } from './refusal.ts';
 import { replaceCommands } from './renaming.ts';
 
-export const TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
-export type Target = (typeof TARGETS)[number];
+export const CHANGEFEED_TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
+export type ChangefeedTargetKind = (typeof CHANGEFEED_TARGETS)[number];
 
 /** The redo log settings that the scenario editor gives a changefeed. They are faster than a real system's, to suit fast timers. */
 const REDO_LOG = { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS };
@@ -47,8 +47,8 @@ export function addChangefeed(scenario: ScenarioDoc): EditResult {
     captures: captures.length === 0 ? [{ az: clientZone }] : captures,
     changefeeds: [...changefeeds, { id, ...DEFAULT_CHANGEFEED, sink: 'blackhole://' }],
   });
-  const copied = setTarget(added, id, 'tikv');
-  return typeof copied === 'string' ? setTarget(added, id, 'kafka') : copied;
+  const copied = setChangefeedTarget(added, id, 'tikv');
+  return typeof copied === 'string' ? setChangefeedTarget(added, id, 'kafka') : copied;
 }
 
 export function removeChangefeed(scenario: ScenarioDoc, id: string): EditResult {
@@ -64,7 +64,11 @@ export function removeChangefeed(scenario: ScenarioDoc, id: string): EditResult 
 }
 
 /** Sets a changefeed's target. The protocol depends on the workload, because Canal-JSON and CSV carry only table rows. */
-export function setTarget(scenario: ScenarioDoc, id: string, target: Target): EditResult {
+export function setChangefeedTarget(
+  scenario: ScenarioDoc,
+  id: string,
+  target: ChangefeedTargetKind,
+): EditResult {
   const { changefeeds, recovery } = scenario.cluster;
   const next = withChangefeed(scenario, id, (changefeed) => {
     if (isReadByViews(scenario, id)) return 'views-read-it';
@@ -158,7 +162,7 @@ export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
 }
 
 /** Returns the sink URI for a target, with a topic, prefix or database of the changefeed's own; undefined for the downstream cluster. */
-function sinkUri(target: Target, id: string, hasRows: boolean): string | undefined {
+function sinkUri(target: ChangefeedTargetKind, id: string, hasRows: boolean): string | undefined {
   const name = id.toLowerCase().replaceAll('_', '-');
   const protocol = hasRows ? 'canal-json&enable-tidb-extension=true' : 'open-protocol';
   return {
@@ -178,7 +182,10 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResu
     cluster.changefeeds.some(({ sink }) => writesToTikv(sink ?? DEFAULT_SINK));
   const { azs: zones, recovery, changefeeds } = scenario.cluster;
   const isTwoWay = changefeeds.some(({ bdrMode }) => bdrMode === true);
-  const next = { ...scenario, workload: scenario.workload.filter((spec) => isTwoWay || runsUpstream(spec)) };
+  const next = {
+    ...scenario,
+    workload: scenario.workload.filter((spec) => isTwoWay || runsOnUpstreamCluster(spec)),
+  };
   if (!needs(scenario)) return needs(before) ? withClusterChanges(next, { recovery: null }) : next;
   if (recovery !== null) return next;
   const hasSite = zones.some(({ id }) => id === RECOVERY_ZONE.id);

@@ -17,8 +17,8 @@ import {
   setSpanCount,
   setSyncpoints,
   setTableReplicated,
-  setTarget,
-  type Target,
+  setChangefeedTarget,
+  type ChangefeedTargetKind,
 } from './changefeeds.ts';
 import {
   type WorkloadPreset,
@@ -42,7 +42,7 @@ import {
 } from './servers.ts';
 
 /** An edit of a scenario, made by one control of the scenario editor. Distances are round trips. */
-export type Edit =
+export type ScenarioEdit =
   | { readonly do: 'addCity' | 'addChangefeed' }
   | { readonly do: 'addZone'; readonly city?: string }
   | { readonly do: 'removeZone' | 'clients' | 'addReader'; readonly zone: ZoneId }
@@ -63,7 +63,7 @@ export type Edit =
   | { readonly do: 'moveReader'; readonly reader: string; readonly zone: ZoneId }
   | { readonly do: 'readPolicy'; readonly reader: string; readonly change: Partial<ReadPolicy> }
   | { readonly do: 'removeChangefeed'; readonly changefeed: string }
-  | { readonly do: 'target'; readonly changefeed: string; readonly target: Target }
+  | { readonly do: 'target'; readonly changefeed: string; readonly target: ChangefeedTargetKind }
   | { readonly do: 'spans'; readonly changefeed: string; readonly value: number }
   | { readonly do: 'redo' | 'syncpoints'; readonly changefeed: string; readonly isOn: boolean }
   | { readonly do: 'table'; readonly changefeed: string; readonly table: string; readonly isOn: boolean }
@@ -78,25 +78,25 @@ export type Edit =
 export type EditError = { readonly refusal: EditRefusal } | { readonly line: string };
 
 /** Returns why the scenario editor would refuse an edit, or null. It is fast enough to call for every control that is drawn. */
-export function editRefusalOf(scenario: ScenarioDoc, edit: Edit): EditRefusal | null {
+export function editRefusalOf(scenario: ScenarioDoc, edit: ScenarioEdit): EditRefusal | null {
   const next = edited(scenario, edit);
   return typeof next === 'string' ? next : null;
 }
 
 /** Applies an edit to a scenario. The result is validated like a loaded file, so it can be saved or linked and will open again. */
-export function applyEdit(scenario: ScenarioDoc, edit: Edit): Result<ScenarioDoc, EditError> {
+export function applyEdit(scenario: ScenarioDoc, edit: ScenarioEdit): Result<ScenarioDoc, EditError> {
   const next = edited(scenario, edit);
   if (typeof next === 'string') return fail({ refusal: next });
   const read = parseEditedScenario(omitDefaults(next));
   return read.ok ? ok(read.value) : fail({ line: read.error });
 }
 
-function edited(scenario: ScenarioDoc, edit: Edit): EditResult {
+function edited(scenario: ScenarioDoc, edit: ScenarioEdit): EditResult {
   const next = editedAlone(scenario, edit);
   return typeof next === 'string' ? next : syncCityRules(scenario, next);
 }
 
-function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
+function editedAlone(scenario: ScenarioDoc, edit: ScenarioEdit): EditResult {
   const { commands, config } = scenario;
   switch (edit.do) {
     case 'addZone':
@@ -159,7 +159,7 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
     case 'removeChangefeed':
       return removeChangefeed(scenario, edit.changefeed);
     case 'target':
-      return setTarget(scenario, edit.changefeed, edit.target);
+      return setChangefeedTarget(scenario, edit.changefeed, edit.target);
     case 'spans':
       return setSpanCount(scenario, edit.changefeed, edit.value);
     case 'table':

@@ -8,7 +8,7 @@ import { type BankWorkload, DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { readsProblem, type ReadsWorkload } from '../workloads/reads.ts';
-import { firstBank, readWorkloadsOf, nonReadWorkloadsOf } from '../workloads/traits.ts';
+import { firstBankWorkload, readWorkloadsOf, nonReadWorkloadsOf } from '../workloads/traits.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { fitChangefeedsToWorkload } from './changefeeds.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
@@ -95,7 +95,7 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
   };
   const loaded = { ...scenario, workload: workloads[load] };
   const readers = readWorkloadsOf(scenario).map((reader) => fitted(reader, loaded));
-  if (readers.length > 0 && firstBank(loaded) === undefined) return 'readers-need-bank';
+  if (readers.length > 0 && firstBankWorkload(loaded) === undefined) return 'readers-need-bank';
   if (readers.some(({ id }) => loaded.workload.some((spec) => spec.id === id))) return 'reader-named-so';
   if (loaded.workload.length + readers.length > LIMITS.workloads) return 'limit';
   const plain = replaceCommands(

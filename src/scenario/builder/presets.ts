@@ -4,8 +4,8 @@ import { FAST_TIMERS_CONFIG, withSlowStoreEviction } from '../document/defaults.
 import type { ScenarioDoc } from '../document/document.ts';
 import { PRESET_IDS, presetLayout } from '../layouts/presets.ts';
 import { libraryDoc } from '../library/index.ts';
-import { scenarioFromParts } from '../library/story.ts';
-import { applyEdit, type Edit } from './edits.ts';
+import { scenarioFromDefinition } from '../library/story.ts';
+import { applyEdit, type ScenarioEdit } from './edits.ts';
 import { withFieldChanges } from './refusal.ts';
 
 export const PRESETS = ['empty', ...PRESET_IDS] as const;
@@ -13,7 +13,7 @@ export type Preset = (typeof PRESETS)[number];
 
 const OWN_ID = 'my-scenario';
 
-const EMPTY: ScenarioDoc = scenarioFromParts({
+const EMPTY: ScenarioDoc = scenarioFromDefinition({
   id: OWN_ID,
   title: '',
   shows: '',
@@ -23,7 +23,7 @@ const EMPTY: ScenarioDoc = scenarioFromParts({
   rate: 0.5,
 });
 
-const THREE_ZONES: readonly Edit[] = [
+const THREE_ZONES: readonly ScenarioEdit[] = [
   { do: 'addZone' },
   { do: 'addZone' },
   { do: 'addServer', kind: 'pd', zone: 'az-2' },
@@ -36,7 +36,7 @@ const THREE_ZONES: readonly Edit[] = [
 ];
 
 /** The workload for a layout preset. It has few threads, since a run on production timers is long and every edit repeats it. */
-const LAYOUT_LOAD: readonly Edit[] = [
+const LAYOUT_LOAD: readonly ScenarioEdit[] = [
   { do: 'load', load: 'bank' },
   { do: 'threads', value: 4 },
   { do: 'regions', value: 6 },
@@ -53,7 +53,7 @@ export function presetScenario(preset: Preset, title: string): ScenarioDoc {
   return after({ ...presetLayout(preset), id: OWN_ID, title, untilUs: 120 * US_PER_S, rate: 2 }, LAYOUT_LOAD);
 }
 
-function after(start: ScenarioDoc, edits: readonly Edit[]): ScenarioDoc {
+function after(start: ScenarioDoc, edits: readonly ScenarioEdit[]): ScenarioDoc {
   return edits.reduce((scenario, edit) => {
     const next = applyEdit(scenario, edit);
     assert(next.ok, `the edit ${edit.do} of a preset`);

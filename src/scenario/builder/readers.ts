@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { TIMER_SETTINGS, timersInUseOf, timerValueIn } from '../document/timers.ts';
 import { DEFAULT_READS, type ReadsWorkload } from '../workloads/reads.ts';
-import { firstBank, hasReadWorkloads, readWorkloadsOf } from '../workloads/traits.ts';
+import { firstBankWorkload, hasReadWorkloads, readWorkloadsOf } from '../workloads/traits.ts';
 import { bankLoad, workloadPresetOf, setWorkloadPreset } from './load.ts';
 import type { EditResult, EditRefusal } from './refusal.ts';
 import { applyRenaming, replaceCommands } from './renaming.ts';
@@ -17,10 +17,10 @@ export function zoneOfReader({ cluster }: ScenarioDoc, reader: ReadsWorkload): Z
 
 /** Adds a read client that reads from the leader, as TiDB does by default. Also adds a bank workload if there is none. */
 export function addReader(scenario: ScenarioDoc, zone: ZoneId): EditResult {
-  const next = firstBank(scenario) === undefined ? withBank(scenario) : scenario;
+  const next = firstBankWorkload(scenario) === undefined ? withBank(scenario) : scenario;
   if (typeof next === 'string') return next;
   if (next.workload.length >= LIMITS.workloads) return 'limit';
-  const { startAtUs } = must(firstBank(next), 'a bank');
+  const { startAtUs } = must(firstBankWorkload(next), 'a bank');
   const reader = { ...DEFAULT_READS, kind: 'reads', id: freeId(next), az: zone, startAtUs } as const;
   return { ...withTimersOfReads(next), workload: [...next.workload, reader] };
 }

@@ -3,7 +3,7 @@ import type { Params } from '../../model/actions/declaration.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 
 /** Maps processes and zones (`az:az-2`) to their new names, or to null if removed. Unlisted ones keep their names. */
-export type Renaming = ReadonlyMap<string, string | null>;
+export type ProcessAndZoneRenames = ReadonlyMap<string, string | null>;
 
 /**
  * Returns the new names of processes after some are removed. A process is named by its index in a list, so those after a removed one are
@@ -13,13 +13,13 @@ export function renamingAfterRemoval(
   count: number,
   isRemoved: (index: number) => boolean,
   nameOf: (index: number) => string,
-): Renaming {
+): ProcessAndZoneRenames {
   let next = 0;
   return new Map(Array.from({ length: count }, (_, i) => [nameOf(i), isRemoved(i) ? null : nameOf(next++)]));
 }
 
 /** Applies a renaming to a scenario's commands, so that they still mean the same processes. Commands about a removed process are dropped. */
-export function applyRenaming(scenario: ScenarioDoc, names: Renaming): ScenarioDoc {
+export function applyRenaming(scenario: ScenarioDoc, names: ProcessAndZoneRenames): ScenarioDoc {
   return replaceCommands(
     scenario,
     scenario.commands.map((command) => renamedCommand(command, names)),
@@ -45,7 +45,7 @@ export function replaceCommands(
   };
 }
 
-function renamedCommand(command: ScenarioCommand, names: Renaming): ScenarioCommand | null {
+function renamedCommand(command: ScenarioCommand, names: ProcessAndZoneRenames): ScenarioCommand | null {
   const params: Params = ACTION_DECLARATIONS[command.do].params;
   const rename = (value: unknown): unknown =>
     typeof value === 'string' && names.has(value) ? names.get(value) : value;

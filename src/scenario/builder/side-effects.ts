@@ -1,11 +1,11 @@
 import { isDeepEqual } from '../../base/same.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { firstBank, readWorkloadsOf } from '../workloads/traits.ts';
-import type { Edit } from './edits.ts';
+import { firstBankWorkload, readWorkloadsOf } from '../workloads/traits.ts';
+import type { ScenarioEdit } from './edits.ts';
 import { workloadPresetOf } from './load.ts';
 
 /** A change that an edit of a scenario made beyond what was requested. The page has a sentence for each. */
-export type SideEffect =
+export type EditSideEffect =
   | 'bank-chosen'
   | 'bank-added'
   | 'readers-moved'
@@ -13,9 +13,13 @@ export type SideEffect =
   | 'commands-dropped'
   | 'clients-moved';
 
-export function sideEffectOf(edit: Edit, before: ScenarioDoc, after: ScenarioDoc): SideEffect | null {
+export function sideEffectOfEdit(
+  edit: ScenarioEdit,
+  before: ScenarioDoc,
+  after: ScenarioDoc,
+): EditSideEffect | null {
   if (edit.do === 'loseCity' && after.cluster.clientAz !== before.cluster.clientAz) return 'clients-moved';
-  if (edit.do === 'addReader' && firstBank(before) === undefined)
+  if (edit.do === 'addReader' && firstBankWorkload(before) === undefined)
     return workloadPresetOf(before) === null ? 'bank-added' : 'bank-chosen';
   if (edit.do === 'removeReader' && after.commands.length < before.commands.length) return 'commands-dropped';
   if (isDeepEqual(readWorkloadsOf(before), readWorkloadsOf(after))) return null;

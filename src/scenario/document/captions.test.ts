@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
-import { aStoreDies } from '../library/a-store-dies.ts';
+import { aStoreDiesStory } from '../library/a-store-dies.ts';
 import { clipCaptionTimes } from './captions.ts';
 
-const clicked = { ...aStoreDies, beats: [], commands: [{ at: US_PER_S, do: 'continueRun' } as const] };
+const clicked = { ...aStoreDiesStory, beats: [], commands: [{ at: US_PER_S, do: 'continueRun' } as const] };
 const times = (at: readonly (number | null)[], reached: number) => ({
   at: at.map((s) => s && s * US_PER_S),
   reached: reached * US_PER_S,

@@ -2,7 +2,7 @@ import type { CaptionTimes } from '../../model/experiment.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { settleTimeUs, isContinueRun } from './continuation.ts';
+import { settleTimeUs, isContinueRunCommand } from './continuation.ts';
 import type { CaptionSpec, ScenarioDoc } from './document.ts';
 
 const ADDED = 'caption-';
@@ -56,7 +56,7 @@ export function latestCaptionTime(
   { commands, beats, config }: ScenarioDoc,
   moments: readonly (SimTime | null)[],
 ): SimTime {
-  if (!commands.some(isContinueRun)) return Infinity;
+  if (!commands.some(isContinueRunCommand)) return Infinity;
   const waitUs = AWAITED_AFTERMATHS * settleTimeUs(config);
   let last = Math.max(commands.at(-1)?.at ?? 0, ...beats.map((beat) => captionTimeOf(beat, []) ?? 0));
   for (const at of moments.map((each) => each ?? 0).sort((a, b) => a - b))

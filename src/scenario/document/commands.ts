@@ -25,7 +25,7 @@ export function sameCommand(a: ScenarioCommand, b: ScenarioCommand): boolean {
   return a === b || canonical(a) === canonical(b);
 }
 
-export function commandAbsentFrom(
+export function absentCommandPredicate(
   commands: readonly ScenarioCommand[],
 ): (command: ScenarioCommand) => boolean {
   const byMoment = new Map<SimTime, ScenarioCommand[]>();
@@ -44,7 +44,7 @@ export interface OriginalScenario extends ScenarioDoc {
 
 /** Returns a predicate for whether a user added a command to the `original` scenario. It is always false if the original is unknown. */
 export function userAddedPredicate(original: OriginalScenario | null): (command: ScenarioCommand) => boolean {
-  return original === null ? () => false : commandAbsentFrom(original.script ?? original.commands);
+  return original === null ? () => false : absentCommandPredicate(original.script ?? original.commands);
 }
 
 export function addedCommandIndexes(

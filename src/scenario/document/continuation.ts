@@ -12,13 +12,13 @@ import { LIMITS } from './limits.ts';
 const AFTERMATH_ELECTIONS = 4;
 const AFTERMATH_MIN_US = 8 * US_PER_S;
 
-export function isContinueRun(command: { readonly do: string } | undefined): boolean {
+export function isContinueRunCommand(command: { readonly do: string } | undefined): boolean {
   return command?.do === 'continueRun';
 }
 
 /** Returns the time of the first `continueRun` command; Infinity if there is none. */
-export function continuedAt(commands: readonly ScenarioCommand[]): SimTime {
-  return commands.find(isContinueRun)?.at ?? Infinity;
+export function firstContinueRunTime(commands: readonly ScenarioCommand[]): SimTime {
+  return commands.find(isContinueRunCommand)?.at ?? Infinity;
 }
 
 /**
@@ -34,7 +34,7 @@ export function interactiveEndTime({
   commands,
   untilUs,
 }: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
-  return commands.some(isContinueRun) ? LIMITS.untilUs : untilUs;
+  return commands.some(isContinueRunCommand) ? LIMITS.untilUs : untilUs;
 }
 
 /**
@@ -42,7 +42,7 @@ export function interactiveEndTime({
  * last command or `moment`, whichever is later.
  */
 export function headlessEndTime({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
-  if (!commands.some(isContinueRun)) return untilUs;
+  if (!commands.some(isContinueRunCommand)) return untilUs;
 
   return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + settleTimeUs(config));
 }
@@ -51,8 +51,8 @@ export function headlessEndTime({ commands, untilUs, config }: ScenarioDoc, mome
  * Returns the time that a link to a run with `continueRun` must name, so that a command-line replay ends at its `untilUs`. Null for any
  * other run.
  */
-export function linkTimeForEnd({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
-  return commands.some(isContinueRun) ? Math.max(0, untilUs - settleTimeUs(config)) : null;
+export function linkTimeToReplayWholeRun({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
+  return commands.some(isContinueRunCommand) ? Math.max(0, untilUs - settleTimeUs(config)) : null;
 }
 
 export function settleTimeUs({ raft }: ScenarioDoc['config']): number {

@@ -21,7 +21,7 @@ export function longestRoundTripUs({ cluster }: ScenarioDoc): number {
  * Returns the latency above which a write counts as delayed by something other than distance. A raw write needs two round trips: to its
  * leader, and from there to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
  */
-export function waitThresholdUs(scenario: ScenarioDoc): number {
+export function slowWriteThresholdUs(scenario: ScenarioDoc): number {
   return (
     scenario.waitsUs ??
     WAIT_THRESHOLD_US + longestRoundTripUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8)

@@ -18,7 +18,11 @@ export function firstDivergenceOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
  * True if a run ends before the difference between two scenarios can have an effect. False for a run with no work left, since nothing more
  * would happen.
  */
-export function endsBeforeChangeShows(a: ScenarioDoc, b: ScenarioDoc, { atMs, atRest }: Outcome): boolean {
+export function endsTooSoonAfterDivergence(
+  a: ScenarioDoc,
+  b: ScenarioDoc,
+  { atMs, atRest }: Outcome,
+): boolean {
   const from = firstDivergenceOf(a, b);
   return !atRest && from !== Infinity && atMs * US_PER_MS - from < MIN_OBSERVATION_US;
 }

@@ -25,7 +25,7 @@ export function initialStoreCounts({
 }
 
 /** True if the plan that the scenario rehearses is a rolling restart. */
-export function rehearsesRestart({ rehearsal, commands }: ScenarioDoc): boolean {
+export function simulatesRollingRestart({ rehearsal, commands }: ScenarioDoc): boolean {
   return (
     rehearsal?.replicas === 0 &&
     rehearsal.dropped === 0 &&

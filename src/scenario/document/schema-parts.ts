@@ -51,7 +51,7 @@ export function integerSchema(min: number, max: number) {
 
 /** The schema of a number from `min` to `max`, which may be a fraction. */
 /* @__NO_SIDE_EFFECTS__ */
-export function decimal(min: number, max: number) {
+export function decimalSchema(min: number, max: number) {
   return scalarSchema(
     `a number from ${min} to ${max}`,
     // Adding 0 turns -0 into 0, as a link would.
@@ -66,7 +66,7 @@ const DURATION_PATTERN =
 
 /** The schema of a time: whole µs, or a duration with a unit such as `300ms`. */
 /* @__NO_SIDE_EFFECTS__ */
-export function time(min = 0, max: number = LIMITS.untilUs) {
+export function durationSchema(min = 0, max: number = LIMITS.untilUs) {
   return scalarSchema(
     `µs from ${min} to ${max} or a duration such as "300ms"`,
     (input) => {
@@ -83,7 +83,7 @@ export function time(min = 0, max: number = LIMITS.untilUs) {
   );
 }
 
-export const flag = scalarSchema(
+export const booleanSchema = scalarSchema(
   'true or false',
   (input) => (typeof input === 'boolean' ? input : undefined),
   {
@@ -92,7 +92,7 @@ export const flag = scalarSchema(
 );
 
 /* @__NO_SIDE_EFFECTS__ */
-export function text(max: number = LIMITS.textChars) {
+export function textSchema(max: number = LIMITS.textChars) {
   return scalarSchema(
     `text of at most ${max} characters`,
     (input) => (typeof input === 'string' && input.length <= max ? input : undefined),
@@ -111,21 +111,21 @@ export function patternSchema(expected: string, pattern: RegExp, max: number) {
 }
 
 /** The schema of the id of a process, zone, changefeed or caption. Such an id is safe in a link, in a selection and in action text. */
-export const name = patternSchema(
+export const nameSchema = patternSchema(
   `a name of a-z, 0-9, - and _ (at most ${LIMITS.nameChars} characters)`,
   /^[A-Za-z0-9][A-Za-z0-9_-]*$/,
   LIMITS.nameChars,
 );
 
 /** The schema of a table or column name, which is also used as a folder name. */
-export const sqlName = patternSchema(
+export const sqlNameSchema = patternSchema(
   'a name of a-z, 0-9 and _ that begins with a letter (at most 32 characters)',
   /^[a-z][a-z0-9_]*$/,
   32,
 );
 
 /** The schema of a user key, which is printable ASCII (model/key.ts). */
-export const key = patternSchema(
+export const userKeySchema = patternSchema(
   `a key of 1 to ${LIMITS.nameChars} printable ASCII characters`,
   /^[\x20-\x7e]+$/,
   LIMITS.nameChars,
@@ -157,7 +157,7 @@ export function literalSchema<T extends string | number>(value: T) {
 }
 
 /* @__NO_SIDE_EFFECTS__ */
-export function oneOf<const T extends string>(values: readonly T[]) {
+export function enumSchema<const T extends string>(values: readonly T[]) {
   return scalarSchema<T>(`one of ${values.join(', ')}`, (input) => values.find((value) => value === input), {
     enum: values,
   });
@@ -165,7 +165,7 @@ export function oneOf<const T extends string>(values: readonly T[]) {
 
 /** The schema of a list with `min` to `max` entries. Its error names the bound that was exceeded. */
 /* @__NO_SIDE_EFFECTS__ */
-export function list<S extends v.GenericSchema>(item: S, max: number, min = 0) {
+export function listSchema<S extends v.GenericSchema>(item: S, max: number, min = 0) {
   return v.pipe(
     v.array(item),
     v.metadata({ minItems: min, maxItems: max }),
@@ -180,8 +180,8 @@ export function list<S extends v.GenericSchema>(item: S, max: number, min = 0) {
 }
 
 /** The schema of a list of rules that choose tables by name. */
-export const filterRules = /* @__PURE__ */ list(
-  /* @__PURE__ */ withFilterRuleCheck(text(LIMITS.nameChars), (rule) => [rule]),
+export const filterRulesSchema = /* @__PURE__ */ listSchema(
+  /* @__PURE__ */ withFilterRuleCheck(textSchema(LIMITS.nameChars), (rule) => [rule]),
   LIMITS.filterRules,
   1,
 );
@@ -189,7 +189,7 @@ export const filterRules = /* @__PURE__ */ list(
 /** Extends a text schema with a check that everything `rulesOf` extracts is a valid table filter rule. */
 /* @__NO_SIDE_EFFECTS__ */
 export function withFilterRuleCheck(
-  schema: ReturnType<typeof text>,
+  schema: ReturnType<typeof textSchema>,
   rulesOf: (text: string) => readonly string[],
 ) {
   return v.pipe(
@@ -234,7 +234,7 @@ function alternatives(expected: string | null): string {
 
 const SHAPES: Readonly<Record<string, string>> = { Array: 'a list', Object: 'an object' };
 
-export const percent = integerSchema(0, 100);
+export const percentSchema = integerSchema(0, 100);
 
 /** The schema of an object with these fields and no others. */
 /* @__NO_SIDE_EFFECTS__ */

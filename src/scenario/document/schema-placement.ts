@@ -4,13 +4,13 @@ import { RULE_ROLES } from '../../model/placement/rules.ts';
 import { LIMITS } from './limits.ts';
 import {
   keyBoundarySchema,
-  flag,
-  list,
+  booleanSchema,
+  listSchema,
   patternSchema,
-  name,
-  oneOf,
+  nameSchema,
+  enumSchema,
   strictObjectSchema,
-  text,
+  textSchema,
   integerSchema,
 } from './schema-parts.ts';
 
@@ -23,34 +23,36 @@ const label = patternSchema(
 export const labelsSchema = v.record(v.string(), label);
 
 const isolation = {
-  locationLabels: v.exactOptional(list(label, LIMITS.locationLabels)),
+  locationLabels: v.exactOptional(listSchema(label, LIMITS.locationLabels)),
   isolationLevel: v.exactOptional(label),
 };
 const order = {
   index: v.exactOptional(integerSchema(-1_000_000, 1_000_000)),
-  override: v.exactOptional(flag),
+  override: v.exactOptional(booleanSchema),
 };
 
 const constraint = strictObjectSchema({
   key: label,
-  op: oneOf(CONSTRAINT_OPS),
-  values: v.exactOptional(list(text(LIMITS.nameChars), LIMITS.stores)),
+  op: enumSchema(CONSTRAINT_OPS),
+  values: v.exactOptional(listSchema(textSchema(LIMITS.nameChars), LIMITS.stores)),
 });
 
 const rule = strictObjectSchema({
-  group: v.exactOptional(name),
-  id: name,
+  group: v.exactOptional(nameSchema),
+  id: nameSchema,
   ...order,
   startKey: v.exactOptional(keyBoundarySchema),
   endKey: v.exactOptional(keyBoundarySchema),
-  role: oneOf(RULE_ROLES),
+  role: enumSchema(RULE_ROLES),
   count: integerSchema(1, LIMITS.replicas),
-  constraints: v.exactOptional(list(constraint, LIMITS.labels)),
+  constraints: v.exactOptional(listSchema(constraint, LIMITS.labels)),
   ...isolation,
 });
 
 export const placementSchema = strictObjectSchema({
   ...isolation,
-  rules: v.exactOptional(list(rule, LIMITS.placementRules, 1)),
-  groups: v.exactOptional(list(strictObjectSchema({ id: name, ...order }), LIMITS.placementRules)),
+  rules: v.exactOptional(listSchema(rule, LIMITS.placementRules, 1)),
+  groups: v.exactOptional(
+    listSchema(strictObjectSchema({ id: nameSchema, ...order }), LIMITS.placementRules),
+  ),
 });

@@ -8,50 +8,50 @@ import {
 } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import {
-  flag,
-  list,
-  name,
-  oneOf,
+  booleanSchema,
+  listSchema,
+  nameSchema,
+  enumSchema,
   withDefault,
   strictObjectSchema,
-  text,
-  time,
+  textSchema,
+  durationSchema,
   integerSchema,
 } from './schema-parts.ts';
 
 const count = integerSchema(1, MAX.count);
 
 const view = strictObjectSchema({
-  name: text(),
-  sql: text(),
+  name: textSchema(),
+  sql: textSchema(),
   node: withDefault(integerSchema(1, MAX.nodes), DEFAULT_VIEW.node),
-  rowUs: withDefault(time(1, MAX.rowUs), DEFAULT_VIEW.rowUs),
+  rowUs: withDefault(durationSchema(1, MAX.rowUs), DEFAULT_VIEW.rowUs),
 });
 
 const cluster = strictObjectSchema({
-  id: name,
-  changefeed: name,
-  scope: withDefault(oneOf(COMMIT_SCOPES), DEFAULTS.scope),
-  isolation: withDefault(flag, DEFAULTS.isolation),
+  id: nameSchema,
+  changefeed: nameSchema,
+  scope: withDefault(enumSchema(COMMIT_SCOPES), DEFAULTS.scope),
+  isolation: withDefault(booleanSchema, DEFAULTS.isolation),
   barrierIntervalUs: withDefault(
-    time(MAX.intervalMinMs * US_PER_MS, MAX.intervalMaxMs * US_PER_MS),
+    durationSchema(MAX.intervalMinMs * US_PER_MS, MAX.intervalMaxMs * US_PER_MS),
     DEFAULTS.barrierIntervalUs,
   ),
   checkpointFrequency: withDefault(count, DEFAULTS.checkpointFrequency),
   inFlightBarriers: withDefault(count, DEFAULTS.inFlightBarriers),
   maxLagEpochs: withDefault(integerSchema(0, MAX.count), DEFAULTS.maxLagEpochs),
   computeNodes: withDefault(integerSchema(1, MAX.nodes), DEFAULTS.computeNodes),
-  nodeTimeoutUs: withDefault(time(2 * NODE_HEARTBEAT_US), DEFAULTS.nodeTimeoutUs),
-  barrierRpc: withDefault(oneOf(BARRIER_RPCS), DEFAULTS.barrierRpc),
+  nodeTimeoutUs: withDefault(durationSchema(2 * NODE_HEARTBEAT_US), DEFAULTS.nodeTimeoutUs),
+  barrierRpc: withDefault(enumSchema(BARRIER_RPCS), DEFAULTS.barrierRpc),
   channelRows: withDefault(count, DEFAULTS.channelRows),
   logBufferEpochs: withDefault(count, DEFAULTS.logBufferEpochs),
   mergeLagEpochs: withDefault(count, DEFAULTS.mergeLagEpochs),
-  retentionUs: withDefault(time(), DEFAULTS.retentionUs),
-  timeTravelUs: withDefault(time(), DEFAULTS.timeTravelUs),
-  storeUs: withDefault(time(), DEFAULTS.storeUs),
-  commitUs: withDefault(time(), DEFAULTS.commitUs),
-  views: list(view, MAX.views, 1),
+  retentionUs: withDefault(durationSchema(), DEFAULTS.retentionUs),
+  timeTravelUs: withDefault(durationSchema(), DEFAULTS.timeTravelUs),
+  storeUs: withDefault(durationSchema(), DEFAULTS.storeUs),
+  commitUs: withDefault(durationSchema(), DEFAULTS.commitUs),
+  views: listSchema(view, MAX.views, 1),
 });
 
 /** The schema of a document's `cluster.streaming`. */
-export const streamingSchema = list(cluster, MAX.clusters, 1);
+export const streamingSchema = listSchema(cluster, MAX.clusters, 1);

@@ -14,21 +14,21 @@ import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import {
   keyBoundarySchema,
-  decimal,
+  decimalSchema,
   literalSchema,
-  filterRules,
-  flag,
-  key,
-  list,
-  name,
+  filterRulesSchema,
+  booleanSchema,
+  userKeySchema,
+  listSchema,
+  nameSchema,
   numericIdSchema,
-  oneOf,
+  enumSchema,
   withDefault,
   scalarSchema,
   strictObjectSchema,
-  sqlName,
-  text,
-  time,
+  sqlNameSchema,
+  textSchema,
+  durationSchema,
   integerSchema,
 } from './schema-parts.ts';
 import { isTraceKind, TRACE_KINDS } from './trace-kinds.ts';
@@ -40,7 +40,7 @@ import { SELECTION_PATTERN } from '../link/viewpoint.ts';
 /** The schema of a sparse document, which has only what differs from the defaults. Parsing fills in the rest. */
 
 /** The schema of an interval of at least 1 ms. A shorter one would flood the event queue and starve everything else. */
-const rhythm = time(US_PER_MS);
+const rhythm = durationSchema(US_PER_MS);
 const count = integerSchema(1, 1_000_000);
 
 const config = strictObjectSchema(
@@ -59,15 +59,15 @@ const config = strictObjectSchema(
 function shapeOf(kind: SettingKind): v.GenericSchema {
   switch (kind.type) {
     case 'time':
-      return time(kind.min, kind.max);
+      return durationSchema(kind.min, kind.max);
     case 'whole':
       return integerSchema(kind.min, kind.max);
     case 'flag':
-      return flag;
+      return booleanSchema;
     case 'one':
-      return oneOf(kind.of);
+      return enumSchema(kind.of);
     case 'some':
-      return list(oneOf(kind.of), kind.of.length);
+      return listSchema(enumSchema(kind.of), kind.of.length);
   }
 }
 
@@ -75,27 +75,27 @@ function mapValues<A, B>(record: Readonly<Record<string, A>>, change: (value: A)
   return Object.fromEntries(Object.entries(record).map(([field, value]) => [field, change(value)]));
 }
 
-const az = strictObjectSchema({ az: name });
+const az = strictObjectSchema({ az: nameSchema });
 const amount = integerSchema(0, Number.MAX_SAFE_INTEGER);
 const disk = strictObjectSchema({
   capacityMib: integerSchema(1, LIMITS.diskMib),
   otherMib: v.exactOptional(integerSchema(0, LIMITS.diskMib)),
-  ratio: v.exactOptional(decimal(0, 1_000_000)),
+  ratio: v.exactOptional(decimalSchema(0, 1_000_000)),
 });
-const perMinute = v.exactOptional(decimal(LIMITS.storeLimit.min, LIMITS.storeLimit.max));
+const perMinute = v.exactOptional(decimalSchema(LIMITS.storeLimit.min, LIMITS.storeLimit.max));
 const store = strictObjectSchema({
-  az: name,
+  az: nameSchema,
   labels: v.exactOptional(labelsSchema),
-  learners: v.exactOptional(flag),
+  learners: v.exactOptional(booleanSchema),
   disk: v.exactOptional(disk),
-  regionWeight: v.exactOptional(decimal(0, 1_000_000)),
+  regionWeight: v.exactOptional(decimalSchema(0, 1_000_000)),
   limits: v.exactOptional(strictObjectSchema({ addPeer: perMinute, removePeer: perMinute })),
-  down: v.exactOptional(flag),
-  offline: v.exactOptional(flag),
-  rawResolvedTs: v.exactOptional(oneOf(RAW_RESOLVED_TS)),
+  down: v.exactOptional(booleanSchema),
+  offline: v.exactOptional(booleanSchema),
+  rawResolvedTs: v.exactOptional(enumSchema(RAW_RESOLVED_TS)),
   realId: v.exactOptional(amount),
 });
-const storeIds = (min: number) => list(integerSchema(1, LIMITS.stores), LIMITS.replicas, min);
+const storeIds = (min: number) => listSchema(integerSchema(1, LIMITS.stores), LIMITS.replicas, min);
 const region = strictObjectSchema({
   voters: storeIds(1),
   learners: v.exactOptional(storeIds(0)),
@@ -108,83 +108,90 @@ const region = strictObjectSchema({
 });
 
 const redo = strictObjectSchema({
-  flushUs: withDefault(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
-  metaFlushUs: withDefault(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
+  flushUs: withDefault(durationSchema(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
+  metaFlushUs: withDefault(durationSchema(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
   fileBytesMax: withDefault(integerSchema(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
 });
 
 const changefeed = strictObjectSchema({
-  id: name,
-  atUs: withDefault(time(), DEFAULT_CHANGEFEED.atUs),
+  id: nameSchema,
+  atUs: withDefault(durationSchema(), DEFAULT_CHANGEFEED.atUs),
   startKey: withDefault(keyBoundarySchema, DEFAULT_CHANGEFEED.startKey),
   endKey: withDefault(keyBoundarySchema, DEFAULT_CHANGEFEED.endKey),
   spans: withDefault(integerSchema(1, LIMITS.spans), DEFAULT_CHANGEFEED.spans),
-  after: v.exactOptional(oneOf(['first-puts', 'workload'])),
-  filter: v.exactOptional(filterRules),
-  sink: v.exactOptional(text()),
-  targetTs: v.exactOptional(time()),
-  splitKeys: v.exactOptional(list(key, LIMITS.spans)),
-  syncpointIntervalUs: v.exactOptional(time(US_PER_S)),
-  syncpointRetentionUs: v.exactOptional(time(US_PER_S)),
-  bdrMode: v.exactOptional(flag),
-  syncpointAlign: v.exactOptional(oneOf(SYNCPOINT_ALIGNMENTS)),
+  after: v.exactOptional(enumSchema(['first-puts', 'workload'])),
+  filter: v.exactOptional(filterRulesSchema),
+  sink: v.exactOptional(textSchema()),
+  targetTs: v.exactOptional(durationSchema()),
+  splitKeys: v.exactOptional(listSchema(userKeySchema, LIMITS.spans)),
+  syncpointIntervalUs: v.exactOptional(durationSchema(US_PER_S)),
+  syncpointRetentionUs: v.exactOptional(durationSchema(US_PER_S)),
+  bdrMode: v.exactOptional(booleanSchema),
+  syncpointAlign: v.exactOptional(enumSchema(SYNCPOINT_ALIGNMENTS)),
   redo: v.exactOptional(redo),
 });
 
 const distance = strictObjectSchema({
-  between: list(name, 2, 2),
-  roundTripUs: time(2, LIMITS.roundTripUs),
+  between: listSchema(nameSchema, 2, 2),
+  roundTripUs: durationSchema(2, LIMITS.roundTripUs),
 });
 
-const zone = strictObjectSchema({ id: name, name: text(LIMITS.nameChars), city: v.exactOptional(name) });
+const zone = strictObjectSchema({
+  id: nameSchema,
+  name: textSchema(LIMITS.nameChars),
+  city: v.exactOptional(nameSchema),
+});
 
 const pd = strictObjectSchema({
-  az: withDefault(name, DEFAULT_CLUSTER.pd.az),
-  otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []),
-  priorities: v.exactOptional(list(integerSchema(0, 1_000), LIMITS.pdMembers)),
+  az: withDefault(nameSchema, DEFAULT_CLUSTER.pd.az),
+  otherAzs: v.optional(listSchema(nameSchema, LIMITS.pdMembers - 1), () => []),
+  priorities: v.exactOptional(listSchema(integerSchema(0, 1_000), LIMITS.pdMembers)),
 });
 
 const recovery = strictObjectSchema({
   stores: withDefault(integerSchema(1, LIMITS.stores), 1),
   replicas: withDefault(integerSchema(1, LIMITS.replicas), 1),
-  az: name,
-  splitKeys: v.exactOptional(list(key, LIMITS.spans)),
-  gcLifeTimeUs: v.exactOptional(time(US_PER_S)),
+  az: nameSchema,
+  splitKeys: v.exactOptional(listSchema(userKeySchema, LIMITS.spans)),
+  gcLifeTimeUs: v.exactOptional(durationSchema(US_PER_S)),
 });
 
-const table = strictObjectSchema({ name: sqlName, rows: v.exactOptional(integerSchema(0, 1_000_000_000)) });
+const table = strictObjectSchema({
+  name: sqlNameSchema,
+  rows: v.exactOptional(integerSchema(0, 1_000_000_000)),
+});
 
 const cluster = strictObjectSchema({
-  azs: v.optional(list(zone, LIMITS.azs, 1), () => [...DEFAULT_CLUSTER.azs]),
-  distances: v.exactOptional(list(distance, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
-  stores: v.optional(list(store, LIMITS.stores, 1), () => [...DEFAULT_CLUSTER.stores]),
-  splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...DEFAULT_CLUSTER.splitKeys]),
-  regions: v.exactOptional(list(region, LIMITS.regions, 1)),
+  azs: v.optional(listSchema(zone, LIMITS.azs, 1), () => [...DEFAULT_CLUSTER.azs]),
+  distances: v.exactOptional(listSchema(distance, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
+  stores: v.optional(listSchema(store, LIMITS.stores, 1), () => [...DEFAULT_CLUSTER.stores]),
+  splitKeys: v.optional(listSchema(userKeySchema, LIMITS.regions - 1), () => [...DEFAULT_CLUSTER.splitKeys]),
+  regions: v.exactOptional(listSchema(region, LIMITS.regions, 1)),
   replicas: withDefault(integerSchema(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
-  leaderAz: v.exactOptional(name),
+  leaderAz: v.exactOptional(nameSchema),
   placement: v.exactOptional(placementSchema),
   pd: v.optional(pd, () => ({ az: DEFAULT_CLUSTER.pd.az, otherAzs: [...DEFAULT_CLUSTER.pd.otherAzs] })),
   etcd: v.optional(v.nullable(az), () => DEFAULT_CLUSTER.etcd),
-  captures: v.optional(list(az, LIMITS.captures), () => [...DEFAULT_CLUSTER.captures]),
-  clientAz: withDefault(name, DEFAULT_CLUSTER.clientAz),
+  captures: v.optional(listSchema(az, LIMITS.captures), () => [...DEFAULT_CLUSTER.captures]),
+  clientAz: withDefault(nameSchema, DEFAULT_CLUSTER.clientAz),
   clients: withDefault(integerSchema(1, 8), DEFAULT_CLUSTER.clients),
   recovery: v.optional(v.nullable(recovery), DEFAULT_CLUSTER.recovery),
-  changefeeds: v.optional(list(changefeed, LIMITS.changefeeds), () => []),
+  changefeeds: v.optional(listSchema(changefeed, LIMITS.changefeeds), () => []),
   streaming: v.exactOptional(streamingSchema),
-  tables: v.exactOptional(list(table, LIMITS.tables)),
+  tables: v.exactOptional(listSchema(table, LIMITS.tables)),
 });
 
 /** The schema of a command: any action with its time. `do` is a literal here, so that Valibot's `variant` can tell the actions apart. */
 const command = v.variant(
   'do',
   ACTION_KINDS.map((kind) =>
-    v.strictObject({ ...actionFieldSchemas(kind), do: v.literal(kind), at: time() }),
+    v.strictObject({ ...actionFieldSchemas(kind), do: v.literal(kind), at: durationSchema() }),
   ),
 ) as v.GenericSchema<unknown, ScenarioCommand>;
 
 const churn = strictObjectSchema({
-  do: oneOf(['split', 'merge', 'transfer']),
-  startAtUs: withDefault(time(), DEFAULT_CHURN.startAtUs),
+  do: enumSchema(['split', 'merge', 'transfer']),
+  startAtUs: withDefault(durationSchema(), DEFAULT_CHURN.startAtUs),
   everyUs: withDefault(rhythm, DEFAULT_CHURN.everyUs),
   count: withDefault(integerSchema(1, LIMITS.churnCount), DEFAULT_CHURN.count),
 });
@@ -201,24 +208,24 @@ const reference = scalarSchema(
   { type: 'string', pattern: SELECTION_PATTERN.source },
 );
 
-const beatRole = oneOf(['leader']);
+const beatRole = enumSchema(['leader']);
 
 const beat = strictObjectSchema({
-  id: name,
-  caption: text(),
+  id: nameSchema,
+  caption: textSchema(),
   on: v.union([
-    strictObjectSchema({ at: time() }),
+    strictObjectSchema({ at: durationSchema() }),
     strictObjectSchema({
       kind: traceKind,
       nth: withDefault(count, 1),
       region: v.exactOptional(numericIdSchema),
-      process: v.exactOptional(name),
+      process: v.exactOptional(nameSchema),
       role: v.exactOptional(beatRole),
     }),
   ]),
   points: v.exactOptional(reference),
-  button: v.exactOptional(text(LIMITS.nameChars)),
-  tryNext: v.exactOptional(text()),
+  button: v.exactOptional(textSchema(LIMITS.nameChars)),
+  tryNext: v.exactOptional(textSchema()),
 });
 
 const rate = scalarSchema(
@@ -228,7 +235,10 @@ const rate = scalarSchema(
 );
 
 /** The schema of a list of rule ids. It accepts any text, because `validate` refuses an unknown id and suggests the nearest known one. */
-const ruleIds = list(v.pipe(v.unknown(), v.metadata({ enum: RULE_IDS }), text(LIMITS.nameChars)), 200);
+const ruleIds = listSchema(
+  v.pipe(v.unknown(), v.metadata({ enum: RULE_IDS }), textSchema(LIMITS.nameChars)),
+  200,
+);
 
 const limits = strictObjectSchema(
   Object.fromEntries(
@@ -241,12 +251,12 @@ const limits = strictObjectSchema(
 
 export const SCENARIO_SCHEMA = strictObjectSchema({
   /** The URL of the JSON Schema, for editors. It is not part of the run, so parsing drops it. */
-  $schema: v.exactOptional(text()),
+  $schema: v.exactOptional(textSchema()),
   v: literalSchema(1),
-  id: name,
-  basedOn: v.exactOptional(name),
-  title: withDefault(text(LIMITS.nameChars), DEFAULT_RUN.title),
-  shows: withDefault(text(), DEFAULT_RUN.shows),
+  id: nameSchema,
+  basedOn: v.exactOptional(nameSchema),
+  title: withDefault(textSchema(LIMITS.nameChars), DEFAULT_RUN.title),
+  shows: withDefault(textSchema(), DEFAULT_RUN.shows),
   seed: withDefault(integerSchema(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
   cluster: v.optional(cluster, {}),
   config: v.optional(config, {}),
@@ -258,16 +268,16 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
     {},
   ),
   limits: v.exactOptional(limits),
-  workload: v.optional(list(workloadSchema, LIMITS.workloads), () => []),
-  commands: v.optional(list(command, LIMITS.commands), () => []),
-  churn: v.optional(list(churn, LIMITS.churn), () => []),
-  beats: v.optional(list(beat, LIMITS.beats), () => []),
+  workload: v.optional(listSchema(workloadSchema, LIMITS.workloads), () => []),
+  commands: v.optional(listSchema(command, LIMITS.commands), () => []),
+  churn: v.optional(listSchema(churn, LIMITS.churn), () => []),
+  beats: v.optional(listSchema(beat, LIMITS.beats), () => []),
   rehearsal: v.exactOptional(
     strictObjectSchema({ speedup: count, replicas: amount, dropped: amount, leastS: amount }),
   ),
-  waitsUs: v.exactOptional(time(1)),
-  untilUs: withDefault(time(1), DEFAULT_RUN.untilUs),
-  stopWhenDrained: withDefault(flag, DEFAULT_RUN.stopWhenDrained),
-  stopOnViolation: withDefault(flag, DEFAULT_RUN.stopOnViolation),
+  waitsUs: v.exactOptional(durationSchema(1)),
+  untilUs: withDefault(durationSchema(1), DEFAULT_RUN.untilUs),
+  stopWhenDrained: withDefault(booleanSchema, DEFAULT_RUN.stopWhenDrained),
+  stopOnViolation: withDefault(booleanSchema, DEFAULT_RUN.stopOnViolation),
   rate: withDefault(rate, DEFAULT_RUN.rate),
 }) satisfies v.GenericSchema<unknown, ScenarioDoc>;

@@ -9,6 +9,6 @@ const ELECTIONS = 30;
 const TIMEOUTS = 4;
 
 /** Returns how long a run whose faults are all healed may make no progress before it counts as stuck. */
-export function stuckAfterUs({ config: { raft, client } }: ScenarioDoc): number {
+export function noProgressTimeoutUs({ config: { raft, client } }: ScenarioDoc): number {
   return Math.max(ELECTIONS * raft.electionTicks * raft.tickUs, TIMEOUTS * client.rpcTimeoutUs);
 }

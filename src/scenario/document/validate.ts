@@ -8,7 +8,7 @@ import { RULE_IDS, RULES } from '../rules/index.ts';
 import { expectedError, firstDuplicate, pathText } from './path-text.ts';
 import { clusterProblemOf } from './validate-cluster.ts';
 import { workloadKeyCount, workloadProblem } from '../workloads/index.ts';
-import { runsUpstream } from '../workloads/traits.ts';
+import { runsOnUpstreamCluster } from '../workloads/traits.ts';
 import { resolveStreams } from './validate-streaming.ts';
 
 /** Checks what the schema cannot: references, orderings and sums. Returns the first problem as one line, or null. */
@@ -28,7 +28,7 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
   const at = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
   const changefeed = changefeeds[at];
   if (changefeed === undefined) {
-    const stray = workload.findIndex((spec) => !runsUpstream(spec));
+    const stray = workload.findIndex((spec) => !runsOnUpstreamCluster(spec));
     return stray < 0
       ? null
       : expectedError(['workload', stray, 'cluster'], 'upstream, or a changefeed with bdrMode', 'recovery');

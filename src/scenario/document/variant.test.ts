@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../library/index.ts';
 import { ruleHolds } from '../rules/index.ts';
-import { formatChanges, NO_CHANGES, parseChanges, splitWords, applyVariantChanges } from './variant.ts';
+import {
+  formatChanges,
+  NO_VARIANT_CHANGES,
+  parseChanges,
+  splitWords,
+  applyVariantChanges,
+} from './variant.ts';
 
 const scenario = must(libraryDoc('first-light'), 'story');
 
@@ -20,7 +26,7 @@ describe('changes as text', () => {
 
   it('keeps words with both kinds of quotes together', () => {
     const value = `title=it's "so"`;
-    const text = formatChanges({ ...NO_CHANGES, set: [value] });
+    const text = formatChanges({ ...NO_VARIANT_CHANGES, set: [value] });
     expect(splitWords(text)).toEqual({ ok: true, value: ['--set', value] });
   });
 
@@ -53,7 +59,7 @@ describe('withChanges', () => {
     [{ set: ['workload.threads=-1'] }, '--set workload.threads=-1: '],
     [{ do: ['at=1s explode'] }, '--do "at=1s explode": no action'],
   ])('names the change that cannot be: %j', (changes, start) => {
-    const failed = applyVariantChanges(scenario, { ...NO_CHANGES, ...changes });
+    const failed = applyVariantChanges(scenario, { ...NO_VARIANT_CHANGES, ...changes });
     expect(failed.ok ? '' : failed.error).toContain(start);
   });
 });

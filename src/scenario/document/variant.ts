@@ -27,7 +27,7 @@ export interface VariantChanges {
 
 const KINDS = ['set', 'on', 'off', 'do'] as const;
 
-export const NO_CHANGES: VariantChanges = { set: [], on: [], off: [], do: [] };
+export const NO_VARIANT_CHANGES: VariantChanges = { set: [], on: [], off: [], do: [] };
 
 /** The document with the changes; fails with one line that names the change. */
 export function applyVariantChanges(start: ScenarioDoc, changes: VariantChanges): Result<ScenarioDoc> {

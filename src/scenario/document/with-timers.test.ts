@@ -12,7 +12,7 @@ import { parseScenario } from './parse.ts';
 import { omitDefaults } from './sparse.ts';
 import { timersInUseOf, timersReport } from './timers.ts';
 import type { VariantChanges } from './variant.ts';
-import { NO_CHANGES, applyVariantChanges } from './variant.ts';
+import { NO_VARIANT_CHANGES, applyVariantChanges } from './variant.ts';
 import { scaleTimeToTimers, withTimers } from './with-timers.ts';
 
 const storyOf = (id: string) => must(libraryDoc(id), id);
@@ -20,7 +20,7 @@ const STORIES = libraryList().map(({ id }) => storyOf(id));
 const FIRST = storyOf('a-store-dies');
 
 function changed(scenario: ScenarioDoc, changes: Partial<VariantChanges>): ScenarioDoc {
-  const result = applyVariantChanges(scenario, { ...NO_CHANGES, ...changes });
+  const result = applyVariantChanges(scenario, { ...NO_VARIANT_CHANGES, ...changes });
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }

@@ -1,10 +1,10 @@
 import type {
   CityReadLatencies,
-  FailureRun,
-  LayoutRun,
+  FailureRunResult,
+  LayoutRunResult,
   SeedMinMax,
   OperatorRemedy,
-  HealthyRun,
+  HealthyRunResult,
 } from '../../model/layouts.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
 import { citiesOf } from '../document/cities.ts';
@@ -13,12 +13,12 @@ import type { LayoutFailure } from './failures.ts';
 import { READS_RUN_ID, healthyRunId } from './runs.ts';
 
 /** The finished runs of a layout by run id, each list in the order of the seeds. */
-export type FinishedLayoutRuns = Readonly<Record<string, readonly LayoutRun[] | undefined>>;
+export type FinishedLayoutRuns = Readonly<Record<string, readonly LayoutRunResult[] | undefined>>;
 
 /** One cell of the layouts table: the result of one failure in one layout, over all seeds. */
-export interface FailureCell {
+export interface LayoutFailureResult {
   readonly failure: LayoutFailure;
-  readonly runs: readonly [FailureRun, ...FailureRun[]];
+  readonly runs: readonly [FailureRunResult, ...FailureRunResult[]];
   readonly violated: readonly string[];
   /** What an operator must do, in the first seed that needs one; null if no seed does. */
   readonly remedy: OperatorRemedy | null;
@@ -51,10 +51,13 @@ export interface HealthyMetrics {
  * The ratio above which a median latency counts as slower. Medians differ by up to a fifth between seeds, and between the zones of one
  * city.
  */
-export const SLOWER_RATIO = 1.3;
+export const NOTABLE_SLOWDOWN_RATIO = 1.3;
 
 /** Summarizes the runs of one failure as a table cell; null until one seed has finished. */
-export function failureCellOf(failure: LayoutFailure, known: FinishedLayoutRuns): FailureCell | null {
+export function layoutFailureResultOf(
+  failure: LayoutFailure,
+  known: FinishedLayoutRuns,
+): LayoutFailureResult | null {
   const [first, ...others] = (known[failure.id] ?? []).filter((run) => run.is === 'failure');
   if (first === undefined) return null;
   const runs = [first, ...others] as const;
@@ -83,9 +86,9 @@ export function failureCellOf(failure: LayoutFailure, known: FinishedLayoutRuns)
  * Returns whether most or some writes are slower after the failure. The latency is also compared with `homeMs`, that from the application's
  * normal zone, since an application that ran elsewhere throughout was already slow before the failure.
  */
-function slowerIn(runs: readonly FailureRun[], homeMs: number | null): FailureCell['slower'] {
+function slowerIn(runs: readonly FailureRunResult[], homeMs: number | null): LayoutFailureResult['slower'] {
   const isAbove = (after: number | null, before: number | null) =>
-    (after ?? 0) > SLOWER_RATIO * (before ?? Infinity);
+    (after ?? 0) > NOTABLE_SLOWDOWN_RATIO * (before ?? Infinity);
   if (runs.some((run) => isAbove(run.writeMsAfter, run.writeMsBefore) || isAbove(run.writeMsAfter, homeMs)))
     return 'most';
   return runs.some((run) => isAbove(run.slowestMsAfter, run.slowestMsBefore)) ? 'some' : null;
@@ -103,8 +106,10 @@ export function minMaxOf(values: readonly (number | null)[]): SeedMinMax | null 
  * Returns the worst cell, judged in this order: a violated check, an operator is needed, writes are lost, a longer outage, more Regions
  * stop, slower writes, a standby that falls behind.
  */
-export function worstFailureCell(cells: readonly FailureCell[]): FailureCell | undefined {
-  const weights = (cell: FailureCell) => [
+export function worstLayoutFailureResult(
+  cells: readonly LayoutFailureResult[],
+): LayoutFailureResult | undefined {
+  const weights = (cell: LayoutFailureResult) => [
     cell.violated.length,
     Number(cell.remedy !== null),
     cell.lostWrites?.max ?? Number.MAX_SAFE_INTEGER,
@@ -116,7 +121,7 @@ export function worstFailureCell(cells: readonly FailureCell[]): FailureCell | u
     Number(cell.isStandbyStuck),
     cell.withoutServiceMs?.max ?? 0,
   ];
-  const worseFirst = (a: FailureCell, b: FailureCell) => {
+  const worseFirst = (a: LayoutFailureResult, b: LayoutFailureResult) => {
     const ofA = weights(a);
     return (
       weights(b)
@@ -131,7 +136,7 @@ export function worstFailureCell(cells: readonly FailureCell[]): FailureCell | u
 export function healthyMetricsOf(layout: ScenarioDoc, known: FinishedLayoutRuns): HealthyMetrics {
   const { azs, clientAz } = layout.cluster;
   const from = (zone: string) => (known[healthyRunId(zone)] ?? []).filter((run) => run.is === 'rest');
-  const atHome = (figure: (run: HealthyRun) => number | null) => medianOf(from(clientAz).map(figure));
+  const atHome = (figure: (run: HealthyRunResult) => number | null) => medianOf(from(clientAz).map(figure));
   const reads = (known[READS_RUN_ID] ?? []).filter((run) => run.is === 'reads');
   const readsIn = (city: string): CityReadLatencies => ({
     leaderMs: medianOf(reads.map(({ cities }) => cities[city]?.leaderMs ?? null)),
@@ -154,6 +159,6 @@ export function medianOf(values: readonly (number | null)[]): number | null {
   return known.length < values.length ? null : (known[Math.floor(known.length / 2)] ?? null);
 }
 
-function violatedIn(runs: readonly LayoutRun[]): string[] {
+function violatedIn(runs: readonly LayoutRunResult[]): string[] {
   return [...new Set(runs.flatMap(({ violated }) => violated))];
 }

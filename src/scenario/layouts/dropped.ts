@@ -8,7 +8,7 @@ import { isImportedLayout } from './layout.ts';
  * `rules`, `limits` and two of PD's schedule limits are compared. The workload, its split keys and the script are not listed, since a
  * layout always has its own.
  */
-export function droppedSettings(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
+export function settingsIgnoredByLayout(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
   const [given, used] = [omitDefaults(scenario), omitDefaults(layout)];
   const isPasted = isImportedLayout(scenario);
   const replaced = ['cluster.splitKeys', ...(isPasted ? ['cluster.regions'] : [])];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { FailureRun } from '../../model/layouts.ts';
+import type { FailureRunResult } from '../../model/layouts.ts';
 import { citiesOf } from '../document/cities.ts';
 import { DEFAULT_CONFIG } from '../document/defaults.ts';
 import { parseScenario } from '../document/parse.ts';
@@ -8,8 +8,8 @@ import { omitDefaults } from '../document/sparse.ts';
 import { timersInUseOf } from '../document/timers.ts';
 import { validate } from '../document/validate.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
-import { failureCellOf, worstFailureCell } from './cells.ts';
-import { droppedSettings } from './dropped.ts';
+import { layoutFailureResultOf, worstLayoutFailureResult } from './cells.ts';
+import { settingsIgnoredByLayout } from './dropped.ts';
 import { possibleFailuresOf } from './failures.ts';
 import { dataCopyCountOf, reduceToLayout } from './layout.ts';
 import { PRESET_IDS, presetLayout } from './presets.ts';
@@ -96,23 +96,31 @@ test('a layout keeps the settings of its document, and names those that it does 
   const made = reduceToLayout(mine);
   const layout = must(made.ok ? made.value : null, 'a layout');
   expect(layout.config).toEqual(mine.config);
-  expect(droppedSettings(mine, layout)).toEqual(['cluster.changefeeds[0].endKey', 'rules.off', 'limits']);
-  expect(droppedSettings(standby, layout)).toEqual([]);
+  expect(settingsIgnoredByLayout(mine, layout)).toEqual([
+    'cluster.changefeeds[0].endKey',
+    'rules.off',
+    'limits',
+  ]);
+  expect(settingsIgnoredByLayout(standby, layout)).toEqual([]);
 });
 
-const CALM: FailureRun = {
+const CALM: FailureRunResult = {
   ...{ is: 'failure', commands: [], untilMs: 70_000, violated: [], remedy: null, withoutServiceMs: 0 },
   ...{ writeMsBefore: 9, writeMsAfter: 9, lostWrites: 0, lostMs: null, step: null, standby: null },
   ...{ slowestMsBefore: 9, slowestMsAfter: 9, pdZone: null, leaderZones: [], curve: [], gaps: [] },
   stoppedRegions: 0,
   regions: 6,
 };
-const STOPPED: Partial<FailureRun> = { remedy: 'mend-link', withoutServiceMs: null, writeMsAfter: null };
+const STOPPED: Partial<FailureRunResult> = {
+  remedy: 'mend-link',
+  withoutServiceMs: null,
+  writeMsAfter: null,
+};
 
-function cellWith(...changes: Partial<FailureRun>[]) {
+function cellWith(...changes: Partial<FailureRunResult>[]) {
   const failure = must(possibleFailuresOf(presetLayout('three-zones'))[0], 'a failure');
   return must(
-    failureCellOf(failure, { [failure.id]: changes.map((change) => ({ ...CALM, ...change })) }),
+    layoutFailureResultOf(failure, { [failure.id]: changes.map((change) => ({ ...CALM, ...change })) }),
     'a cell',
   );
 }
@@ -136,9 +144,9 @@ test('the worst cell is found in any order', () => {
     { ...STOPPED, lostWrites: 3 },
     { ...STOPPED, lostWrites: null },
     { violated: ['bank-sum'] },
-  ].map((change) => cellWith(change as Partial<FailureRun>));
+  ].map((change) => cellWith(change as Partial<FailureRunResult>));
   for (const [i, cell] of worseAndWorse.entries()) {
-    expect(worstFailureCell(worseAndWorse.slice(0, i + 1))).toBe(cell);
-    expect(worstFailureCell(worseAndWorse.slice(0, i + 1).toReversed())).toBe(cell);
+    expect(worstLayoutFailureResult(worseAndWorse.slice(0, i + 1))).toBe(cell);
+    expect(worstLayoutFailureResult(worseAndWorse.slice(0, i + 1).toReversed())).toBe(cell);
   }
 });

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
-import type { FailureRun, LayoutWorkload, LayoutRun } from '../../model/layouts.ts';
+import type { FailureRunResult, LayoutWorkload, LayoutRunResult } from '../../model/layouts.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';
 import { parseTimedCommand } from '../actions/parse-action.ts';
@@ -31,7 +31,7 @@ export interface LayoutJob {
 }
 
 /** The result of one run of a deployment layout. `outcome` is taken at the time when an operator would intervene. */
-export type LayoutJobResult = Result<{ readonly run: LayoutRun; readonly outcome: Outcome }>;
+export type LayoutJobResult = Result<{ readonly run: LayoutRunResult; readonly outcome: Outcome }>;
 
 /** The seeds with which deployment layouts are run: always on the page, and by default on the command line. */
 export const LAYOUT_SEEDS = [1, 2, 3] as const;
@@ -135,7 +135,7 @@ export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>)
 export function failureReplayScenario(
   job: Omit<LayoutJob, 'run'>,
   failure: LayoutFailure,
-  played: FailureRun,
+  played: FailureRunResult,
 ): ScenarioDoc {
   const commands = played.commands.map((text) => {
     const parsed = parseTimedCommand(text);

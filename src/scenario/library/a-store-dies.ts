@@ -1,14 +1,14 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { systemTourStory } from './first-light.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /**
  * The scenario that a first-time visitor sees: a store dies within seconds, leaders move, and nothing is lost. After its commands the
  * cluster stays undisturbed. It uses twelve slow threads instead of four fast ones for the same load, so that some keep writing while
  * others wait.
  */
-export const aStoreDies = story({
+export const aStoreDiesStory = defineStory({
   id: 'a-store-dies',
   title: 'A store dies',
   shows:

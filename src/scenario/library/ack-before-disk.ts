@@ -1,7 +1,7 @@
-import { at, scriptedStory } from './scripted-story.ts';
+import { atSeconds, scriptedStory } from './scripted-story.ts';
 
 /** The story of the Raft paper's figure 2 rule that a peer must persist its state before it answers. */
-export const ackBeforeDisk = scriptedStory({
+export const ackBeforeDiskStory = scriptedStory({
   id: 'ack-before-disk',
   title: 'Two disks stall, then the power fails',
   shows:
@@ -9,18 +9,18 @@ export const ackBeforeDisk = scriptedStory({
     'Without R-ACK-AFTER-PERSIST the followers acknowledge entries that they never wrote, store 1 reports success to its clients, and the next leader lacks ' +
     'those writes.',
   commands: [
-    { at: at(3), do: 'fault', id: 'disk-2', fault: 'stall-disk', with: { process: 'store-2' } },
-    { at: at(3), do: 'fault', id: 'disk-3', fault: 'stall-disk', with: { process: 'store-3' } },
-    { at: at(3.4), do: 'kill', process: 'store-2' },
-    { at: at(3.4), do: 'kill', process: 'store-3' },
-    { at: at(3.4), do: 'kill', process: 'store-1' },
-    { at: at(3.5), do: 'heal', id: 'disk-2' },
-    { at: at(3.5), do: 'heal', id: 'disk-3' },
-    { at: at(3.6), do: 'restart', process: 'store-2' },
-    { at: at(3.6), do: 'restart', process: 'store-3' },
-    { at: at(7), do: 'restart', process: 'store-1' },
+    { at: atSeconds(3), do: 'fault', id: 'disk-2', fault: 'stall-disk', with: { process: 'store-2' } },
+    { at: atSeconds(3), do: 'fault', id: 'disk-3', fault: 'stall-disk', with: { process: 'store-3' } },
+    { at: atSeconds(3.4), do: 'kill', process: 'store-2' },
+    { at: atSeconds(3.4), do: 'kill', process: 'store-3' },
+    { at: atSeconds(3.4), do: 'kill', process: 'store-1' },
+    { at: atSeconds(3.5), do: 'heal', id: 'disk-2' },
+    { at: atSeconds(3.5), do: 'heal', id: 'disk-3' },
+    { at: atSeconds(3.6), do: 'restart', process: 'store-2' },
+    { at: atSeconds(3.6), do: 'restart', process: 'store-3' },
+    { at: atSeconds(7), do: 'restart', process: 'store-1' },
   ],
-  untilUs: at(10),
+  untilUs: atSeconds(10),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Two Regions on three stores, and a light load.' },
     {

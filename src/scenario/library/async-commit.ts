@@ -1,11 +1,11 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** The scenario of async commit, whose commit ts is computed from its locks instead of being fetched from PD. */
-export const asyncCommit = story({
+export const asyncCommitStory = defineStory({
   id: 'async-commit',
   title: 'Async commit: committed once all locks are in place',
   shows:

@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of placement by zone (PD location labels): a Region's replicas belong in different zones. */
-export const zoneMove = scriptedStory({
+export const zoneMoveStory = scriptedStory({
   id: 'az-move',
   title: 'PD restores zone isolation',
   shows:
@@ -15,18 +15,18 @@ export const zoneMove = scriptedStory({
       schedulers: ['joint-state-checker'],
       storeLimitPerMinute: 600,
     },
-    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
+    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
   },
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }],
     splitKeys: [],
   },
   commands: [
-    { at: at(1), do: 'movePeer', region: 1, from: 3, to: 4 },
-    { at: at(3), do: 'pdScheduler', name: 'rule-checker', state: 'on' },
+    { at: atSeconds(1), do: 'movePeer', region: 1, from: 3, to: 4 },
+    { at: atSeconds(3), do: 'pdScheduler', name: 'rule-checker', state: 'on' },
   ],
   workload: [SCRIPTED_STORY_LOAD],
-  untilUs: at(8),
+  untilUs: atSeconds(8),
   beats: [
     {
       id: 'start',

@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The example scenario in which PD moves replicas to empty stores. */
 export const scaleOutBalanceStory = scriptedStory({
@@ -10,23 +10,23 @@ export const scaleOutBalanceStory = scriptedStory({
     'only six Regions its tolerance is reached early: the stores end up uneven, and leaders are not balanced.',
   config: {
     ...FAST_TIMERS_CONFIG,
-    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
+    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
   },
   cluster: {
     stores: ['az-1', 'az-2', 'az-3', 'az-1', 'az-2', 'az-3'].map((zone) => ({ az: zone })),
     splitKeys: [],
   },
   commands: [
-    { at: at(1), do: 'splitRegion', region: 1, key: 'd' },
-    { at: at(1.3), do: 'splitRegion', region: 1, key: 'h' },
-    { at: at(1.6), do: 'splitRegion', region: 1, key: 'l' },
-    { at: at(1.9), do: 'splitRegion', region: 1, key: 'p' },
-    { at: at(2.2), do: 'splitRegion', region: 1, key: 't' },
-    { at: at(3), do: 'pdScheduler', name: 'balance-region', state: 'on' },
-    { at: at(3), do: 'pdScheduler', name: 'balance-leader', state: 'on' },
+    { at: atSeconds(1), do: 'splitRegion', region: 1, key: 'd' },
+    { at: atSeconds(1.3), do: 'splitRegion', region: 1, key: 'h' },
+    { at: atSeconds(1.6), do: 'splitRegion', region: 1, key: 'l' },
+    { at: atSeconds(1.9), do: 'splitRegion', region: 1, key: 'p' },
+    { at: atSeconds(2.2), do: 'splitRegion', region: 1, key: 't' },
+    { at: atSeconds(3), do: 'pdScheduler', name: 'balance-region', state: 'on' },
+    { at: atSeconds(3), do: 'pdScheduler', name: 'balance-leader', state: 'on' },
   ],
-  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(8) }],
-  untilUs: at(10),
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(8) }],
+  untilUs: atSeconds(10),
   beats: [
     {
       id: 'start',

@@ -1,20 +1,20 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { CDC_CLUSTER } from './cdc-cluster.ts';
-import { at } from './scripted-story.ts';
-import { story } from './story.ts';
+import { atSeconds } from './scripted-story.ts';
+import { defineStory } from './story.ts';
 
 const BANK = {
   ...DEFAULT_BANK,
   kind: 'bank',
   threads: 1,
   accounts: 5,
-  thinkUs: at(0.15),
-  endAtUs: at(8),
+  thinkUs: atSeconds(0.15),
+  endAtUs: atSeconds(8),
   lockTtlMs: 500,
 } as const;
 
-export const bidirectionalStory = story({
+export const bidirectionalStory = defineStory({
   id: 'both-directions',
   title: 'Bidirectional replication (tiflow#10925)',
   shows:
@@ -31,8 +31,8 @@ export const bidirectionalStory = story({
     { ...BANK, id: 'there', cluster: 'recovery', firstAccount: 5 },
   ],
   commands: [
-    { at: at(2.5), do: 'kill', process: 'capture-a' },
-    { at: at(3), do: 'restart', process: 'capture-a' },
+    { at: atSeconds(2.5), do: 'kill', process: 'capture-a' },
+    { at: atSeconds(3), do: 'restart', process: 'capture-a' },
   ],
   beats: [
     {
@@ -49,7 +49,7 @@ export const bidirectionalStory = story({
     },
     {
       id: 'dies',
-      on: { at: at(2.5) },
+      on: { at: atSeconds(2.5) },
       caption: 'The capture of the upstream cluster dies. The other direction continues.',
     },
     {
@@ -63,7 +63,7 @@ export const bidirectionalStory = story({
       caption: 'The writes have ended, and both clusters hold the same ten accounts.',
     },
   ],
-  untilUs: at(13),
+  untilUs: atSeconds(13),
   stopWhenDrained: true,
   rate: 0.4,
 });

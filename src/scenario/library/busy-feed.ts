@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** A story in which every stage between apply and the downstream cluster is slow enough for races to happen. */
-export const busyChangefeed = story({
+export const busyChangefeedStory = defineStory({
   id: 'busy-feed',
   title: 'A changefeed starts under load',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, tablesClusterWithSink } from './table-parts.ts';
 
-export const captureJoins = story({
+export const captureJoinsStory = defineStory({
   id: 'capture-joins',
   title: 'Captures join, and captures die',
   shows:

@@ -1,10 +1,10 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
 
 /** Cuts the link from a follower to store 1 only: the follower still hears store 1, but is not heard. */
 const unheard = (store: number): ScenarioCommand => ({
-  at: at(0.99),
+  at: atSeconds(0.99),
   do: 'fault',
   id: `from-${store}`,
   fault: 'cut-link',
@@ -15,7 +15,7 @@ const unheard = (store: number): ScenarioCommand => ({
  * The story of a retried compare-and-swap: client-go retries `StaleCommand`, which its own comment calls undetermined
  * (internal/locate/region_request.go).
  */
-export const casSentTwice = scriptedStory({
+export const casSentTwiceStory = scriptedStory({
   id: 'cas-sent-twice',
   title: 'A compare-and-swap that finds its own value',
   shows:
@@ -25,39 +25,39 @@ export const casSentTwice = scriptedStory({
   config: {
     ...FAST_TIMERS_CONFIG,
     // The client's timeout is longer than the network cut, and the Raft log is kept short so that the new leader must send a snapshot.
-    client: { ...FAST_TIMERS_CONFIG.client, rpcTimeoutUs: at(10) },
-    raft: { ...FAST_TIMERS_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: at(0.3) },
+    client: { ...FAST_TIMERS_CONFIG.client, rpcTimeoutUs: atSeconds(10) },
+    raft: { ...FAST_TIMERS_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: atSeconds(0.3) },
   },
   workload: [
     {
       ...SCRIPTED_STORY_LOAD,
       threads: 2,
       readPercent: 0,
-      startAtUs: at(4),
-      endAtUs: at(9.5),
-      thinkUs: at(0.06),
+      startAtUs: atSeconds(4),
+      endAtUs: atSeconds(9.5),
+      thinkUs: atSeconds(0.06),
     },
   ],
   commands: [
     unheard(2),
     unheard(3),
-    { at: at(1), do: 'cas', key: 'lock', value: 'mine' },
+    { at: atSeconds(1), do: 'cas', key: 'lock', value: 'mine' },
     healFault(6, 'from-2'),
     healFault(6, 'from-3'),
-    { at: at(9), do: 'get', key: 'lock' },
+    { at: atSeconds(9), do: 'get', key: 'lock' },
   ],
-  untilUs: at(10),
+  untilUs: atSeconds(10),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region of the key “lock”, which is free.' },
     {
       id: 'sent',
-      on: { at: at(1) },
+      on: { at: atSeconds(1) },
       caption:
         'A client swaps its name into the key. The entry reaches both followers, but their replies do not reach store 1.',
     },
     {
       id: 'compacted',
-      on: { at: at(5) },
+      on: { at: atSeconds(5) },
       caption:
         'A new leader has committed the swap. It takes more writes, and compacts its log. The client still waits at store 1.',
     },
@@ -69,7 +69,7 @@ export const casSentTwice = scriptedStory({
     },
     {
       id: 'read',
-      on: { at: at(9) },
+      on: { at: atSeconds(9) },
       caption: 'The client has reported an unknown result. A read settles it: the lock is its own.',
     },
   ],

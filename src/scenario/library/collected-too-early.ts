@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
-export const gcTooEarlyStory = story({
+export const gcTooEarlyStory = defineStory({
   id: 'collected-too-early',
   title: 'Garbage collection must wait for a paused changefeed',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-export const ddlBehindIndexStory = story({
+export const ddlBehindIndexStory = defineStory({
   id: 'ddl-behind-index',
   title: 'Waiting behind an index',
   shows:

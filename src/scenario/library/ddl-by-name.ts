@@ -2,14 +2,14 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const SINK = 'mysql://root@mysql-1:3306/';
 const endAtUs = 10 * US_PER_S;
 const ROWS = { ...DEFAULT_JOURNAL, kind: 'journal', threads: 1, rows: 12, endAtUs } as const;
 
-export const ddlFilterByNameStory = story({
+export const ddlFilterByNameStory = defineStory({
   id: 'ddl-by-name',
   title: 'A table is renamed into the filter',
   shows:

@@ -1,12 +1,12 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const TOPIC =
   'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value';
 
-export const ddlColumnFirstStory = story({
+export const ddlColumnFirstStory = defineStory({
   id: 'ddl-column-first',
   title: 'The column that came before its DDL',
   shows:

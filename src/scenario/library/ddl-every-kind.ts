@@ -1,10 +1,10 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 /** The scenario with every kind of schema change once. In a sweep over seeds, the random fault injector (nemesis) adds more. */
-export const everyDdl = story({
+export const everyDdlStory = defineStory({
   id: 'ddl-every-kind',
   title: 'Every kind of schema change',
   shows:

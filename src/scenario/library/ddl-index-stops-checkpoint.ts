@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-export const indexStopsCheckpoint = story({
+export const indexStopsCheckpointStory = defineStory({
   id: 'ddl-index-stops-checkpoint',
   title: 'An index stops the checkpoint',
   shows:

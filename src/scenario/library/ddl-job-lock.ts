@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-export const ddlJobLockStory = story({
+export const ddlJobLockStory = defineStory({
   id: 'ddl-job-lock',
   title: 'Every table waits, and no DDL runs',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, ddlAt, OWNER_WITHOUT_SPANS, tablesClusterWithSink } from './table-parts.ts';
 
-export const lostAlter = story({
+export const lostAlterStory = defineStory({
   id: 'ddl-lost-alter',
   title: 'The lost ALTER',
   shows:

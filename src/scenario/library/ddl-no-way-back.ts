@@ -1,12 +1,12 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { SYNCPOINTS_AND_REDO, DOWNSTREAM_CLUSTER } from './disasters.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 import { bankAndJournal } from './table-parts.ts';
 
 const DISASTER_AT = 6_700 * US_PER_MS;
 
-export const irreversibleDdlStory = story({
+export const irreversibleDdlStory = defineStory({
   id: 'ddl-no-way-back',
   title: 'No way back across a TRUNCATE',
   shows:

@@ -1,6 +1,6 @@
 import { US_PER_MS } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 import { cutBetween } from './link-faults.ts';
 
 const TICK_US = 50 * US_PER_MS;
@@ -17,14 +17,14 @@ export const isolatedLeaderStory = scriptedStory({
     ...FAST_TIMERS_CONFIG,
     raft: { ...FAST_TIMERS_CONFIG.raft, tickUs: TICK_US, leaderLeaseUs: 9 * TICK_US },
   },
-  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(4) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(4) }],
   commands: [cutBetween(1.5, 'cut-2', 1, 2), cutBetween(1.5, 'cut-3', 1, 3)],
-  untilUs: at(14),
+  untilUs: atSeconds(14),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Store 1 leads Region 1.' },
     {
       id: 'cut',
-      on: { at: at(1.5) },
+      on: { at: atSeconds(1.5) },
       caption: 'Store 1 can no longer reach the other stores, so it cannot commit its writes.',
     },
     {

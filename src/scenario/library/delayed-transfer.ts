@@ -1,5 +1,5 @@
 import type { CaptionSpec, ScenarioCommand } from '../document/document.ts';
-import { at } from './scripted-story.ts';
+import { atSeconds } from './scripted-story.ts';
 import { slowOneWay } from './link-faults.ts';
 
 /**
@@ -9,11 +9,11 @@ import { slowOneWay } from './link-faults.ts';
  */
 export const delayedTransferCommands: readonly ScenarioCommand[] = [
   slowOneWay(1, 'late', 1, 3, 650_000),
-  { at: at(1.05), do: 'transferLeader', region: 1, store: 3 },
+  { at: atSeconds(1.05), do: 'transferLeader', region: 1, store: 3 },
   slowOneWay(1.5, 'later', 1, 3, 650_000),
 ];
 
-export const TRANSFER_CAPTION: CaptionSpec = {
+export const DELAYED_TRANSFER_CAPTION: CaptionSpec = {
   id: 'order',
   on: { kind: 'raft.transfer-started', nth: 1 },
   caption: 'Store 1 tells store 3 to take over. The link between them is slow, so the message is delayed.',

@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory } from './scripted-story.ts';
+import { atSeconds, scriptedStory } from './scripted-story.ts';
 
 /** The story of why a read index is valid only once a quorum has confirmed the leader (Raft thesis, 6.4). */
-export const deposedReader = scriptedStory({
+export const deposedReaderStory = scriptedStory({
   id: 'deposed-reader',
   title: 'A stale read from a deposed leader',
   shows:
@@ -11,14 +11,26 @@ export const deposedReader = scriptedStory({
   config: { ...FAST_TIMERS_CONFIG, raft: { ...FAST_TIMERS_CONFIG.raft, checkQuorum: false } },
   workload: [],
   commands: [
-    { at: at(1), do: 'put', key: 'a', value: 'old' },
-    { at: at(2), do: 'fault', id: 'from-2', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
-    { at: at(2), do: 'fault', id: 'from-3', fault: 'cut-link', with: { from: 'store-1', to: 'store-3' } },
-    { at: at(5), do: 'put', key: 'a', value: 'new' },
-    { at: at(8), do: 'get', key: 'a', store: 1 },
-    { at: at(9), do: 'get', key: 'a' },
+    { at: atSeconds(1), do: 'put', key: 'a', value: 'old' },
+    {
+      at: atSeconds(2),
+      do: 'fault',
+      id: 'from-2',
+      fault: 'cut-link',
+      with: { from: 'store-1', to: 'store-2' },
+    },
+    {
+      at: atSeconds(2),
+      do: 'fault',
+      id: 'from-3',
+      fault: 'cut-link',
+      with: { from: 'store-1', to: 'store-3' },
+    },
+    { at: atSeconds(5), do: 'put', key: 'a', value: 'new' },
+    { at: atSeconds(8), do: 'get', key: 'a', store: 1 },
+    { at: atSeconds(9), do: 'get', key: 'a' },
   ],
-  untilUs: at(11),
+  untilUs: atSeconds(11),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region of key a.' },
     {
@@ -33,7 +45,7 @@ export const deposedReader = scriptedStory({
     },
     {
       id: 'asked',
-      on: { at: at(8) },
+      on: { at: atSeconds(8) },
       caption:
         'A client reads from store 1. Store 1 asks its peers whether it still leads, and gets no answer.',
     },

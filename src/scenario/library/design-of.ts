@@ -10,15 +10,15 @@ import {
 } from '../document/baselines.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { isImportedScenario } from '../document/imported.ts';
-import type { DesignId } from './designs.ts';
+import type { PublishedDesignId } from './designs.ts';
 import { writesRows } from '../workloads/traits.ts';
-import { subjectIdOf } from './subject-of.ts';
+import { storyDiagramIdOf } from './subject-of.ts';
 
 /**
  * Returns the published design, such as TiCDC or follower replication, that a scenario is about. It decides the page's buttons, chart and
  * baseline. The first match applies.
  */
-export function designOf(scenario: ScenarioDoc | null): DesignId | null {
+export function publishedDesignOf(scenario: ScenarioDoc | null): PublishedDesignId | null {
   // A scenario drawn at random by the search for failures (`drawn-…`) has random features, so they say nothing about what the run is for.
   if (scenario === null || isImportedScenario(scenario) || scenario.id.startsWith('drawn-')) return null;
   const { cluster, workload, commands } = scenario;
@@ -26,13 +26,13 @@ export function designOf(scenario: ScenarioDoc | null): DesignId | null {
   const isAboutDisaster =
     cluster.changefeeds.some(hasSyncpointsOrRedo) || commands.some((each) => each.do === 'disaster');
   if (isAboutDisaster && workload.some(writesRows)) return 'undo';
-  const is = subjectIdOf(scenario);
+  const is = storyDiagramIdOf(scenario);
   if (is === 'relay') return 'follower-replication';
   if (is === 'spans') return 'ticdc';
   return cluster.changefeeds.length > 0 && workload.some(({ kind }) => kind === 'ycsb') ? 'rawkv-cdc' : null;
 }
 
-const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDoc | null>> = {
+const BASELINES: Readonly<Record<PublishedDesignId, (scenario: ScenarioDoc) => ScenarioDoc | null>> = {
   'rawkv-cdc': withoutCdc,
   ticdc: withoutFaults,
   undo: withOtherRecoveryMethod,
@@ -44,13 +44,13 @@ const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDo
  * Returns the baseline scenario that a design's run is compared with; null if none is needed. The baseline never stops early, so it lasts
  * as long as the run itself may.
  */
-export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
+export function baselineScenarioOf(design: PublishedDesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   const baseline = BASELINES[design](scenario);
   return baseline && { ...baseline, stopOnViolation: false, stopWhenDrained: false };
 }
 
 /** The headline metric with which the page presents each published design. */
-export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedFigureId>> = {
+export const HEADLINE_METRIC_BY_DESIGN: Readonly<Record<PublishedDesignId, PlottedFigureId>> = {
   'rawkv-cdc': 'writeP50Ms',
   ticdc: 'worstLagMs',
   undo: 'medianAtRiskMs',
@@ -62,6 +62,9 @@ export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedFigureId>> = {
  * Returns the baseline scenario for a published design's headline metric. RawKV CDC is compared with a run without the timestamp cache,
  * since a run without CDC would differ from it only by assumed costs.
  */
-export function cardBaselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
-  return design === 'rawkv-cdc' ? withoutTimestampCache(scenario) : baselineOf(design, scenario);
+export function headlineMetricBaselineOf(
+  design: PublishedDesignId,
+  scenario: ScenarioDoc,
+): ScenarioDoc | null {
+  return design === 'rawkv-cdc' ? withoutTimestampCache(scenario) : baselineScenarioOf(design, scenario);
 }

@@ -10,7 +10,7 @@ export interface PublishedDesign {
 }
 
 /** The published designs by id. Ids never change, because programs find a design's card by them. */
-export const DESIGNS = {
+export const PUBLISHED_DESIGNS = {
   'rawkv-cdc': {
     source: { name: 'pingyu/tikv#1', url: 'https://github.com/pingyu/tikv/issues/1' },
     stories: [
@@ -82,11 +82,11 @@ export const DESIGNS = {
   },
 } as const satisfies Record<string, PublishedDesign>;
 
-export type DesignId = keyof typeof DESIGNS;
+export type PublishedDesignId = keyof typeof PUBLISHED_DESIGNS;
 
-export const DESIGN_IDS = Object.keys(DESIGNS) as readonly DesignId[];
+export const PUBLISHED_DESIGN_IDS = Object.keys(PUBLISHED_DESIGNS) as readonly PublishedDesignId[];
 
 /** Returns the published design that lists a built-in scenario; undefined for any other scenario. */
-export function designOfStory(story: string): DesignId | undefined {
-  return DESIGN_IDS.find((id) => DESIGNS[id].stories.some((each) => each === story));
+export function publishedDesignOfStory(story: string): PublishedDesignId | undefined {
+  return PUBLISHED_DESIGN_IDS.find((id) => PUBLISHED_DESIGNS[id].stories.some((each) => each === story));
 }

@@ -7,7 +7,7 @@ import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import type { Story } from './story.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /**
@@ -43,7 +43,7 @@ function disasterStory(
   prepared: DisasterRecoverySpec,
   recovery: ClusterSpec['recovery'] = DOWNSTREAM_CLUSTER,
 ): Story {
-  return story({
+  return defineStory({
     config: FAST_TIMERS_CONFIG,
     ...told,
     seed: 12,
@@ -379,7 +379,7 @@ export const DISASTER_STORIES: readonly Story[] = [
     },
     {},
   ),
-  story({
+  defineStory({
     id: 'br-restore-then-follow',
     title: 'Restore a backup, then start a changefeed',
     shows:

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 
 /** The story of a whole system at work, calm enough to follow, with something happening every few seconds. */
-export const systemTourStory = story({
+export const systemTourStory = defineStory({
   id: 'first-light',
   title: 'First light: a tour of the whole system',
   shows:

@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
 import { cutBetween, cutOneWay } from './link-faults.ts';
 import type { Story } from './story.ts';
 
@@ -49,13 +49,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
       {
         id: 'relayed',
-        on: { at: at(1.5) },
+        on: { at: atSeconds(1.5) },
         caption:
           'The leader sends each write once to each other zone. The voter there, the agent, relays it to the learner, and each replica acknowledges directly to the leader.',
       },
       {
         id: 'agent',
-        on: { at: at(3) },
+        on: { at: atSeconds(3) },
         caption: 'A learner is never an agent. Try what happens when the voter in its zone dies.',
         tryNext: 'kill process=store-2',
       },
@@ -70,12 +70,12 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [WRITES],
-    commands: [{ at: at(4), do: 'transferLeader', region: 1, store: 5 }],
+    commands: [{ at: atSeconds(4), do: 'transferLeader', region: 1, store: 5 }],
     beats: [
       { id: 'start', on: { at: 0 }, caption: 'Five replicas: 2 + 2 + 1. Store 1 leads.' },
       {
         id: 'relayed',
-        on: { at: at(1.5) },
+        on: { at: atSeconds(1.5) },
         caption:
           'In a remote zone with two replicas, one receives each write and relays it. A replica that is alone in its zone gets it from the leader.',
       },
@@ -96,8 +96,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     cluster: TWO_TWO_ONE,
     workload: [{ ...WRITES, threads: 12 }],
     commands: [
-      { at: at(3), do: 'kill', process: 'store-3' },
-      { at: at(5), do: 'restart', process: 'store-3' },
+      { at: atSeconds(3), do: 'kill', process: 'store-3' },
+      { at: atSeconds(5), do: 'restart', process: 'store-3' },
     ],
     beats: [
       {
@@ -140,13 +140,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
       {
         id: 'cut',
-        on: { at: at(3) },
+        on: { at: atSeconds(3) },
         caption:
           'The link between stores 1 and 3 is cut. Store 4 still hears from the leader, but its writes come through store 3, so it lags until each heartbeat.',
       },
       {
         id: 'healed',
-        on: { at: at(5.5) },
+        on: { at: atSeconds(5.5) },
         caption: 'The link is back. Once store 3 has caught up, one copy serves the zone again.',
       },
     ],
@@ -160,13 +160,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'at the next heartbeat the leader sends it all across zones.',
     config: {
       ...BROADCAST,
-      replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: at(0.002) },
+      replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: atSeconds(0.002) },
     },
     cluster: THREE_AND_LEARNERS,
     workload: [WRITES],
     commands: [
-      { at: at(2), do: 'kill', process: 'store-5' },
-      { at: at(4), do: 'restart', process: 'store-5' },
+      { at: atSeconds(2), do: 'kill', process: 'store-5' },
+      { at: atSeconds(4), do: 'restart', process: 'store-5' },
     ],
     beats: [
       {
@@ -196,12 +196,12 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'really is.',
     config: BROADCAST,
     cluster: { ...TWO_TWO_ONE, stores: [...TWO_TWO_ONE.stores, { az: 'az-3' }] },
-    workload: [{ ...WRITES, endAtUs: at(9) }],
+    workload: [{ ...WRITES, endAtUs: atSeconds(9) }],
     commands: [
-      { at: at(2), do: 'movePeer', region: 1, from: 4, to: 6 },
-      { at: at(5), do: 'labelStore', store: 6, zone: 'az-1' },
+      { at: atSeconds(2), do: 'movePeer', region: 1, from: 4, to: 6 },
+      { at: atSeconds(5), do: 'labelStore', store: 6, zone: 'az-1' },
     ],
-    untilUs: at(10),
+    untilUs: atSeconds(10),
     beats: [
       {
         id: 'start',
@@ -216,7 +216,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
       {
         id: 'labelled',
-        on: { at: at(5) },
+        on: { at: atSeconds(5) },
         caption:
           'PD is told that store 6 is in zone 1, and the stores learn that within a second. A leader in zone 1 then treats store 6 as local, and sends it every ' +
           'write directly, across zones.',
@@ -231,9 +231,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'with half the bytes between zones. The price is freshness: learners in other zones are one local hop further away.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
-    workload: [{ ...WRITES, thinkUs: 20_000, endAtUs: at(18) }],
+    workload: [{ ...WRITES, thinkUs: 20_000, endAtUs: atSeconds(18) }],
     commands: [],
-    untilUs: at(20),
+    untilUs: atSeconds(20),
     beats: [
       {
         id: 'start',
@@ -242,13 +242,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
       {
         id: 'links',
-        on: { at: at(2) },
+        on: { at: atSeconds(2) },
         caption:
           'The leader sends each write to each other zone once, and a follower there relays it. Without agents, it sends it twice.',
       },
       {
         id: 'end',
-        on: { at: at(18) },
+        on: { at: atSeconds(18) },
         caption: 'Same throughput and latency, about half the cross-zone traffic.',
       },
     ],
@@ -264,37 +264,37 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     cluster: TWO_TWO_ONE,
     workload: [],
     commands: [
-      { at: at(0.5), do: 'put', key: 'a', value: 'old' },
+      { at: atSeconds(0.5), do: 'put', key: 'a', value: 'old' },
       cutBetween(1.5, 'no-4', 3, 4),
       cutOneWay(1.5, 'no-2', 1, 2),
       cutOneWay(1.5, 'no-5', 1, 5),
       // The write comes late, to give the viewer time to read the picture.
-      { at: at(2.2), do: 'put', key: 'a', value: 'new' },
-      { at: at(2.25), do: 'kill', process: 'store-1' },
-      { at: at(2.25), do: 'kill', process: 'store-3' },
+      { at: atSeconds(2.2), do: 'put', key: 'a', value: 'new' },
+      { at: atSeconds(2.25), do: 'kill', process: 'store-1' },
+      { at: atSeconds(2.25), do: 'kill', process: 'store-3' },
       healFault(2.3, 'no-4'),
       healFault(2.3, 'no-2'),
       healFault(2.3, 'no-5'),
-      { at: at(5), do: 'get', key: 'a' },
-      { at: at(6), do: 'restart', process: 'store-1' },
-      { at: at(6), do: 'restart', process: 'store-3' },
+      { at: atSeconds(5), do: 'get', key: 'a' },
+      { at: atSeconds(6), do: 'restart', process: 'store-1' },
+      { at: atSeconds(6), do: 'restart', process: 'store-3' },
     ],
     beats: [
       { id: 'start', on: { at: 0 }, caption: 'There are five replicas. Store 3 relays writes to store 4.' },
       {
         id: 'cut',
-        on: { at: at(1.5) },
+        on: { at: atSeconds(1.5) },
         caption: 'From now on, the entries of store 1 reach only store 3.',
       },
       {
         id: 'dark',
-        on: { at: at(2.25) },
+        on: { at: atSeconds(2.25) },
         caption:
           'Stores 1 and 3 lose power. Only two of five replicas had the new value, so it was never acknowledged.',
       },
       {
         id: 'asked',
-        on: { at: at(5) },
+        on: { at: atSeconds(5) },
         caption: 'The other three form a majority. Every acknowledged write must still be there.',
       },
     ],
@@ -309,18 +309,18 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     config: {
       ...BROADCAST,
       // Log GC is slowed along with the disk, because the entries being read must still be in the log.
-      raft: { ...BROADCAST.raft, logGcTickUs: at(10) },
-      replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: at(4) },
+      raft: { ...BROADCAST.raft, logGcTickUs: atSeconds(10) },
+      replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: atSeconds(4) },
     },
     cluster: THREE_AND_LEARNERS,
     workload: [WRITES],
     rate: 0.3,
     commands: [
-      { at: at(1), do: 'kill', process: 'store-5' },
-      { at: at(2), do: 'restart', process: 'store-5' },
+      { at: atSeconds(1), do: 'kill', process: 'store-5' },
+      { at: atSeconds(2), do: 'restart', process: 'store-5' },
       // Store 2 misses the last writes, so that it does not become the next leader.
       cutOneWay(2.6, 'no-2', 1, 2),
-      { at: at(2.8), do: 'kill', process: 'store-1' },
+      { at: atSeconds(2.8), do: 'kill', process: 'store-1' },
     ],
     beats: [
       {
@@ -342,7 +342,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
       {
         id: 'read',
-        on: { at: at(6.5) },
+        on: { at: atSeconds(6.5) },
         caption:
           'After four seconds the read is done. The leader that asked for it has been replaced, so store 2 sends none of it.',
       },
@@ -362,7 +362,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         ...BROADCAST.replication,
         mode: 'forward',
         snapshotFrom: 'nearest',
-        logReadUs: at(0.2),
+        logReadUs: atSeconds(0.2),
       },
     },
     cluster: {
@@ -370,9 +370,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       stores: [...TWO_TWO_ONE.stores, { az: 'az-2', learners: true }],
       splitKeys: ['m'],
     },
-    workload: [{ ...SCRIPTED_STORY_LOAD, thinkUs: 100_000, endAtUs: at(20) }],
+    workload: [{ ...SCRIPTED_STORY_LOAD, thinkUs: 100_000, endAtUs: atSeconds(20) }],
     commands: [],
-    untilUs: at(40),
+    untilUs: atSeconds(40),
     beats: [
       {
         id: 'start',

@@ -1,7 +1,7 @@
-import { at, scriptedStory } from './scripted-story.ts';
+import { atSeconds, scriptedStory } from './scripted-story.ts';
 
 /** The story of tikv#15035: a restarted store's vote breaks its leader's lease. */
-export const forgottenLease = scriptedStory({
+export const forgottenLeaseStory = scriptedStory({
   id: 'forgotten-lease',
   title: 'A restarted store forgets a lease',
   shows:
@@ -11,21 +11,33 @@ export const forgottenLease = scriptedStory({
   cluster: { splitKeys: [] },
   workload: [],
   commands: [
-    { at: at(1.5), do: 'put', key: 'a', value: 'old' },
-    { at: at(2), do: 'fault', id: 'from-2', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
+    { at: atSeconds(1.5), do: 'put', key: 'a', value: 'old' },
+    {
+      at: atSeconds(2),
+      do: 'fault',
+      id: 'from-2',
+      fault: 'cut-link',
+      with: { from: 'store-1', to: 'store-2' },
+    },
     // Store 3 is killed just after store 1 has renewed its lease.
-    { at: at(5.1), do: 'kill', process: 'store-3' },
-    { at: at(5.1), do: 'fault', id: 'from-3', fault: 'cut-link', with: { from: 'store-1', to: 'store-3' } },
-    { at: at(5.12), do: 'restart', process: 'store-3' },
-    { at: at(5.8), do: 'put', key: 'a', value: 'new', store: 2 },
-    { at: at(5.85), do: 'get', key: 'a', store: 1 },
+    { at: atSeconds(5.1), do: 'kill', process: 'store-3' },
+    {
+      at: atSeconds(5.1),
+      do: 'fault',
+      id: 'from-3',
+      fault: 'cut-link',
+      with: { from: 'store-1', to: 'store-3' },
+    },
+    { at: atSeconds(5.12), do: 'restart', process: 'store-3' },
+    { at: atSeconds(5.8), do: 'put', key: 'a', value: 'new', store: 2 },
+    { at: atSeconds(5.85), do: 'get', key: 'a', store: 1 },
   ],
-  untilUs: at(8),
+  untilUs: atSeconds(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region of key a.' },
     {
       id: 'asks',
-      on: { at: at(3.5) },
+      on: { at: atSeconds(3.5) },
       caption:
         'Store 2 cannot reach store 1, and asks store 3 for its vote. Store 3 still hears from the leader and refuses.',
     },
@@ -37,7 +49,7 @@ export const forgottenLease = scriptedStory({
     },
     {
       id: 'elected',
-      on: { at: at(6.5) },
+      on: { at: atSeconds(6.5) },
       caption: 'One election timeout later the lease has expired, and a new leader is elected.',
     },
   ],

@@ -19,7 +19,7 @@ interface FormerChapter {
 }
 
 // prettier-ignore
-export const FORMER_CHAPTERS: readonly FormerChapter[] = [
+export const LEGACY_TUTORIAL_CHAPTERS: readonly FormerChapter[] = [
   { id: 'write', design: 'basics', covers: [1, 2],
     watch: [[1, 1], [1, 2], [1, 3], [1, 4]], predict: 1, do: [1, 6], break: [2, 3] },
   { id: 'leader', design: 'basics', covers: [3, 4],

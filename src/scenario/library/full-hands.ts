@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of a capture that dies with rows that it has received but not yet written. */
-export const unsentRowsCrashStory = story({
+export const unsentRowsCrashStory = defineStory({
   id: 'full-hands',
   title: 'A capture dies with unsent rows',
   shows:

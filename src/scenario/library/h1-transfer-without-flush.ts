@@ -1,6 +1,6 @@
 import { ms, staleTsCacheStory } from './timestamps-setup.ts';
 
-export const h1TransferWithoutFlush = staleTsCacheStory({
+export const transferWithoutFlushStory = staleTsCacheStory({
   id: 'h1-transfer-without-flush',
   title: 'A new leader must flush its cached timestamps',
   shows:

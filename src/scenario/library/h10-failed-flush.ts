@@ -1,6 +1,6 @@
 import { cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
-export const h10FailedFlush = timestampStory({
+export const failedFlushStory = timestampStory({
   id: 'h10-failed-flush',
   title: 'A failed flush must still clear the cache',
   shows:

@@ -2,7 +2,7 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
 
 /** The story of how the failover in `pd-failover-and-back` affects a store. */
-export const h11PdFallsBack = timestampStory({
+export const pdFallsBackStory = timestampStory({
   id: 'h11-pd-falls-back',
   title: 'PD’s timestamps go backwards',
   shows:

@@ -9,7 +9,7 @@ const BURST = Array.from({ length: 12 }, (_, i): ScenarioCommand => ({
   value: `v${i + 3}`,
 }));
 
-export const h12ClearAfterInsert = staleTsCacheStory({
+export const clearAfterInsertStory = staleTsCacheStory({
   id: 'h12-clear-after-insert',
   title: 'A flush must replace the cache atomically',
   shows:

@@ -1,7 +1,7 @@
 import { ms, staleTsCacheStory } from './timestamps-setup.ts';
 
 /** The story of tikv#12573: a new leader takes a write before it has flushed its timestamp cache. */
-export const h2FlushTooLate = staleTsCacheStory({
+export const flushTooLateStory = staleTsCacheStory({
   id: 'h2-flush-too-late',
   title: 'A write slips in before the flush',
   shows:

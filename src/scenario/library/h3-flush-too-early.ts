@@ -12,7 +12,7 @@ const slow = (from: string, to: string, addMs: number): ScenarioCommand => ({
 });
 
 /** The story of migration#196: a store flushes its timestamp cache before it has won the election. */
-export const h3FlushTooEarly = timestampStory({
+export const flushTooEarlyStory = timestampStory({
   id: 'h3-flush-too-early',
   title: 'A flush before the election is won',
   shows:

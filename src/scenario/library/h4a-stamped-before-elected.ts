@@ -1,7 +1,7 @@
 import { STALE_CACHE_CAPTIONS, cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 /** The first story of tikv#13520: a write is stamped by a follower, and proposed after it has become leader. */
-export const h4aStampedBeforeElected = timestampStory({
+export const stampedBeforeElectedStory = timestampStory({
   id: 'h4a-stamped-before-elected',
   title: 'Stamped by a follower, proposed by a leader',
   shows:

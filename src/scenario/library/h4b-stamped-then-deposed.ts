@@ -2,7 +2,7 @@ import { CDC_CLUSTER } from './cdc-cluster.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
 
 /** The second story of tikv#13520: a write is stamped in one term, and proposed in a later one. */
-export const h4bStampedThenDeposed = timestampStory({
+export const stampedThenDeposedStory = timestampStory({
   id: 'h4b-stamped-then-deposed',
   title: 'Stamped in one term, proposed in another',
   shows:

@@ -1,7 +1,7 @@
 import { ms, staleTsCacheStory } from './timestamps-setup.ts';
 
 /** The story of tikv#12697: a merge brings in data newer than the leader's cached timestamps. */
-export const h5MergeWithoutFlush = staleTsCacheStory({
+export const mergeWithoutFlushStory = staleTsCacheStory({
   id: 'h5-merge-without-flush',
   title: 'A merge brings in data with newer timestamps',
   shows:

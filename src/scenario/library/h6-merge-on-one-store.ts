@@ -1,7 +1,7 @@
 import { cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 /** The control case for `h5-merge-without-flush`: one store leads both Regions, so the merge needs no flush. */
-export const h6MergeOnOneStore = timestampStory({
+export const mergeOnOneStoreStory = timestampStory({
   id: 'h6-merge-on-one-store',
   title: 'A merge of two Regions that one store leads',
   shows:

@@ -1,6 +1,6 @@
 import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts';
 
-export const h7SnapshotWithoutMaxTs = timestampStory({
+export const snapshotWithoutMaxTsStory = timestampStory({
   id: 'h7-snapshot-without-max-ts',
   title: 'Hybrid logical clocks (HLC): a snapshot',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { RAWKV_CASE_CONFIG, THREE_STORES } from './matrix.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story in which a resolved ts is chosen after a write has got its timestamp, but before it is proposed. */
-export const h8LockAfterTs = story({
+export const lockAfterTsStory = defineStory({
   id: 'h8-lock-after-ts',
   title: 'A memory lock holds the resolved ts back',
   shows:

@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_LOCKS } from '../workloads/locks.ts';
 import { RAWKV_CASE_CONFIG, THREE_STORES } from './matrix.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#13550: the later of two compare-and-swaps on one key gets the smaller timestamp. */
-export const h9CasOrder = story({
+export const casOrderStory = defineStory({
   id: 'h9-cas-order',
   title: 'Compare-and-swap: one lock, two holders',
   shows:

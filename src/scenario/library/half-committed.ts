@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
-import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccountWorkload } from './txn-parts.ts';
+import { defineStory } from './story.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, slowLinkToFirstStore, twoAccountWorkload } from './txn-parts.ts';
 
 /** The story of a client that dies after sending the commit of only one key of its transaction (Percolator §2.2). */
-export const halfCommitted = story({
+export const halfCommittedStory = defineStory({
   id: 'half-committed',
   title: 'Two-phase commit: the client dies halfway',
   shows:
@@ -26,7 +26,7 @@ export const halfCommitted = story({
     }),
   ],
   commands: [
-    slowToAccount0(600 * US_PER_MS),
+    slowLinkToFirstStore(600 * US_PER_MS),
     {
       at: 3_500 * US_PER_MS,
       do: 'fault',

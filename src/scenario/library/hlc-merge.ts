@@ -1,6 +1,6 @@
 import { HLC_CONFIG, slowLinkFromPd, ms, timestampStory } from './timestamps-setup.ts';
 
-export const hlcMerge = timestampStory({
+export const hlcMergeStory = timestampStory({
   id: 'hlc-merge',
   title: 'Hybrid logical clocks (HLC): a merge',
   shows:

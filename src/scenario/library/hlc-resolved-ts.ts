@@ -1,7 +1,7 @@
 import { CDC_CLUSTER } from './cdc-cluster.ts';
 import { HLC_CONFIG, cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
-export const hlcResolvedTs = timestampStory({
+export const hlcResolvedTsStory = timestampStory({
   id: 'hlc-resolved-ts',
   title: 'Hybrid logical clocks (HLC): a resolved ts',
   shows:

@@ -1,6 +1,6 @@
 import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts';
 
-export const hlcSplit = timestampStory({
+export const hlcSplitStory = timestampStory({
   id: 'hlc-split',
   title: 'Hybrid logical clocks (HLC): a split',
   shows:

@@ -1,6 +1,6 @@
 import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts';
 
-export const hlcTransfer = timestampStory({
+export const hlcTransferStory = timestampStory({
   id: 'hlc-transfer',
   title: 'Hybrid logical clocks (HLC): a leader transfer',
   shows:

@@ -1,6 +1,6 @@
 import { HLC_CONFIG, cutFromPd, ms, timestampStory } from './timestamps-setup.ts';
 
-export const hlcUnapplied = timestampStory({
+export const hlcUnappliedStory = timestampStory({
   id: 'hlc-unapplied',
   title: 'Hybrid logical clocks (HLC): unapplied entries',
   shows:

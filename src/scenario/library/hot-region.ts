@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story in which one store serves all requests until its Region is split by load and a leader is moved. */
-export const hotRegion = scriptedStory({
+export const hotRegionStory = scriptedStory({
   id: 'hot-region',
   title: 'Load-based splitting of a hot Region',
   shows:
@@ -17,15 +17,15 @@ export const hotRegion = scriptedStory({
     },
     store: {
       ...FAST_TIMERS_CONFIG.store,
-      regionHeartbeatUs: at(0.3),
-      storeHeartbeatUs: at(0.5),
+      regionHeartbeatUs: atSeconds(0.3),
+      storeHeartbeatUs: atSeconds(0.5),
       loadSplitQps: 120,
     },
   },
   cluster: { splitKeys: [] },
   commands: [],
-  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 12, keys: 60, readPercent: 70, endAtUs: at(7) }],
-  untilUs: at(8),
+  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 12, keys: 60, readPercent: 70, endAtUs: atSeconds(7) }],
+  untilUs: atSeconds(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region, one leader: store 1 does all the work.' },
     {

@@ -1,8 +1,8 @@
-import { at, scriptedStory, healFault } from './scripted-story.ts';
-import { delayedTransferCommands, TRANSFER_CAPTION } from './delayed-transfer.ts';
+import { atSeconds, scriptedStory, healFault } from './scripted-story.ts';
+import { delayedTransferCommands, DELAYED_TRANSFER_CAPTION } from './delayed-transfer.ts';
 
 /** The story of Raft's election restriction (Raft paper, 5.4.1). */
-export const incompleteLog = scriptedStory({
+export const incompleteLogStory = scriptedStory({
   id: 'incomplete-log',
   title: 'A candidate with an incomplete log',
   shows:
@@ -13,17 +13,17 @@ export const incompleteLog = scriptedStory({
   workload: [],
   cluster: { splitKeys: [] },
   commands: [
-    { at: at(0.5), do: 'put', key: 'a', value: 'first' },
+    { at: atSeconds(0.5), do: 'put', key: 'a', value: 'first' },
     ...delayedTransferCommands,
-    { at: at(2.8), do: 'put', key: 'a', value: 'second' },
+    { at: atSeconds(2.8), do: 'put', key: 'a', value: 'second' },
     healFault(4, 'late'),
     healFault(4, 'later'),
-    { at: at(6), do: 'get', key: 'a' },
+    { at: atSeconds(6), do: 'get', key: 'a' },
   ],
-  untilUs: at(8),
+  untilUs: atSeconds(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region on three stores; store 1 leads.' },
-    TRANSFER_CAPTION,
+    DELAYED_TRANSFER_CAPTION,
     {
       id: 'written',
       on: { kind: 'client.acked', nth: 2 },

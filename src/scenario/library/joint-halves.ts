@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, healFault } from './scripted-story.ts';
 import { cutBetween, cutOneWay, slowOneWay } from './link-faults.ts';
 import { withProductionKeepalive } from './story.ts';
 
@@ -19,21 +19,21 @@ export const jointConsensusStory = scriptedStory({
     splitKeys: [],
   },
   commands: [
-    { at: at(0.5), do: 'put', key: 'a', value: 'old' },
+    { at: atSeconds(0.5), do: 'put', key: 'a', value: 'old' },
     slowOneWay(0.9, 'late-21', 2, 1, 750_000),
-    { at: at(1), do: 'movePeer', region: 1, from: 3, to: 4 },
+    { at: atSeconds(1), do: 'movePeer', region: 1, from: 3, to: 4 },
     cutBetween(1.03, 'no-3', 1, 3),
     // By now store 2 has the configuration change, and its reply is in flight.
     cutOneWay(1.7, 'no-2', 1, 2),
-    { at: at(2.5), do: 'put', key: 'a', value: 'new' },
-    { at: at(2.55), do: 'fault', id: 'parted', fault: 'partition-az', with: { az: 'az-1' } },
+    { at: atSeconds(2.5), do: 'put', key: 'a', value: 'new' },
+    { at: atSeconds(2.55), do: 'fault', id: 'parted', fault: 'partition-az', with: { az: 'az-1' } },
     healFault(5, 'parted'),
     healFault(5, 'no-2'),
     healFault(5, 'no-3'),
     healFault(5, 'late-21'),
-    { at: at(7), do: 'get', key: 'a' },
+    { at: atSeconds(7), do: 'get', key: 'a' },
   ],
-  untilUs: at(8),
+  untilUs: atSeconds(8),
   beats: [
     {
       id: 'start',
@@ -53,13 +53,13 @@ export const jointConsensusStory = scriptedStory({
     },
     {
       id: 'asked',
-      on: { at: at(2.5) },
+      on: { at: atSeconds(2.5) },
       caption:
         'Stores 1 and 4 are in the joint configuration, and a write arrives. They are a majority of the new members, but store 1 alone is no majority of the old ones.',
     },
     {
       id: 'healed',
-      on: { at: at(5) },
+      on: { at: atSeconds(5) },
       caption: 'The partition heals. Every acknowledged write must still be there.',
     },
   ],

@@ -1,21 +1,21 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import {
-  begin,
-  commit,
-  idleBank,
+  txnBeginCommand,
+  txnCommitCommand,
+  idleBankWorkload,
   clusterWithMysqlSink,
   transferWorkload,
   SCRIPTED_CLIENT,
   seconds,
-  update,
+  txnUpdateCommand,
 } from './pessimistic-parts.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** A row size at which one row fills a whole batch of a transaction's commit. */
 const ROW_BYTES = 16_384;
 const THINK_US = 120_000;
 
-export const txnLongOrLarge = story({
+export const txnLongOrLargeStory = defineStory({
   id: 'txn-long-or-large',
   title: 'A long transaction and a large one',
   shows:
@@ -30,17 +30,17 @@ export const txnLongOrLarge = story({
   cluster: clusterWithMysqlSink(['t1_r10', 't1_r260']),
   workload: [
     { ...transferWorkload('west', 0, 8, 14), thinkUs: THINK_US },
-    idleBank('bank', 8, 2),
+    idleBankWorkload('bank', 8, 2),
     { ...transferWorkload('east', 260, 8, 14), thinkUs: THINK_US },
-    idleBank('archive', 10, 250),
+    idleBankWorkload('archive', 10, 250),
   ],
   commands: [
-    begin(1, 'long'),
-    update(1, 'long', 9),
-    begin(5, 'large'),
+    txnBeginCommand(1, 'long'),
+    txnUpdateCommand(1, 'long', 9),
+    txnBeginCommand(5, 'large'),
     { at: seconds(5), do: 'txnUpdate', txn: 'large', account: 10, rows: 250, rowBytes: ROW_BYTES },
-    commit(7, 'large'),
-    commit(13, 'long'),
+    txnCommitCommand(7, 'large'),
+    txnCommitCommand(13, 'long'),
   ],
   beats: [
     {
@@ -93,7 +93,7 @@ export const txnLongOrLarge = story({
 
 const FEED = { atUs: 0, startKey: '', endKey: '', spans: 1 };
 
-export const txnLargeSink = story({
+export const txnLargeSinkStory = defineStory({
   id: 'txn-large-sink',
   title: 'A large transaction in pieces, or whole',
   shows:
@@ -109,11 +109,11 @@ export const txnLargeSink = story({
       { id: 'whole', ...FEED, sink: 'mysql://root@mysql-2:3306/?transaction-atomicity=table' },
     ],
   },
-  workload: [transferWorkload('load', 0, 8, 4), idleBank('archive', 8, 200)],
+  workload: [transferWorkload('load', 0, 8, 4), idleBankWorkload('archive', 8, 200)],
   commands: [
-    begin(2, 'large'),
+    txnBeginCommand(2, 'large'),
     { at: seconds(2), do: 'txnUpdate', txn: 'large', account: 8, rows: 200, rowBytes: ROW_BYTES },
-    commit(2, 'large'),
+    txnCommitCommand(2, 'large'),
   ],
   beats: [
     {

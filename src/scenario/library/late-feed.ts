@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
-export const lateChangefeed = story({
+export const lateChangefeedStory = defineStory({
   id: 'late-feed',
   title: 'The incremental scan of a new changefeed',
   shows:

@@ -1,9 +1,9 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
 import { withProductionKeepalive } from './story.ts';
 
 /** The story of etcd#20418: a leader is paused, and an old reply to its heartbeat arrives late. */
-export const lateHeartbeat = scriptedStory({
+export const lateHeartbeatStory = scriptedStory({
   id: 'late-heartbeat',
   title: 'A late heartbeat reply must not renew a lease',
   shows:
@@ -14,40 +14,47 @@ export const lateHeartbeat = scriptedStory({
   config: withProductionKeepalive(FAST_TIMERS_CONFIG),
   commands: [
     {
-      at: at(1.5),
+      at: atSeconds(1.5),
       do: 'fault',
       id: 'late-3',
       fault: 'slow-link',
-      with: { from: 'store-3', to: 'store-1', ways: 'one', addUs: at(4) },
+      with: { from: 'store-3', to: 'store-1', ways: 'one', addUs: atSeconds(4) },
     },
-    { at: at(2.2), do: 'pause', process: 'store-1' },
+    { at: atSeconds(2.2), do: 'pause', process: 'store-1' },
     {
-      at: at(2.2),
+      at: atSeconds(2.2),
       do: 'fault',
       id: 'cut-2',
       fault: 'cut-link',
       with: { from: 'store-1', to: 'store-2' },
     },
-    { at: at(5.6), do: 'resume', process: 'store-1' },
-    { at: at(6.2), do: 'get', key: 'aa-t000k0000', store: 1 },
+    { at: atSeconds(5.6), do: 'resume', process: 'store-1' },
+    { at: atSeconds(6.2), do: 'get', key: 'aa-t000k0000', store: 1 },
     healFault(7.5, 'cut-2'),
     healFault(7.5, 'late-3'),
   ],
   workload: [
     // The first client reads only on a command. The second starts writing once there is a new leader.
-    { ...SCRIPTED_STORY_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(10), endAtUs: at(10.1) },
+    {
+      ...SCRIPTED_STORY_LOAD,
+      id: 'idle',
+      threads: 1,
+      keys: 1,
+      startAtUs: atSeconds(10),
+      endAtUs: atSeconds(10.1),
+    },
     {
       ...SCRIPTED_STORY_LOAD,
       id: 'writer',
       threads: 1,
       keys: 1,
       readPercent: 0,
-      startAtUs: at(4),
-      endAtUs: at(5.2),
-      thinkUs: at(0.2),
+      startAtUs: atSeconds(4),
+      endAtUs: atSeconds(5.2),
+      thinkUs: atSeconds(0.2),
     },
   ],
-  untilUs: at(12),
+  untilUs: atSeconds(12),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Store 1 leads Region 1.' },
     {

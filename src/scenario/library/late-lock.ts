@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
-import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccountWorkload } from './txn-parts.ts';
+import { defineStory } from './story.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, slowLinkToFirstStore, twoAccountWorkload } from './txn-parts.ts';
 
 /** The story of a prewrite that arrives after its transaction was rolled back for lack of that lock (TiKV, actions::check_txn_status). */
-export const latePrewriteStory = story({
+export const latePrewriteStory = defineStory({
   id: 'late-lock',
   title: 'A prewrite arrives after its rollback',
   shows:
@@ -26,7 +26,7 @@ export const latePrewriteStory = story({
       sumPercent: 100,
     }),
   ],
-  commands: [slowToAccount0(900 * US_PER_MS), { at: 4_500 * US_PER_MS, do: 'heal', id: 'slow' }],
+  commands: [slowLinkToFirstStore(900 * US_PER_MS), { at: 4_500 * US_PER_MS, do: 'heal', id: 'slow' }],
   beats: [
     {
       id: 'start',

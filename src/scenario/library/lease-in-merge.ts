@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#8056: a leader's lease outlives its merged Region. */
-export const leaseInMerge = scriptedStory({
+export const leaseInMergeStory = scriptedStory({
   id: 'lease-in-merge',
   title: 'A lease that outlives its Region',
   shows:
@@ -11,21 +11,28 @@ export const leaseInMerge = scriptedStory({
   config: {
     ...FAST_TIMERS_CONFIG,
     // The lease is as long as in production, so that it lasts while the viewer watches.
-    raft: { ...FAST_TIMERS_CONFIG.raft, electionTicks: 100, leaderLeaseUs: at(9) },
+    raft: { ...FAST_TIMERS_CONFIG.raft, electionTicks: 100, leaderLeaseUs: atSeconds(9) },
   },
   cluster: { clients: 2 },
   commands: [
     stallLane(2, 'slow-1', 1, 1),
-    { at: at(2.2), do: 'mergeRegion', region: 1, target: 2 },
-    { at: at(3), do: 'put', key: 'aa-t000k0000', value: 'after the merge' },
+    { at: atSeconds(2.2), do: 'mergeRegion', region: 1, target: 2 },
+    { at: atSeconds(3), do: 'put', key: 'aa-t000k0000', value: 'after the merge' },
     healFault(5, 'slow-1'),
   ],
   workload: [
     // The first client is idle until a command uses it, and so has no cached routes.
-    { ...SCRIPTED_STORY_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(7), endAtUs: at(7.2) },
-    { ...SCRIPTED_STORY_LOAD, id: 'readers', threads: 1, keys: 1, readPercent: 100, endAtUs: at(5.5) },
+    {
+      ...SCRIPTED_STORY_LOAD,
+      id: 'idle',
+      threads: 1,
+      keys: 1,
+      startAtUs: atSeconds(7),
+      endAtUs: atSeconds(7.2),
+    },
+    { ...SCRIPTED_STORY_LOAD, id: 'readers', threads: 1, keys: 1, readPercent: 100, endAtUs: atSeconds(5.5) },
   ],
-  untilUs: at(8),
+  untilUs: atSeconds(8),
   beats: [
     {
       id: 'start',

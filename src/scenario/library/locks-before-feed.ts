@@ -1,9 +1,14 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { FOUR_ZONES, story } from './story.ts';
-import { TWO_ACCOUNT_SPLIT_KEYS, RECOVERY_SITE, slowToAccount0, twoAccountWorkload } from './txn-parts.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
+import {
+  TWO_ACCOUNT_SPLIT_KEYS,
+  RECOVERY_SITE,
+  slowLinkToFirstStore,
+  twoAccountWorkload,
+} from './txn-parts.ts';
 
-export const locksBeforeChangefeed = story({
+export const locksBeforeChangefeedStory = defineStory({
   id: 'locks-before-feed',
   title: 'Locks that are older than the changefeed',
   shows:
@@ -21,7 +26,7 @@ export const locksBeforeChangefeed = story({
   },
   config: FAST_TIMERS_CONFIG,
   workload: [twoAccountWorkload({ endAtUs: 6 * US_PER_S })],
-  commands: [slowToAccount0(900 * US_PER_MS)],
+  commands: [slowLinkToFirstStore(900 * US_PER_MS)],
   beats: [
     {
       id: 'start',

@@ -1,4 +1,4 @@
-import { at, scriptedStory } from './scripted-story.ts';
+import { atSeconds, scriptedStory } from './scripted-story.ts';
 
 /** The story of why a peer holds a pre-vote before it campaigns (Raft thesis, 9.6). */
 export const preVoteStory = scriptedStory({
@@ -8,10 +8,10 @@ export const preVoteStory = scriptedStory({
     'Store 3 is cut off and hears from no leader. With pre-vote, it asks whether it could win before it raises its term. Nobody answers, so it disrupts ' +
     'nothing when it returns.',
   commands: [
-    { at: at(1), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-3' } },
-    { at: at(10), do: 'heal', id: 'away' },
+    { at: atSeconds(1), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-3' } },
+    { at: atSeconds(10), do: 'heal', id: 'away' },
   ],
-  untilUs: at(12),
+  untilUs: atSeconds(12),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Two Regions on three stores, one store in each zone.' },
     {
@@ -22,7 +22,7 @@ export const preVoteStory = scriptedStory({
     },
     {
       id: 'back',
-      on: { at: at(10) },
+      on: { at: atSeconds(10) },
       caption:
         'Store 3 is back. Its term has not changed, so it follows the current leader and causes no election.',
     },

@@ -1,14 +1,14 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 const changefeed = (id: string, sink: string) => ({
   ...{ id, atUs: 0, startKey: '', endKey: '', spans: 1 },
   sink,
 });
 
-export const manyChangefeeds = story({
+export const manyChangefeedsStory = defineStory({
   id: 'many-changefeeds',
   title: 'One bank into Kafka, S3 and MySQL',
   shows:

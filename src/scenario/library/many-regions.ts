@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec } from '../document/document.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /**
  * Scenarios with clusters of production size. The protocols are the same, but a viewer sees patterns instead of single replicas, so the
@@ -32,7 +32,7 @@ function clusterOf(stores: number, regions: number): Partial<ClusterSpec> {
 }
 
 /** The story with a hundred Regions, which the map draws as small cells that still show their numbers. */
-export const hundredRegionsStory = story({
+export const hundredRegionsStory = defineStory({
   id: 'large',
   title: 'A hundred Regions on nine stores',
   shows:
@@ -78,7 +78,7 @@ export const hundredRegionsStory = story({
 });
 
 /** The scenario with a thousand Regions, which the page draws as small marks. Idle Regions hibernate, which makes that many possible. */
-export const thousandRegionsStory = story({
+export const thousandRegionsStory = defineStory({
   id: 'huge',
   title: 'A thousand Regions on thirty stores',
   shows:

@@ -2,8 +2,8 @@ import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ChangefeedSpec, RegionChurnSpec, ClusterSpec, WorkloadSpec } from '../document/document.ts';
-import type { Story, StoryParts } from './story.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import type { Story, StoryDefinition } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 
 /**
  * The parts that the RawKV CDC test cases (the correctness matrix) share. All have the same workload: N threads, each with M keys of its
@@ -14,9 +14,9 @@ import { FOUR_ZONES, story } from './story.ts';
 /** When the RawKV CDC test cases send their first put. */
 export const LOAD_STARTS_US = 600 * US_PER_MS;
 
-export type CounterSpec = Extract<WorkloadSpec, { kind: 'counter' }>;
+export type CounterWorkloadSpec = Extract<WorkloadSpec, { kind: 'counter' }>;
 
-export const RAWKV_CASE_WORKLOAD: CounterSpec = {
+export const RAWKV_CASE_WORKLOAD: CounterWorkloadSpec = {
   kind: 'counter',
   id: 'counter',
   threads: 8,
@@ -74,7 +74,7 @@ export const EIGHT_REGION_SPLIT_KEYS: readonly string[] = ['d', 'g', 'j', 'm', '
 const CHURN_UNTIL_DONE = 10_000;
 
 /** Repeats an operation from shortly after the first writes until the workload has finished, whatever its size. */
-export function churnUntilDone(
+export function churnUntilWorkloadEnds(
   kind: RegionChurnSpec['do'],
   everyUs: number,
   afterUs: number,
@@ -83,9 +83,9 @@ export function churnUntilDone(
 }
 
 export function rawkvTestCaseStory(
-  parts: Pick<StoryParts, 'id' | 'title' | 'shows' | 'cluster'> & Partial<StoryParts>,
+  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows' | 'cluster'> & Partial<StoryDefinition>,
 ): Story {
-  return story({
+  return defineStory({
     seed: 1,
     config: RAWKV_CASE_CONFIG,
     workload: [RAWKV_CASE_WORKLOAD],

@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#7027: a store crashes while a merged Region's snapshot replaces the Regions that it covers. */
-export const mergeCrashInSnapshot = scriptedStory({
+export const mergeCrashInSnapshotStory = scriptedStory({
   id: 'merge-crash-in-snapshot',
   title: 'A crash during the snapshot of a merged Region',
   shows:
@@ -14,17 +14,17 @@ export const mergeCrashInSnapshot = scriptedStory({
   },
   commands: [
     stallLane(1, 'slow-3', 3, 1),
-    { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
-    { at: at(1.8), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-3' } },
-    { at: at(4.9), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
+    { at: atSeconds(1.2), do: 'mergeRegion', region: 2, target: 1 },
+    { at: atSeconds(1.8), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-3' } },
+    { at: atSeconds(4.9), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
     healFault(5, 'away'),
-    { at: at(6.4), do: 'kill', process: 'store-3' },
+    { at: atSeconds(6.4), do: 'kill', process: 'store-3' },
     healFault(6.5, 'disk'),
     healFault(6.5, 'slow-3'),
-    { at: at(6.6), do: 'restart', process: 'store-3' },
+    { at: atSeconds(6.6), do: 'restart', process: 'store-3' },
   ],
-  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 8, endAtUs: at(8) }],
-  untilUs: at(11),
+  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 8, endAtUs: atSeconds(8) }],
+  untilUs: atSeconds(11),
   beats: [
     {
       id: 'start',

@@ -1,7 +1,7 @@
-import { at, scriptedStory, stallLane, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#6460: a merge is attempted twice, while one peer is still at the first attempt. */
-export const mergeGenerations = scriptedStory({
+export const mergeGenerationsStory = scriptedStory({
   id: 'merge-generations',
   title: 'A slow replica and a retried merge',
   shows:
@@ -10,12 +10,12 @@ export const mergeGenerations = scriptedStory({
   commands: [
     // The target Region's leader does not see the PrepareMerge, so the first merge attempt hangs.
     stallLane(1, 'slow-1', 1, 2),
-    { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
+    { at: atSeconds(1.2), do: 'mergeRegion', region: 2, target: 1 },
     stallLane(1.5, 'slow-3', 3, 2),
-    { at: at(1.7), do: 'removeOperator', region: 2 },
-    { at: at(1.8), do: 'splitRegion', region: 1, key: 'c' },
+    { at: atSeconds(1.7), do: 'removeOperator', region: 2 },
+    { at: atSeconds(1.8), do: 'splitRegion', region: 1, key: 'c' },
     healFault(2.6, 'slow-1'),
-    { at: at(3.6), do: 'mergeRegion', region: 2, target: 1 },
+    { at: atSeconds(3.6), do: 'mergeRegion', region: 2, target: 1 },
     healFault(5, 'slow-3'),
   ],
   beats: [

@@ -1,7 +1,7 @@
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of the operations that race with splits and merges in the real system. */
-export const mergeMeetsTransfer = scriptedStory({
+export const mergeMeetsTransferStory = scriptedStory({
   id: 'merge-meets-transfer',
   title: 'Splits, a merge and a transfer collide',
   shows:
@@ -9,19 +9,19 @@ export const mergeMeetsTransfer = scriptedStory({
     'are refused or retried, and nothing is lost.',
   commands: [
     // Remove each PD operator explicitly, so that the next one starts at once. PD would otherwise run them one after the other.
-    { at: at(1), do: 'splitRegion', region: 1, key: 'd' },
-    { at: at(1.0003), do: 'removeOperator', region: 1 },
-    { at: at(1.0006), do: 'splitRegion', region: 1, key: 'h' },
-    { at: at(1.5), do: 'transferLeader', region: 2, store: 1 },
-    { at: at(1.5003), do: 'removeOperator', region: 2 },
-    { at: at(1.5006), do: 'mergeRegion', region: 2, target: 1 },
-    { at: at(4), do: 'kill', process: 'store-3' },
-    { at: at(4.1), do: 'mergeRegion', region: 3, target: 1 },
-    { at: at(5.5), do: 'restart', process: 'store-3' },
-    { at: at(7), do: 'splitRegion', region: 1, key: 'r' },
+    { at: atSeconds(1), do: 'splitRegion', region: 1, key: 'd' },
+    { at: atSeconds(1.0003), do: 'removeOperator', region: 1 },
+    { at: atSeconds(1.0006), do: 'splitRegion', region: 1, key: 'h' },
+    { at: atSeconds(1.5), do: 'transferLeader', region: 2, store: 1 },
+    { at: atSeconds(1.5003), do: 'removeOperator', region: 2 },
+    { at: atSeconds(1.5006), do: 'mergeRegion', region: 2, target: 1 },
+    { at: atSeconds(4), do: 'kill', process: 'store-3' },
+    { at: atSeconds(4.1), do: 'mergeRegion', region: 3, target: 1 },
+    { at: atSeconds(5.5), do: 'restart', process: 'store-3' },
+    { at: atSeconds(7), do: 'splitRegion', region: 1, key: 'r' },
   ],
-  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(8) }],
-  untilUs: at(10),
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(8) }],
+  untilUs: atSeconds(10),
   beats: [
     {
       id: 'start',

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of a loss that was reproduced on TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. */
-export const mergeResolvedTs = story({
+export const mergeResolvedTsStory = defineStory({
   id: 'merge-resolved-ts',
   title: 'A resolved ts for a merged-away Region',
   shows:

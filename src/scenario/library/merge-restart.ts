@@ -1,7 +1,7 @@
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#5868: a store restarts in the middle of a merge. */
-export const mergeRestart = scriptedStory({
+export const mergeRestartStory = scriptedStory({
   id: 'merge-restart',
   title: 'A restart in the middle of a merge',
   shows:
@@ -9,17 +9,17 @@ export const mergeRestart = scriptedStory({
     'writes, because anything written after PrepareMerge would be lost.',
   commands: [
     stallLane(1, 'slow-1', 1, 2),
-    { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
-    { at: at(1.6), do: 'kill', process: 'store-1' },
-    { at: at(1.6), do: 'kill', process: 'store-2' },
-    { at: at(1.6), do: 'kill', process: 'store-3' },
-    { at: at(1.9), do: 'restart', process: 'store-2' },
-    { at: at(1.9), do: 'restart', process: 'store-3' },
+    { at: atSeconds(1.2), do: 'mergeRegion', region: 2, target: 1 },
+    { at: atSeconds(1.6), do: 'kill', process: 'store-1' },
+    { at: atSeconds(1.6), do: 'kill', process: 'store-2' },
+    { at: atSeconds(1.6), do: 'kill', process: 'store-3' },
+    { at: atSeconds(1.9), do: 'restart', process: 'store-2' },
+    { at: atSeconds(1.9), do: 'restart', process: 'store-3' },
     healFault(5.9, 'slow-1'),
-    { at: at(6), do: 'restart', process: 'store-1' },
+    { at: atSeconds(6), do: 'restart', process: 'store-1' },
   ],
-  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(7) }],
-  untilUs: at(9),
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(7) }],
+  untilUs: atSeconds(9),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Region 2 is about to be merged into Region 1.' },
     {

@@ -1,7 +1,7 @@
-import { at, scriptedStory, stallLane, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#6584: only a majority may roll a merge back. */
-export const mergeRollbackMinority = scriptedStory({
+export const mergeRollbackMinorityStory = scriptedStory({
   id: 'merge-rollback-minority',
   title: 'A merge rollback needs a majority',
   shows:
@@ -12,16 +12,22 @@ export const mergeRollbackMinority = scriptedStory({
     stallLane(1, 'slow-1', 1, 2),
     // The target Region's replica on store 3 has the CommitMerge in its log, and does not apply it.
     stallLane(1, 'slow-3', 3, 1),
-    { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
-    { at: at(1.4), do: 'fault', id: 'cut', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
+    { at: atSeconds(1.2), do: 'mergeRegion', region: 2, target: 1 },
+    {
+      at: atSeconds(1.4),
+      do: 'fault',
+      id: 'cut',
+      fault: 'cut-link',
+      with: { from: 'store-1', to: 'store-2' },
+    },
     healFault(1.5, 'slow-1'),
-    { at: at(1.8), do: 'removePeer', region: 1, store: 2 },
+    { at: atSeconds(1.8), do: 'removePeer', region: 1, store: 2 },
     // The cut outlasts the keepalive, so the CommitMerge that waits for store 2 is lost.
     healFault(3, 'cut'),
     healFault(5, 'slow-3'),
   ],
   workload: [],
-  untilUs: at(12),
+  untilUs: atSeconds(12),
   beats: [
     {
       id: 'start',

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of why a capture locks a key range before it subscribes to it. */
-export const mergeSubscribedTwice = story({
+export const mergeSubscribedTwiceStory = defineStory({
   id: 'merge-subscribed-twice',
   title: 'A merged Region must be subscribed only once',
   shows:

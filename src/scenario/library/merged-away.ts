@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#7356: a capture subscribes to a Region that is about to be merged away. */
-export const mergedAway = story({
+export const mergedAwayStory = defineStory({
   id: 'merged-away',
   title: 'A subscription to a Region that is merged away',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { story } from './story.ts';
+import { MOVE_SPAN_TO_CAPTURE_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
+import { defineStory } from './story.ts';
 
-export const mqConsumer = story({
+export const mqConsumerStory = defineStory({
   id: 'mq-consumer',
   title: 'Kafka sink: duplicates after a crash',
   shows:
@@ -19,7 +19,7 @@ export const mqConsumer = story({
   config: FAST_TIMERS_CONFIG,
   workload: [TRANSFER_WORKLOAD],
   commands: [
-    MOVE_SPAN_TO_A,
+    MOVE_SPAN_TO_CAPTURE_A,
     { at: 4 * US_PER_S, do: 'kill', process: 'capture-a' },
     { at: 7 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],

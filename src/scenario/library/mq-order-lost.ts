@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
-export const mqOrderLost = story({
+export const mqOrderLostStory = defineStory({
   id: 'mq-order-lost',
   title: 'Kafka sink: no order across partitions',
   shows:

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 
 /** When the workload ends. By then the random fault injector (nemesis) has injected its faults, and healed them all. */
 const LOAD_US = 30 * US_PER_S;
@@ -11,7 +11,7 @@ const LOAD_US = 30 * US_PER_S;
  * The story for sweeps with a nemesis, which adds the splits, merges and moves. It has four stores for three replicas, so a replica can
  * always move.
  */
-export const nemesisTikv = story({
+export const nemesisTikvStory = defineStory({
   id: 'nemesis-tikv',
   title: 'Playground: TiKV and change capture',
   shows:

@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { NO_SAFE_INTERVAL_CONFIG, mixedTraffic } from './cdc-cluster.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-export const staleObserveIdStory = story({
+export const staleObserveIdStory = defineStory({
   id: 'old-observation',
   title: 'Stale events from an earlier subscription',
   shows:

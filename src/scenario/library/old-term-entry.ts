@@ -1,12 +1,12 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, scriptedStory, healFault } from './scripted-story.ts';
-import { delayedTransferCommands, TRANSFER_CAPTION } from './delayed-transfer.ts';
+import { atSeconds, scriptedStory, healFault } from './scripted-story.ts';
+import { delayedTransferCommands, DELAYED_TRANSFER_CAPTION } from './delayed-transfer.ts';
 import { cutBetween, slowOneWay } from './link-faults.ts';
 
 /** Six puts sent directly to store 1, 10 ms apart, so that each is its own log entry. */
 const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((key, i) => ({
-  at: at(2.8 + i / 100),
+  at: atSeconds(2.8 + i / 100),
   do: 'put',
   key,
   value: 'second',
@@ -14,7 +14,7 @@ const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((k
 }));
 
 /** The story of committing entries from earlier terms (Raft paper, 5.4.2 and figure 8). */
-export const oldTermEntry = scriptedStory({
+export const oldTermEntryStory = scriptedStory({
   id: 'old-term-entry',
   title: 'Raft’s Figure 8: an entry from an earlier term',
   shows:
@@ -32,10 +32,10 @@ export const oldTermEntry = scriptedStory({
   workload: [],
   cluster: { splitKeys: [] },
   commands: [
-    { at: at(0.5), do: 'put', key: 'a', value: 'first' },
+    { at: atSeconds(0.5), do: 'put', key: 'a', value: 'first' },
     ...delayedTransferCommands,
     // This read makes store 1 confirm its quorum. Until it has, store 1 accepts no write after an aborted leader transfer.
-    { at: at(2.73), do: 'get', key: 'a' },
+    { at: atSeconds(2.73), do: 'get', key: 'a' },
     cutBetween(2.77, 'cut-12', 1, 2),
     ...WRITES,
     slowOneWay(2.9, 'late-32', 3, 2, 300_000),
@@ -43,17 +43,17 @@ export const oldTermEntry = scriptedStory({
     cutBetween(3.45, 'cut-23', 2, 3),
     healFault(3.5, 'cut-12'),
     slowOneWay(3.5, 'late-12', 1, 2, 300_000),
-    { at: at(6.4), do: 'kill', process: 'store-1' },
+    { at: atSeconds(6.4), do: 'kill', process: 'store-1' },
     healFault(6.5, 'cut-23'),
     healFault(6.5, 'late-32'),
     healFault(11, 'cut-13'),
     healFault(11, 'late-12'),
-    { at: at(11), do: 'restart', process: 'store-1' },
+    { at: atSeconds(11), do: 'restart', process: 'store-1' },
   ],
-  untilUs: at(12.5),
+  untilUs: atSeconds(12.5),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region on three stores; store 1 leads.' },
-    TRANSFER_CAPTION,
+    DELAYED_TRANSFER_CAPTION,
     {
       id: 'alone',
       on: { kind: 'fault.began', nth: 3 },

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of migration#194: one batch writes the same key twice. */
-export const duplicateKeyBatchStory = story({
+export const duplicateKeyBatchStory = defineStory({
   id: 'one-batch-twice',
   title: 'A batch writes the same key twice',
   shows:

@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
-export const oneLockHoldsAll = story({
+export const oneLockHoldsAllStory = defineStory({
   id: 'one-lock-holds-all',
   title: 'One write holds back every Region of a store',
   shows:

@@ -1,12 +1,12 @@
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, scriptedStory, healFault, stallDisk } from './scripted-story.ts';
+import { atSeconds, scriptedStory, healFault, stallDisk } from './scripted-story.ts';
 
 function put(when: number, value: string): ScenarioCommand {
-  return { at: at(when), do: 'put', key: 'a', value };
+  return { at: atSeconds(when), do: 'put', key: 'a', value };
 }
 
 /** The story with one Region, one key and four writes, and no other load, so that a viewer can follow every log entry. */
-export const oneWrite = scriptedStory({
+export const oneWriteStory = scriptedStory({
   id: 'one-write',
   title: 'One write, three copies',
   shows:
@@ -26,14 +26,14 @@ export const oneWrite = scriptedStory({
     stallDisk(3, 2),
     stallDisk(3, 3),
     put(3.1, '4'),
-    { at: at(3.4), do: 'kill', process: 'store-2' },
-    { at: at(3.4), do: 'kill', process: 'store-3' },
-    { at: at(3.4), do: 'kill', process: 'store-1' },
+    { at: atSeconds(3.4), do: 'kill', process: 'store-2' },
+    { at: atSeconds(3.4), do: 'kill', process: 'store-3' },
+    { at: atSeconds(3.4), do: 'kill', process: 'store-1' },
     healFault(3.5, 'disk-2'),
     healFault(3.5, 'disk-3'),
-    { at: at(3.6), do: 'restart', process: 'store-2' },
-    { at: at(3.6), do: 'restart', process: 'store-3' },
-    { at: at(6), do: 'get', key: 'a' },
+    { at: atSeconds(3.6), do: 'restart', process: 'store-2' },
+    { at: atSeconds(3.6), do: 'restart', process: 'store-3' },
+    { at: atSeconds(6), do: 'get', key: 'a' },
   ],
   rate: 0.1,
   beats: [
@@ -44,32 +44,32 @@ export const oneWrite = scriptedStory({
     },
     {
       id: 'first',
-      on: { at: at(0.5) },
+      on: { at: atSeconds(0.5) },
       caption: 'The client writes a=1. Each store has it in memory first, and then on disk.',
     },
     {
       id: 'follower',
-      on: { at: at(1) },
+      on: { at: atSeconds(1) },
       caption: 'A follower’s disk stalls, and the client writes a=2.',
     },
     {
       id: 'freed',
-      on: { at: at(1.4) },
+      on: { at: atSeconds(1.4) },
       caption: 'The client did not have to wait for store 3. Its disk works again, and catches up.',
     },
     {
       id: 'leader',
-      on: { at: at(2.1) },
+      on: { at: atSeconds(2.1) },
       caption: 'The leader’s own disk stalls, and a=3 is answered too: any two disks of three are enough.',
     },
     {
       id: 'two',
-      on: { at: at(3) },
+      on: { at: atSeconds(3) },
       caption: 'Two disks stall, and the client writes a=4. Only one disk can take it, so the client waits.',
     },
     {
       id: 'dark',
-      on: { at: at(3.4) },
+      on: { at: atSeconds(3.4) },
       caption: 'The power fails, and what was only in memory is gone. Nobody was told that a=4 is safe.',
     },
     {

@@ -1,5 +1,5 @@
 import { isDeepEqual } from '../../base/same.ts';
-import { addedCommandIndexes, commandAbsentFrom } from '../document/commands.ts';
+import { addedCommandIndexes, absentCommandPredicate } from '../document/commands.ts';
 import type { OriginalScenario } from '../document/commands.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { timersInUseOf } from '../document/timers.ts';
@@ -19,7 +19,7 @@ export function originalScenarioOf(scenario: ScenarioDoc, clicks?: readonly numb
   const script = scenario.commands.filter((_, index) => !clicked.has(index));
   if (story === null) return clicked.size === 0 ? scenario : { ...scenario, commands: script };
   // `script` also lists the story's built-in commands that a user's action has removed, since undoing that action brings them back.
-  const dropped = story.commands.filter(commandAbsentFrom(scenario.commands));
+  const dropped = story.commands.filter(absentCommandPredicate(scenario.commands));
   return { ...story, script: [...script, ...dropped] };
 }
 

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tiflow#6550: the owner changes while a span is being moved. */
-export const ownerSwitch = story({
+export const ownerSwitchStory = defineStory({
   id: 'owner-switch',
   title: 'A new owner in the middle of a move',
   shows:

@@ -6,7 +6,7 @@ import { libraryDoc } from './index.ts';
 import { BASICS_LESSONS } from './lessons/basics.ts';
 import { FOLLOWER_REPLICATION_LESSONS } from './lessons/follower-replication.ts';
 import { PARTIAL_CHECKPOINT_LESSONS } from './lessons/partial-checkpoints.ts';
-import { QUESTIONS, type Question } from './lessons/questions.ts';
+import { QUIZ_QUESTIONS, type QuizQuestion } from './lessons/questions.ts';
 import { RAWKV_CDC_LESSONS } from './lessons/rawkv-cdc.ts';
 import { captionOfStop, type LearningPathStep } from './lessons/step.ts';
 import { TICDC_LESSONS } from './lessons/ticdc.ts';
@@ -27,9 +27,11 @@ export function learningStepAt({ design, step }: PathStepRef): LearningPathStep 
   return LEARNING_PATHS[design][step - 1];
 }
 
-export function quizQuestionAt(place: PathStepRef): Question | undefined {
+export function quizQuestionAt(place: PathStepRef): QuizQuestion | undefined {
   const ids = learningStepAt(place)?.stops.map(({ id }) => id) ?? [];
-  return Object.values(QUESTIONS).find(({ path, before }) => path === place.design && ids.includes(before));
+  return Object.values(QUIZ_QUESTIONS).find(
+    ({ path, before }) => path === place.design && ids.includes(before),
+  );
 }
 
 /**

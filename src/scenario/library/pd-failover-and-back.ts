@@ -4,7 +4,7 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 20, thinkUs: ms(60) } as const;
 
 /** The story of pd#4885: PD's leadership moves to another member and back. */
-export const pdFailoverAndBack = timestampStory({
+export const pdFailoverAndBackStory = timestampStory({
   id: 'pd-failover-and-back',
   title: 'PD fails over, and back',
   shows:

@@ -5,7 +5,7 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 20, thinkUs: ms(60) } as const;
 
 /** The story of pd#9171: a former PD leader's save of its TSO window arrives late. */
-export const pdLateSave = timestampStory({
+export const pdLateSaveStory = timestampStory({
   id: 'pd-late-save',
   title: 'A late save from a former PD leader',
   shows:

@@ -5,7 +5,7 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 20, thinkUs: ms(60) } as const;
 
 /** The story in which a paused PD leader could grant timestamps at the same time as its successor. */
-export const pdLeaderPaused = timestampStory({
+export const pdLeaderPausedStory = timestampStory({
   id: 'pd-leader-paused',
   title: 'A PD leader is paused past its lease',
   shows:

@@ -39,7 +39,7 @@ export function transferWorkload(
 }
 
 /** Returns a bank workload that only creates its accounts, so that the scenario's commands alone use them. */
-export function idleBank(id: string, firstAccount: number, accounts: number): BankWorkload {
+export function idleBankWorkload(id: string, firstAccount: number, accounts: number): BankWorkload {
   return { ...transferWorkload(id, firstAccount, accounts, 0), thinkUs: 500 * US_PER_MS, endAtUs: 1 };
 }
 
@@ -47,19 +47,19 @@ export function idleBank(id: string, firstAccount: number, accounts: number): Ba
 export function threeRegionSetup(endS: number) {
   return {
     cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
-    workload: [transferWorkload('load', 10, 6, endS), idleBank('bank', 0, 10)],
+    workload: [transferWorkload('load', 10, 6, endS), idleBankWorkload('bank', 0, 10)],
   };
 }
 
-export function begin(atS: number, txn: string): ScenarioCommand {
+export function txnBeginCommand(atS: number, txn: string): ScenarioCommand {
   return { at: seconds(atS), do: 'txnBegin', txn, process: SCRIPTED_CLIENT };
 }
 
-export function update(atS: number, txn: string, account: number): ScenarioCommand {
+export function txnUpdateCommand(atS: number, txn: string, account: number): ScenarioCommand {
   return { at: seconds(atS), do: 'txnUpdate', txn, account };
 }
 
-export function transfer(
+export function txnTransferCommand(
   atS: number,
   txn: string,
   amount: number,
@@ -69,6 +69,6 @@ export function transfer(
   return { at: seconds(atS), do: 'txnUpdate', txn, account, to, amount };
 }
 
-export function commit(atS: number, txn: string): ScenarioCommand {
+export function txnCommitCommand(atS: number, txn: string): ScenarioCommand {
   return { at: seconds(atS), do: 'txnCommit', txn };
 }

@@ -1,18 +1,18 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import {
-  begin,
-  commit,
+  txnBeginCommand,
+  txnCommitCommand,
   SCRIPTED_CLIENT,
   seconds,
   threeRegionSetup,
-  transfer,
-  update,
+  txnTransferCommand,
+  txnUpdateCommand,
 } from './pessimistic-parts.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: FAST_TIMERS_CONFIG };
 
-export const txnFollow = story({
+export const txnFollowStory = defineStory({
   id: 'txn-follow',
   title: 'One transaction, from BEGIN to MySQL',
   shows:
@@ -21,15 +21,15 @@ export const txnFollow = story({
   ...COMMON,
   ...threeRegionSetup(5),
   commands: [
-    begin(2.2, 'pay'),
-    transfer(2.2, 'pay', 7, 2, 5),
-    commit(2.2, 'pay'),
-    begin(2.2015, 'rent'),
-    transfer(2.2015, 'rent', 20, 8, 5),
-    commit(2.2015, 'rent'),
-    begin(4, 'tip'),
-    transfer(4, 'tip', 1, 0, 1),
-    commit(4, 'tip'),
+    txnBeginCommand(2.2, 'pay'),
+    txnTransferCommand(2.2, 'pay', 7, 2, 5),
+    txnCommitCommand(2.2, 'pay'),
+    txnBeginCommand(2.2015, 'rent'),
+    txnTransferCommand(2.2015, 'rent', 20, 8, 5),
+    txnCommitCommand(2.2015, 'rent'),
+    txnBeginCommand(4, 'tip'),
+    txnTransferCommand(4, 'tip', 1, 0, 1),
+    txnCommitCommand(4, 'tip'),
   ],
   beats: [
     {
@@ -85,7 +85,7 @@ export const txnFollow = story({
   ],
 });
 
-export const txnDeadlock = story({
+export const txnDeadlockStory = defineStory({
   id: 'txn-deadlock',
   title: 'Two transfers deadlock',
   shows:
@@ -94,14 +94,14 @@ export const txnDeadlock = story({
   ...COMMON,
   ...threeRegionSetup(4),
   commands: [
-    begin(1, 'east'),
-    update(1, 'east', 2),
-    begin(1.5, 'west'),
-    update(1.5, 'west', 5),
-    transfer(2, 'east', 10, 2, 5),
-    transfer(2.5, 'west', 30, 5, 2),
-    commit(3.2, 'east'),
-    commit(3.2, 'west'),
+    txnBeginCommand(1, 'east'),
+    txnUpdateCommand(1, 'east', 2),
+    txnBeginCommand(1.5, 'west'),
+    txnUpdateCommand(1.5, 'west', 5),
+    txnTransferCommand(2, 'east', 10, 2, 5),
+    txnTransferCommand(2.5, 'west', 30, 5, 2),
+    txnCommitCommand(3.2, 'east'),
+    txnCommitCommand(3.2, 'west'),
   ],
   beats: [
     {
@@ -144,7 +144,7 @@ const WAITERS = [
   ['three', 9],
 ] as const;
 
-export const txnLocksMove = story({
+export const txnLocksMoveStory = defineStory({
   id: 'txn-locks-move',
   title: 'Locks survive a split, a transfer and a merge',
   shows:
@@ -153,16 +153,20 @@ export const txnLocksMove = story({
   ...COMMON,
   ...threeRegionSetup(7),
   commands: [
-    begin(1, 'holder'),
-    update(1, 'holder', 0),
-    update(1, 'holder', 5),
+    txnBeginCommand(1, 'holder'),
+    txnUpdateCommand(1, 'holder', 0),
+    txnUpdateCommand(1, 'holder', 5),
     { at: seconds(1.8), do: 'splitRegion', region: 2, key: 't1_r6' },
-    update(2.6, 'holder', 9),
+    txnUpdateCommand(2.6, 'holder', 9),
     { at: seconds(3.2), do: 'transferLeader', region: 3, store: 1 },
-    update(4, 'holder', 7),
+    txnUpdateCommand(4, 'holder', 7),
     { at: seconds(4.6), do: 'mergeRegion', region: 2, target: 3 },
-    ...WAITERS.flatMap(([txn, account]) => [begin(6, txn), update(6, txn, account), commit(6, txn)]),
-    commit(6.6, 'holder'),
+    ...WAITERS.flatMap(([txn, account]) => [
+      txnBeginCommand(6, txn),
+      txnUpdateCommand(6, txn, account),
+      txnCommitCommand(6, txn),
+    ]),
+    txnCommitCommand(6.6, 'holder'),
   ],
   beats: [
     {
@@ -221,7 +225,7 @@ export const txnLocksMove = story({
   ],
 });
 
-export const txnLockLost = story({
+export const txnLockLostStory = defineStory({
   id: 'txn-lock-lost',
   title: 'A crash loses locks, but no money',
   shows:
@@ -230,16 +234,16 @@ export const txnLockLost = story({
   ...COMMON,
   ...threeRegionSetup(7),
   commands: [
-    begin(1, 'lucky'),
-    transfer(1, 'lucky', 10, 0, 4),
-    begin(1, 'late'),
-    transfer(1, 'late', 10, 2, 6),
+    txnBeginCommand(1, 'lucky'),
+    txnTransferCommand(1, 'lucky', 10, 0, 4),
+    txnBeginCommand(1, 'late'),
+    txnTransferCommand(1, 'late', 10, 2, 6),
     { at: seconds(1.8), do: 'kill', process: 'store-2' },
-    begin(4.5, 'other'),
-    transfer(4.5, 'other', 5, 7, 6),
-    commit(4.5, 'other'),
-    commit(5.3, 'lucky'),
-    commit(6, 'late'),
+    txnBeginCommand(4.5, 'other'),
+    txnTransferCommand(4.5, 'other', 5, 7, 6),
+    txnCommitCommand(4.5, 'other'),
+    txnCommitCommand(5.3, 'lucky'),
+    txnCommitCommand(6, 'late'),
     { at: seconds(6.5), do: 'restart', process: 'store-2' },
   ],
   beats: [

@@ -15,7 +15,7 @@ export function bankClusterWithSink(sink: string): Partial<ClusterSpec> {
 }
 
 /** Moves the span to capture A, so that A writes from then on, whichever capture a seed gave the span to. */
-export const MOVE_SPAN_TO_A: ScenarioCommand = {
+export const MOVE_SPAN_TO_CAPTURE_A: ScenarioCommand = {
   at: 3 * US_PER_S,
   do: 'moveSpan',
   changefeed: 'cf-1',

@@ -1,7 +1,7 @@
 import { rawkvTestCaseStory, SINGLE_STORE } from './matrix.ts';
 
 /** RawKV test case T1: the pipeline alone, with no faults. */
-export const rawkvCase1 = rawkvTestCaseStory({
+export const rawkvPipelineStory = rawkvTestCaseStory({
   id: 'rawkv-case-1',
   title: 'RawKV case 1: the pipeline',
   shows:

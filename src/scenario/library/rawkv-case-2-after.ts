@@ -2,7 +2,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { RAWKV_CASE_CHANGEFEED, rawkvTestCaseStory, SINGLE_STORE } from './matrix.ts';
 
 /** RawKV test case T2, with the changefeed starting after all writes, so that everything must come from the incremental scan. */
-export const rawkvCase2After = rawkvTestCaseStory({
+export const changefeedAfterPutsStory = rawkvTestCaseStory({
   id: 'rawkv-case-2-after',
   title: 'RawKV case 2: changefeed after the puts',
   shows:

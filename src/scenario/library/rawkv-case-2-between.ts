@@ -5,7 +5,7 @@ import { RAWKV_CASE_CHANGEFEED, RAWKV_CASE_WORKLOAD, rawkvTestCaseStory, SINGLE_
  * RawKV test case T2, with the changefeed starting between the first and the second put, so that changes come partly by scan and partly
  * live.
  */
-export const rawkvCase2Between = rawkvTestCaseStory({
+export const changefeedBetweenPutsStory = rawkvTestCaseStory({
   id: 'rawkv-case-2-between',
   title: 'RawKV case 2: changefeed between the puts',
   shows:

@@ -1,14 +1,14 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { churnUntilDone, rawkvTestCaseStory, THREE_STORES } from './matrix.ts';
+import { churnUntilWorkloadEnds, rawkvTestCaseStory, THREE_STORES } from './matrix.ts';
 
 /** RawKV test case T3 with splits: Regions are split under load. */
-export const rawkvCase31Split = rawkvTestCaseStory({
+export const splitsUnderLoadStory = rawkvTestCaseStory({
   id: 'rawkv-case-3-1-split',
   title: 'RawKV case 3.1: splits under load',
   shows:
     'Regions are split repeatedly while every key is put twice. Each split ends the subscriptions to the old Region, and no change may be lost between the halves.',
   cluster: THREE_STORES,
-  churn: [churnUntilDone('split', 150 * US_PER_MS, 100 * US_PER_MS)],
+  churn: [churnUntilWorkloadEnds('split', 150 * US_PER_MS, 100 * US_PER_MS)],
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region on three stores is about to be split into many.' },
     {

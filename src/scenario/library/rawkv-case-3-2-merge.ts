@@ -1,6 +1,6 @@
 import { US_PER_MS } from '../../model/time.ts';
 import {
-  churnUntilDone,
+  churnUntilWorkloadEnds,
   EIGHT_REGION_SPLIT_KEYS,
   RAWKV_CASE_WORKLOAD,
   rawkvTestCaseStory,
@@ -8,7 +8,7 @@ import {
 } from './matrix.ts';
 
 /** RawKV test case T3 with merges: neighbours are merged under load, and splits keep providing new ones. */
-export const rawkvCase32Merge = rawkvTestCaseStory({
+export const mergesUnderLoadStory = rawkvTestCaseStory({
   id: 'rawkv-case-3-2-merge',
   title: 'RawKV case 3.2: merges under load',
   shows:
@@ -20,8 +20,8 @@ export const rawkvCase32Merge = rawkvTestCaseStory({
   // Keep splits and merges infrequent enough that a Region outlives the lag of its resolved ts. Otherwise every new subscription would scan
   // from the same old checkpoint.
   churn: [
-    churnUntilDone('merge', 700 * US_PER_MS, 50 * US_PER_MS),
-    churnUntilDone('split', 900 * US_PER_MS, 350 * US_PER_MS),
+    churnUntilWorkloadEnds('merge', 700 * US_PER_MS, 50 * US_PER_MS),
+    churnUntilWorkloadEnds('split', 900 * US_PER_MS, 350 * US_PER_MS),
   ],
   beats: [
     {

@@ -1,14 +1,19 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { churnUntilDone, EIGHT_REGION_SPLIT_KEYS, rawkvTestCaseStory, THREE_STORES } from './matrix.ts';
+import {
+  churnUntilWorkloadEnds,
+  EIGHT_REGION_SPLIT_KEYS,
+  rawkvTestCaseStory,
+  THREE_STORES,
+} from './matrix.ts';
 
 /** RawKV test case T3 with leader transfers: leadership keeps moving under load. */
-export const rawkvCase33Transfer = rawkvTestCaseStory({
+export const leaderTransfersUnderLoadStory = rawkvTestCaseStory({
   id: 'rawkv-case-3-3-transfer',
   title: 'RawKV case 3.3: leader transfers under load',
   shows:
     'Leadership moves from store to store while every key is put twice. A new leader must stamp every write later than all that its predecessor acknowledged.',
   cluster: { ...THREE_STORES, splitKeys: EIGHT_REGION_SPLIT_KEYS },
-  churn: [churnUntilDone('transfer', 100 * US_PER_MS, 50 * US_PER_MS)],
+  churn: [churnUntilWorkloadEnds('transfer', 100 * US_PER_MS, 50 * US_PER_MS)],
   beats: [
     {
       id: 'start',

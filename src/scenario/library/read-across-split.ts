@@ -1,22 +1,22 @@
-import { at, scriptedStory, stallLane, healFault } from './scripted-story.ts';
+import { atSeconds, scriptedStory, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#1682: a read waits while a split shrinks its Region. */
-export const readAcrossSplit = scriptedStory({
+export const readAcrossSplitStory = scriptedStory({
   id: 'read-across-split',
   title: 'A read that waits while its Region is split',
   shows:
     'Region 1 is split, and its left half moves away from store 1, which applies slowly. A read on store 1 waits for the apply index. By then the key has ' +
     'left the Region, so the store must check the Region’s epoch again.',
   commands: [
-    { at: at(0.8), do: 'put', key: 'b', value: 'written before' },
+    { at: atSeconds(0.8), do: 'put', key: 'b', value: 'written before' },
     stallLane(2, 'slow-1', 1, 1),
-    { at: at(2.1), do: 'splitRegion', region: 1, key: 'f' },
-    { at: at(5), do: 'removePeer', region: 3, store: 1 },
-    { at: at(6.5), do: 'get', key: 'b' },
+    { at: atSeconds(2.1), do: 'splitRegion', region: 1, key: 'f' },
+    { at: atSeconds(5), do: 'removePeer', region: 3, store: 1 },
+    { at: atSeconds(6.5), do: 'get', key: 'b' },
     healFault(7, 'slow-1'),
   ],
   workload: [],
-  untilUs: at(9),
+  untilUs: atSeconds(9),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'A key is written through store 1, which leads Region 1.' },
     {
@@ -27,7 +27,7 @@ export const readAcrossSplit = scriptedStory({
     },
     {
       id: 'left',
-      on: { at: at(6.5) },
+      on: { at: atSeconds(6.5) },
       caption: 'The left half has moved away from store 1. A read with the old route has to wait there.',
     },
     {

@@ -1,8 +1,8 @@
-import { at, scriptedStory, healFault, stallDisk } from './scripted-story.ts';
+import { atSeconds, scriptedStory, healFault, stallDisk } from './scripted-story.ts';
 import { slowOneWay } from './link-faults.ts';
 
 /** The story of tikv#6340 and etcd#7332: a new leader does not yet know the latest commit index. */
-export const readBeforeOwnTerm = scriptedStory({
+export const readBeforeOwnTermStory = scriptedStory({
   id: 'read-before-own-term',
   title: 'A new leader must commit before it serves reads',
   shows:
@@ -11,24 +11,24 @@ export const readBeforeOwnTerm = scriptedStory({
   workload: [],
   cluster: { splitKeys: [] },
   commands: [
-    { at: at(0.5), do: 'put', key: 'a', value: 'first' },
+    { at: atSeconds(0.5), do: 'put', key: 'a', value: 'first' },
     // This read renews the lease, so the write need not wait for a quorum to confirm the leader first.
-    { at: at(1.45), do: 'get', key: 'a' },
+    { at: atSeconds(1.45), do: 'get', key: 'a' },
     // Delay messages to store 2 more than those to store 3. Store 3's reply then commits the write, and the leader transfer to it follows
     // at once.
     slowOneWay(1.5, 'late-12', 1, 2, 350_000),
     slowOneWay(1.5, 'late-13', 1, 3, 300_000),
-    { at: at(1.55), do: 'transferLeader', region: 1, store: 3 },
-    { at: at(1.6), do: 'put', key: 'a', value: 'second' },
+    { at: atSeconds(1.55), do: 'transferLeader', region: 1, store: 3 },
+    { at: atSeconds(1.6), do: 'put', key: 'a', value: 'second' },
     slowOneWay(2, 'late-31', 3, 1, 100_000),
     slowOneWay(2, 'late-32', 3, 2, 100_000),
     stallDisk(2.36, 1),
     stallDisk(2.36, 2),
-    { at: at(2.8), do: 'get', key: 'a' },
+    { at: atSeconds(2.8), do: 'get', key: 'a' },
     healFault(3.5, 'disk-1'),
     healFault(3.5, 'disk-2'),
   ],
-  untilUs: at(5),
+  untilUs: atSeconds(5),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region on three stores; store 1 leads.' },
     {
@@ -51,7 +51,7 @@ export const readBeforeOwnTerm = scriptedStory({
     },
     {
       id: 'read',
-      on: { at: at(2.8) },
+      on: { at: atSeconds(2.8) },
       caption:
         'A read reaches the new leader. A quorum confirms that it leads, but it cannot know the commit index until its own entry is committed.',
     },

@@ -5,7 +5,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import type { BankWorkload } from '../workloads/bank.ts';
 import { DEFAULT_READS } from '../workloads/reads.ts';
 import type { ReadsWorkload } from '../workloads/reads.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import type { Story } from './story.ts';
 import { TWO_ACCOUNT_SPLIT_KEYS, twoAccountWorkload } from './txn-parts.ts';
 
@@ -83,7 +83,7 @@ function diesHalfway(backAt: number): ScenarioCommand[] {
   ];
 }
 
-const threeWays = story({
+const threeWays = defineStory({
   id: 'reads-three-ways',
   title: 'Three ways to read from far away',
   shows:
@@ -128,7 +128,7 @@ const transfers = (id: string, startAtUs: number, endAtUs: number) =>
 /** A short think time, so that a transfer begins promptly whatever pause is drawn. */
 const AT_ONCE = { thinkUs: 10 * US_PER_MS };
 
-const followerWaits = story({
+const followerWaits = defineStory({
   id: 'reads-follower-waits',
   title: 'What a follower read waits for',
   shows:
@@ -214,7 +214,7 @@ const followerWaits = story({
   rate: 0.3,
 });
 
-const zoneCut = story({
+const zoneCut = defineStory({
   id: 'reads-zone-cut',
   title: 'A zone is cut off: what can it still read?',
   shows:
@@ -269,7 +269,7 @@ const zoneCut = story({
   rate: 0.7,
 });
 
-const lockHoldsSafeTs = story({
+const lockHoldsSafeTs = defineStory({
   id: 'reads-lock-holds-safe-ts',
   title: 'One lock sends all stale reads to the leader',
   shows:
@@ -319,7 +319,7 @@ const lockHoldsSafeTs = story({
   rate: 0.5,
 });
 
-const throughMerge = story({
+const throughMerge = defineStory({
   id: 'reads-through-merge',
   title: 'The safe ts through merges and a split',
   shows:
@@ -392,7 +392,7 @@ const throughMerge = story({
   rate: 0.6,
 });
 
-const tooOld = story({
+const tooOld = defineStory({
   id: 'reads-too-old',
   title: 'A stale read older than garbage collection allows',
   shows:

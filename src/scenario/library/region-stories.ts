@@ -1,45 +1,45 @@
-import { zoneMove } from './az-move.ts';
+import { zoneMoveStory } from './az-move.ts';
 import { scaleOutBalanceStory } from './balance.ts';
-import { casSentTwice } from './cas-sent-twice.ts';
-import { forgottenLease } from './forgotten-lease.ts';
-import { hotRegion } from './hot-region.ts';
+import { casSentTwiceStory } from './cas-sent-twice.ts';
+import { forgottenLeaseStory } from './forgotten-lease.ts';
+import { hotRegionStory } from './hot-region.ts';
 import { isolatedLeaderStory } from './deaf-leader.ts';
-import { lateHeartbeat } from './late-heartbeat.ts';
-import { leaseInMerge } from './lease-in-merge.ts';
+import { lateHeartbeatStory } from './late-heartbeat.ts';
+import { leaseInMergeStory } from './lease-in-merge.ts';
 import { preVoteStory } from './lonely-candidate.ts';
-import { mergeCrashInSnapshot } from './merge-crash-in-snapshot.ts';
-import { mergeGenerations } from './merge-generations.ts';
-import { mergeRestart } from './merge-restart.ts';
-import { mergeRollbackMinority } from './merge-rollback-minority.ts';
-import { readAcrossSplit } from './read-across-split.ts';
-import { mergeMeetsTransfer } from './merge-meets-transfer.ts';
-import { readBeforeOwnTerm } from './read-before-own-term.ts';
-import { majorityLost } from './majority-lost.ts';
-import { slowDiskEvicted } from './slow-disk-evicted.ts';
-import { storeLost } from './store-lost.ts';
-import { storeReplaced } from './store-replaced.ts';
+import { mergeCrashInSnapshotStory } from './merge-crash-in-snapshot.ts';
+import { mergeGenerationsStory } from './merge-generations.ts';
+import { mergeRestartStory } from './merge-restart.ts';
+import { mergeRollbackMinorityStory } from './merge-rollback-minority.ts';
+import { readAcrossSplitStory } from './read-across-split.ts';
+import { mergeMeetsTransferStory } from './merge-meets-transfer.ts';
+import { readBeforeOwnTermStory } from './read-before-own-term.ts';
+import { majorityLostStory } from './majority-lost.ts';
+import { slowDiskEvictedStory } from './slow-disk-evicted.ts';
+import { storeLostStory } from './store-lost.ts';
+import { storeReplacedStory } from './store-replaced.ts';
 import type { Story } from './story.ts';
 
 /** The scripted stories about Regions: how PD schedules them, and merges that go wrong. */
 export const REGION_STORIES: readonly Story[] = [
-  storeLost,
-  storeReplaced,
-  slowDiskEvicted,
-  majorityLost,
+  storeLostStory,
+  storeReplacedStory,
+  slowDiskEvictedStory,
+  majorityLostStory,
   scaleOutBalanceStory,
-  hotRegion,
-  zoneMove,
-  mergeGenerations,
-  mergeRollbackMinority,
-  mergeRestart,
-  mergeCrashInSnapshot,
+  hotRegionStory,
+  zoneMoveStory,
+  mergeGenerationsStory,
+  mergeRollbackMinorityStory,
+  mergeRestartStory,
+  mergeCrashInSnapshotStory,
   isolatedLeaderStory,
-  leaseInMerge,
-  forgottenLease,
+  leaseInMergeStory,
+  forgottenLeaseStory,
   preVoteStory,
-  readAcrossSplit,
-  readBeforeOwnTerm,
-  lateHeartbeat,
-  casSentTwice,
-  mergeMeetsTransfer,
+  readAcrossSplitStory,
+  readBeforeOwnTermStory,
+  lateHeartbeatStory,
+  casSentTwiceStory,
+  mergeMeetsTransferStory,
 ];

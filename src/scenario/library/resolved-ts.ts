@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The introductory story for readers who have never heard of a resolved ts. */
-export const resolvedTs = story({
+export const resolvedTsStory = defineStory({
   id: 'resolved-ts',
   title: 'What a resolved ts is',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#12156: a resolved ts must not be sent before the incremental scan is complete. */
-export const rtsBeforeInit = story({
+export const resolvedTsBeforeInitStory = defineStory({
   id: 'rts-before-init',
   title: 'No resolved ts before the scan is complete',
   shows:

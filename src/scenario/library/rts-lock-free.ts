@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 const STALLED_US = 2 * US_PER_S;
 const HEALED_US = 5 * US_PER_S;
@@ -19,7 +19,7 @@ function stuckWrite(store: number, region: number, key: string): ScenarioCommand
 
 const ledBy = (leader: number) => ({ voters: [1, 2, 3], leader, mib: 0, keys: 0 });
 
-export const rtsLockFree = story({
+export const resolvedTsLockFreeStory = defineStory({
   id: 'rts-lock-free',
   title: 'Resolved ts without a lock per write',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#17248: a Region is split during an incremental scan. */
-export const scanMeetsSplit = story({
+export const scanMeetsSplitStory = defineStory({
   id: 'scan-meets-split',
   title: 'A split in the middle of a scan',
   shows:

@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand, WorkloadSpec } from '../document/document.ts';
-import type { Story, StoryParts } from './story.ts';
-import { story } from './story.ts';
+import type { Story, StoryDefinition } from './story.ts';
+import { defineStory } from './story.ts';
 
 /**
  * The light workload of the short scenarios that `scriptedStory` builds. By default they have only an upstream cluster: three stores in
@@ -22,7 +22,7 @@ export const SCRIPTED_STORY_LOAD: Extract<WorkloadSpec, { kind: 'mixed' }> = {
 };
 
 /** Converts seconds to a simulated time. */
-export function at(seconds: number): number {
+export function atSeconds(seconds: number): number {
   return Math.round(seconds * US_PER_S);
 }
 
@@ -35,7 +35,7 @@ export function stallLane(
   lane = 'apply',
 ): ScenarioCommand {
   return {
-    at: at(when),
+    at: atSeconds(when),
     do: 'fault',
     id,
     fault: 'stall-lane',
@@ -46,7 +46,7 @@ export function stallLane(
 /** Returns a command that stalls a store's disk until the fault `disk-N` is healed. */
 export function stallDisk(when: number, store: number): ScenarioCommand {
   return {
-    at: at(when),
+    at: atSeconds(when),
     do: 'fault',
     id: `disk-${store}`,
     fault: 'stall-disk',
@@ -55,14 +55,14 @@ export function stallDisk(when: number, store: number): ScenarioCommand {
 }
 
 export function healFault(when: number, id: string): ScenarioCommand {
-  return { at: at(when), do: 'heal', id };
+  return { at: atSeconds(when), do: 'heal', id };
 }
 
 export function scriptedStory(
-  parts: Pick<StoryParts, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<StoryParts>,
+  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<StoryDefinition>,
 ): Story {
   const { cluster, ...rest } = parts;
-  return story({
+  return defineStory({
     seed: 1,
     config: FAST_TIMERS_CONFIG,
     workload: [SCRIPTED_STORY_LOAD],

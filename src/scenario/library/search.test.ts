@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RULES } from '../rules/index.ts';
 import { CATALOGUE } from './catalogue.ts';
-import { DESIGNS } from './designs.ts';
+import { PUBLISHED_DESIGNS } from './designs.ts';
 import { KNOWN_BUGS } from './known-bugs.ts';
 import { actionNamedBy, storySearch } from './search.ts';
 
@@ -56,7 +56,8 @@ test('the id of a rule finds the story that exhibits it first', () => {
 });
 
 test('the source of a design finds the story that opens it first', () => {
-  for (const { source, stories } of Object.values(DESIGNS)) expect(found(source.name)[0]).toBe(stories[0]);
+  for (const { source, stories } of Object.values(PUBLISHED_DESIGNS))
+    expect(found(source.name)[0]).toBe(stories[0]);
 });
 
 test('a title comes before a keyword and a description, and hides neither', () => {

@@ -5,7 +5,7 @@ import { RULES } from '../rules/index.ts';
 import type { RuleSpec } from '../rules/index.ts';
 import { CATALOGUE, STORY_TOPIC_NAMES } from './catalogue.ts';
 import type { StoryListing } from './catalogue.ts';
-import { designOfStory, DESIGNS } from './designs.ts';
+import { publishedDesignOfStory, PUBLISHED_DESIGNS } from './designs.ts';
 import { libraryDoc } from './index.ts';
 import { keywordsOf, TOPIC_KEYWORDS } from './keywords.ts';
 import { bugsOf } from './known-bugs.ts';
@@ -101,10 +101,10 @@ function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Transla
     [...new Set([words, translation.story(id, words)])].map((each) => text(each));
   const withNames = (keywords: readonly string[]) =>
     keywords.flatMap((keyword) => [keyword, ...(translation.keyword?.(keyword) ?? [])]);
-  const design = designOfStory(id);
-  const source = design === undefined ? [] : [DESIGNS[design].source.name];
+  const design = publishedDesignOfStory(id);
+  const source = design === undefined ? [] : [PUBLISHED_DESIGNS[design].source.name];
   const rules = RULES.filter((rule) => rule.story === id);
-  const opensDesign = design !== undefined && DESIGNS[design].stories[0] === id;
+  const opensDesign = design !== undefined && PUBLISHED_DESIGNS[design].stories[0] === id;
   return [
     [...told(story.title), name(id, null)],
     [...withNames(keywordsOf(id, story)), ...(opensDesign ? source : [])].map((keyword) =>

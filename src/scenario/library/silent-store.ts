@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story, withProductionKeepalive } from './story.ts';
+import { defineStory, withProductionKeepalive } from './story.ts';
 
 /** The story of tikv#15567: one silent store must not delay the resolved ts. */
-export const silentStore = story({
+export const silentStoreStory = defineStory({
   id: 'silent-store',
   title: 'One silent store does not delay the resolved ts',
   shows:

@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#10135: the memory quota of event feeds. */
-export const slowCapture = story({
+export const slowCaptureStory = defineStory({
   id: 'slow-capture',
   title: 'A frozen capture fills the stores’ quota',
   shows:

@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of tikv#17939: a store's disk hangs, and PD evicts its leaders. */
-export const slowDiskEvicted = scriptedStory({
+export const slowDiskEvictedStory = scriptedStory({
   id: 'slow-disk-evicted',
   title: 'PD evicts leaders from a slow store',
   shows:
@@ -14,11 +14,17 @@ export const slowDiskEvicted = scriptedStory({
   },
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [
-    { at: at(1.5), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-1', io: 'all' } },
-    { at: at(6), do: 'heal', id: 'disk' },
+    {
+      at: atSeconds(1.5),
+      do: 'fault',
+      id: 'disk',
+      fault: 'stall-disk',
+      with: { process: 'store-1', io: 'all' },
+    },
+    { at: atSeconds(6), do: 'heal', id: 'disk' },
   ],
-  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(7) }],
-  untilUs: at(8),
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(7) }],
+  untilUs: atSeconds(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Four Regions on three stores; store 1 leads two of them.' },
     {

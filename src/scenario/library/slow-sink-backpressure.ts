@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tiflow#4055: where rows queue up when a target is slow, and why none of them may wait for a resolved ts. */
-export const slowSinkBackpressure = story({
+export const slowSinkBackpressureStory = defineStory({
   id: 'slow-sink-backpressure',
   title: 'Backpressure from a slow Kafka',
   shows:

@@ -1,12 +1,12 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** Split keys for thirteen Regions of raw keys, followed by those of the accounts, which get nearly all writes. */
 const SPLIT_KEYS = [...'cegikmoqsuwy', 't1_r0', 't1_r40', 't1_r80', 't1_r120'];
 
-export const spanHotKey = story({
+export const spanHotKeyStory = defineStory({
   id: 'span-hot-key',
   title: 'Splitting spans to spread a hot range',
   shows:

@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
-export const splitBehindLeader = story({
+export const splitBehindLeaderStory = defineStory({
   id: 'split-behind-leader',
   title: 'The leader misses its own split',
   shows:

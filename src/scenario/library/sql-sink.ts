@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { story } from './story.ts';
+import { MOVE_SPAN_TO_CAPTURE_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
+import { defineStory } from './story.ts';
 
-export const sqlSink = story({
+export const sqlSinkStory = defineStory({
   id: 'sql-sink',
   title: 'MySQL sink: a wrong sum during replay',
   shows:
@@ -17,7 +17,7 @@ export const sqlSink = story({
   config: FAST_TIMERS_CONFIG,
   workload: [{ ...TRANSFER_WORKLOAD, accounts: 40, endAtUs: 11 * US_PER_S }],
   commands: [
-    MOVE_SPAN_TO_A,
+    MOVE_SPAN_TO_CAPTURE_A,
     {
       ...{ at: 4 * US_PER_S, do: 'fault', id: 'slow', fault: 'slow-disk' },
       with: { process: 'mysql-1', addUs: 250 * US_PER_MS },

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#7390: a stale leader must not publish a resolved ts. */
-export const staleLeader = story({
+export const staleLeaderStory = defineStory({
   id: 'stale-leader',
   title: 'A stale leader must not publish a resolved ts',
   shows:

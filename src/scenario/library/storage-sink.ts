@@ -1,12 +1,12 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { story } from './story.ts';
+import { MOVE_SPAN_TO_CAPTURE_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
+import { defineStory } from './story.ts';
 
 /** When the capture is killed: after the second file is written at 5.35 s, and before the checkpoint follows at 5.6 s. */
 const KILLED_US = 5_450 * US_PER_MS;
 
-export const storageSink = story({
+export const storageSinkStory = defineStory({
   id: 'storage-sink',
   title: 'S3 sink: files in object storage',
   shows:
@@ -20,7 +20,7 @@ export const storageSink = story({
   config: FAST_TIMERS_CONFIG,
   workload: [{ ...TRANSFER_WORKLOAD, endAtUs: 10 * US_PER_S }],
   commands: [
-    MOVE_SPAN_TO_A,
+    MOVE_SPAN_TO_CAPTURE_A,
     { at: KILLED_US, do: 'kill', process: 'capture-a' },
     { at: 9 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],

@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of a store that never comes back, so PD rebuilds its replicas elsewhere. */
-export const storeLost = scriptedStory({
+export const storeLostStory = scriptedStory({
   id: 'store-lost',
   title: 'A store is lost and PD repairs the cluster',
   shows:
@@ -13,17 +13,17 @@ export const storeLost = scriptedStory({
     pd: {
       ...FAST_TIMERS_CONFIG.pd,
       schedulers: ['rule-checker', 'joint-state-checker'],
-      maxStoreDownUs: at(4),
+      maxStoreDownUs: atSeconds(4),
     },
-    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
+    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
   },
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3' }],
     splitKeys: ['g', 'm', 't'],
   },
-  commands: [{ at: at(1.5), do: 'kill', process: 'store-3' }],
-  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(9) }],
-  untilUs: at(11),
+  commands: [{ at: atSeconds(1.5), do: 'kill', process: 'store-3' }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(9) }],
+  untilUs: atSeconds(11),
   beats: [
     {
       id: 'start',

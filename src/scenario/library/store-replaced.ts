@@ -1,7 +1,7 @@
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of replacing a machine: the operator scales out, then in. */
-export const storeReplaced = scriptedStory({
+export const storeReplacedStory = scriptedStory({
   id: 'store-replaced',
   title: 'A store is replaced while clients write',
   shows:
@@ -9,18 +9,18 @@ export const storeReplaced = scriptedStory({
     'fewer than three and no write fails.',
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [
-    { at: at(1.5), do: 'addStore', az: 'az-2' },
-    { at: at(2.5), do: 'deleteStore', store: 2 },
+    { at: atSeconds(1.5), do: 'addStore', az: 'az-2' },
+    { at: atSeconds(2.5), do: 'deleteStore', store: 2 },
   ],
-  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(5) }],
-  untilUs: at(6),
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(5) }],
+  untilUs: atSeconds(6),
   beats: [
     {
       id: 'start',
       on: { at: 0 },
       caption: 'Three stores hold three replicas of each Region, so none of them can be removed yet.',
     },
-    { id: 'joined', on: { at: at(1.5) }, caption: 'Store 4 joins. It is empty.' },
+    { id: 'joined', on: { at: atSeconds(1.5) }, caption: 'Store 4 joins. It is empty.' },
     {
       id: 'offline',
       on: { kind: 'pd.store-state', nth: 1 },

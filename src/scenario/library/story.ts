@@ -7,7 +7,9 @@ import type { StoryId } from './catalogue.ts';
 export type Story<Id extends string = StoryId> = ScenarioDoc & { readonly id: Id };
 
 /** The fields that a story must or may give; the rest get their defaults. */
-export type StoryParts<Id extends string = StoryId> = Partial<Omit<ScenarioDoc, 'v' | 'id' | 'cluster'>> &
+export type StoryDefinition<Id extends string = StoryId> = Partial<
+  Omit<ScenarioDoc, 'v' | 'id' | 'cluster'>
+> &
   Pick<ScenarioDoc, 'title' | 'shows'> & { readonly id: Id; readonly cluster: Partial<ClusterSpec> };
 
 /** The three default zones, and a distant one for the downstream cluster. */
@@ -23,12 +25,12 @@ export function withProductionKeepalive(config: ScenarioDoc['config']): Scenario
 }
 
 /** Defines a story of the library. An id without a row in the catalogue does not compile. */
-export function story(parts: StoryParts): Story {
-  return scenarioFromParts(parts);
+export function defineStory(parts: StoryDefinition): Story {
+  return scenarioFromDefinition(parts);
 }
 
 /** Builds a complete scenario from the parts that differ from the defaults. Benchmarks and the scenario editor give it ids of their own. */
-export function scenarioFromParts<Id extends string>(parts: StoryParts<Id>): Story<Id> {
+export function scenarioFromDefinition<Id extends string>(parts: StoryDefinition<Id>): Story<Id> {
   const { id, cluster, ...rest } = parts;
   return {
     v: 1,

@@ -3,15 +3,15 @@ import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { DEFAULT_CHANGEFEED, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { scenarioFromParts } from './story.ts';
-import type { Story, StoryParts } from './story.ts';
+import { scenarioFromDefinition } from './story.ts';
+import type { Story, StoryDefinition } from './story.ts';
 
 function view(name: string, sql: string, node = 1): ViewSpec {
   return { name, sql, ...DEFAULT_VIEW, node };
 }
 
 /** The materialized views of the streaming stories. Money only moves between the accounts, so `total` is 1000 in every consistent snapshot. */
-export const VIEWS = {
+export const MATERIALIZED_VIEWS = {
   accounts: view('accounts', 'SELECT * FROM feed'),
   rich: view('rich', 'SELECT id, balance FROM accounts WHERE balance > 100'),
   levels: view(
@@ -48,11 +48,11 @@ export const SLOW_TRANSFERS = {
 /** Builds a streaming story on the smallest TiKV that can feed it: one store, one capture, and a topic of two partitions. */
 export function streamingStory<Id extends string>(
   streaming: readonly StreamingSpec[],
-  { cluster, ...parts }: Omit<StoryParts<Id>, 'cluster'> & Partial<Pick<StoryParts, 'cluster'>>,
+  { cluster, ...parts }: Omit<StoryDefinition<Id>, 'cluster'> & Partial<Pick<StoryDefinition, 'cluster'>>,
 ): Story<Id> {
   const sink =
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=2&partition=index-value';
-  return scenarioFromParts({
+  return scenarioFromDefinition({
     rate: 0.5,
     config: FAST_TIMERS_CONFIG,
     workload: [SLOW_TRANSFERS],

@@ -3,10 +3,16 @@ import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CLUSTER } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { SLOW_TRANSFERS, streamingClusterSpec, streamingStory, VIEWS } from './streaming-parts.ts';
+import {
+  SLOW_TRANSFERS,
+  streamingClusterSpec,
+  streamingStory,
+  MATERIALIZED_VIEWS,
+} from './streaming-parts.ts';
 import type { Story } from './story.ts';
 
-const { accounts, levels, rich, total, alike, ledger, auditAccounts, auditRich, auditTotal } = VIEWS;
+const { accounts, levels, rich, total, alike, ledger, auditAccounts, auditRich, auditTotal } =
+  MATERIALIZED_VIEWS;
 
 const SLOW_US = 150 * US_PER_MS;
 /** Slow storage, so that a restart of views lasts long enough to be seen. */

@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#19768, which is still open: writes commit, but the resolved ts is stuck. */
-export const stuckQuorum = story({
+export const stuckQuorumStory = defineStory({
   id: 'stuck-quorum',
   title: 'Writes commit, but the resolved ts is stuck',
   shows:

@@ -1,17 +1,17 @@
 import type { ActionKind } from '../../model/command.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
-import { storyRowOf, type SubjectId } from './catalogue.ts';
+import { storyRowOf, type StoryDiagramId } from './catalogue.ts';
 import { writesRows } from '../workloads/traits.ts';
 
 /**
  * Returns a scenario's subject, which decides which diagram the page draws: as the catalogue declares it, or else guessed from the
  * scenario's contents.
  */
-export function subjectIdOf(scenario: ScenarioDoc): SubjectId {
-  return declaredSubjectOf(scenario) ?? guessed(scenario);
+export function storyDiagramIdOf(scenario: ScenarioDoc): StoryDiagramId {
+  return declaredDiagramIdOf(scenario) ?? guessed(scenario);
 }
 
-export function declaredSubjectOf({ id, basedOn = id }: ScenarioDoc): SubjectId | undefined {
+export function declaredDiagramIdOf({ id, basedOn = id }: ScenarioDoc): StoryDiagramId | undefined {
   return storyRowOf(basedOn)?.subject;
 }
 
@@ -19,15 +19,15 @@ export function declaredSubjectOf({ id, basedOn = id }: ScenarioDoc): SubjectId 
  * Lets an edited built-in scenario keep its diagram, unless the edit removes what that diagram shows, or adds to a plain cluster something
  * that has a special diagram.
  */
-export function withSubjectKept(before: ScenarioDoc, after: ScenarioDoc): ScenarioDoc {
-  const is = subjectIdOf(before);
+export function withStoryDiagramKept(before: ScenarioDoc, after: ScenarioDoc): ScenarioDoc {
+  const is = storyDiagramIdOf(before);
   const isKept =
     is === 'cluster' ? guessed(before) === guessed(after) : canDraw(is, after) || !canDraw(is, before);
   const { basedOn: _basedOn, ...own } = after;
   return isKept ? after : own;
 }
 
-function canDraw(is: SubjectId, { cluster, workload }: ScenarioDoc): boolean {
+function canDraw(is: StoryDiagramId, { cluster, workload }: ScenarioDoc): boolean {
   if (is === 'views') return cluster.streaming !== undefined;
   if (is === 'accounts' || is === 'histories') return workload.some(writesRows);
   if (is === 'sink') return cluster.changefeeds.some(hasTarget);
@@ -39,7 +39,7 @@ function hasTarget({ sink = '' }: ChangefeedSpec): boolean {
   return /^(kafka|s3|mysql):/.test(sink);
 }
 
-function guessed(scenario: ScenarioDoc): SubjectId {
+function guessed(scenario: ScenarioDoc): StoryDiagramId {
   const { workload, cluster, config } = scenario;
   if (cluster.streaming !== undefined) return 'views';
   // A scenario drawn at random by the search for failures has a random replication mode, which says nothing about what the run is for.

@@ -1,13 +1,13 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const at = (seconds: number) => ({ at: seconds * US_PER_S });
 const refusing = (id: string, given: Readonly<Record<string, string | number>>) =>
   ({ do: 'fault', id, fault: 'target-error', with: { process: 'mysql-1', ...given } }) as const;
 
-export const targetRefusesStory = story({
+export const targetRefusesStory = defineStory({
   id: 'target-says-no',
   title: 'The database says no',
   shows:

@@ -2,8 +2,8 @@ import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { CaptionSpec, ScenarioCommand } from '../document/document.ts';
-import type { Story, StoryParts } from './story.ts';
-import { story } from './story.ts';
+import type { Story, StoryDefinition } from './story.ts';
+import { defineStory } from './story.ts';
 
 /**
  * The parts that the timestamp stories share: three stores, Region 1 up to `m` led by store 1, and Region 2 from there on led by store 2.
@@ -49,10 +49,10 @@ export function slowLinkFromPd(store: number, at = ms(500)): ScenarioCommand {
 
 /** Builds a story about timestamps alone, by default without a capture. */
 export function timestampStory(
-  parts: Pick<StoryParts, 'id' | 'title' | 'shows'> & Partial<StoryParts>,
+  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows'> & Partial<StoryDefinition>,
 ): Story {
   const { cluster = {}, ...rest } = parts;
-  return story({
+  return defineStory({
     config: TIMESTAMP_STORY_CONFIG,
     untilUs: 5 * US_PER_S,
     rate: 0.1,
@@ -81,8 +81,8 @@ export const STALE_CACHE_CAPTIONS: readonly CaptionSpec[] = [
  * key over. `then` says how, and what is written next.
  */
 export function staleTsCacheStory(
-  parts: Pick<StoryParts, 'id' | 'title' | 'shows'> &
-    Required<Pick<StoryParts, 'beats'>> & { readonly then: readonly ScenarioCommand[] },
+  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows'> &
+    Required<Pick<StoryDefinition, 'beats'>> & { readonly then: readonly ScenarioCommand[] },
 ): Story {
   const { then, beats, ...rest } = parts;
   return timestampStory({

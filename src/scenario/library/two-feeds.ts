@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The story of tikv#12262: two changefeeds subscribe to one Region, and one of them stops. */
-export const twoChangefeeds = story({
+export const twoChangefeedsStory = defineStory({
   id: 'two-feeds',
   title: 'Two changefeeds on one Region',
   shows:

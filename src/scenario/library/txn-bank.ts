@@ -1,11 +1,11 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** The story in which money moves between records of one table while its Regions split and change leaders. */
-export const txnBank = story({
+export const txnBankStory = defineStory({
   id: 'txn-bank',
   title: 'Percolator transactions: a bank',
   shows:

@@ -1,11 +1,11 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { FOUR_ZONES, story } from './story.ts';
+import { FOUR_ZONES, defineStory } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** The story of a client that dies after locking its keys, but before it commits. */
-export const txnLockHoldsResolvedTs = story({
+export const txnLockHoldsResolvedTsStory = defineStory({
   id: 'txn-lock-holds-resolved-ts',
   title: 'A dead client’s lock holds the resolved ts',
   shows:

@@ -32,7 +32,7 @@ export function twoAccountWorkload(changes: Pick<Bank, 'endAtUs'> & Partial<Bank
  * Returns a command that delays everything that the first client sends to Region 1, so that each phase of its transactions happens at a
  * known time.
  */
-export function slowToAccount0(addUs: number): ScenarioCommand {
+export function slowLinkToFirstStore(addUs: number): ScenarioCommand {
   return {
     at: 0,
     do: 'fault',

@@ -1,23 +1,23 @@
-import { at, scriptedStory } from './scripted-story.ts';
+import { atSeconds, scriptedStory } from './scripted-story.ts';
 
 /** The story of why term and vote are persistent state (Raft paper, figure 2). */
-export const voteBeforeDisk = scriptedStory({
+export const voteBeforeDiskStory = scriptedStory({
   id: 'vote-before-disk',
   title: 'A vote must be persisted before it is sent',
   shows:
     'Store 1 fails, and store 2 asks store 3 for its vote. The disk of store 3 stalls, so no answer is sent, not even to the pre-vote. Then store 3 loses ' +
     'power. Without R-VOTE-AFTER-PERSIST it votes for store 2 and later for store 1 in the same term, which gives two leaders.',
   commands: [
-    { at: at(3), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
-    { at: at(3.2), do: 'kill', process: 'store-1' },
-    { at: at(6), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-2' } },
-    { at: at(6.05), do: 'kill', process: 'store-3' },
-    { at: at(6.1), do: 'heal', id: 'disk' },
-    { at: at(6.2), do: 'restart', process: 'store-3' },
-    { at: at(6.2), do: 'restart', process: 'store-1' },
-    { at: at(10), do: 'heal', id: 'away' },
+    { at: atSeconds(3), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
+    { at: atSeconds(3.2), do: 'kill', process: 'store-1' },
+    { at: atSeconds(6), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-2' } },
+    { at: atSeconds(6.05), do: 'kill', process: 'store-3' },
+    { at: atSeconds(6.1), do: 'heal', id: 'disk' },
+    { at: atSeconds(6.2), do: 'restart', process: 'store-3' },
+    { at: atSeconds(6.2), do: 'restart', process: 'store-1' },
+    { at: atSeconds(10), do: 'heal', id: 'away' },
   ],
-  untilUs: at(12),
+  untilUs: atSeconds(12),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Two Regions on three stores, and a light load.' },
     {

@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of tikv#12970: writes must survive a short PD outage. */
-export const writeWithoutPd = scriptedStory({
+export const writeWithoutPdStory = scriptedStory({
   id: 'write-without-pd',
   title: 'Writes survive a short PD outage',
   shows:
@@ -21,21 +21,21 @@ export const writeWithoutPd = scriptedStory({
       keys: 200,
       readPercent: 0,
       thinkUs: 1_000,
-      startAtUs: at(1),
-      endAtUs: at(2.2),
+      startAtUs: atSeconds(1),
+      endAtUs: atSeconds(2.2),
     },
   ],
   commands: [
-    { at: at(1.7), do: 'kill', process: 'pd-1' },
-    { at: at(2.1), do: 'restart', process: 'pd-1' },
+    { at: atSeconds(1.7), do: 'kill', process: 'pd-1' },
+    { at: atSeconds(2.1), do: 'restart', process: 'pd-1' },
   ],
-  untilUs: at(2.6),
+  untilUs: atSeconds(2.6),
   rate: 0.05,
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Two Regions on three stores; PD grants timestamps in batches.' },
     {
       id: 'busy',
-      on: { at: at(1.1) },
+      on: { at: atSeconds(1.1) },
       caption:
         'Sixteen threads write. The batches grow with demand, until each store caches what it needs for a second.',
     },
@@ -44,6 +44,6 @@ export const writeWithoutPd = scriptedStory({
       on: { kind: 'process.crashed', nth: 1 },
       caption: 'PD is down. The stores keep writing with their cached timestamps.',
     },
-    { id: 'back', on: { at: at(2.1) }, caption: 'PD is back before the cache is empty.' },
+    { id: 'back', on: { at: atSeconds(2.1) }, caption: 'PD is back before the cache is empty.' },
   ],
 });

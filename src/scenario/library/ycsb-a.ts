@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { RAWKV_CASE_CHANGEFEED, RAWKV_CASE_CONFIG, THREE_STORES } from './matrix.ts';
-import { story } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** The scenario with the workload that the RawKV CDC prototype was measured with, slowed to a pace that the page can follow. */
-export const ycsbA = story({
+export const ycsbAStory = defineStory({
   id: 'ycsb-a',
   title: 'YCSB A: half reads, half updates',
   shows:

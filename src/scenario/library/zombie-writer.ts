@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { story, withProductionKeepalive } from './story.ts';
+import { defineStory, withProductionKeepalive } from './story.ts';
 
 /** The story of tiflow#9440: a capture keeps writing after its lease has expired. */
-export const zombieWriter = story({
+export const zombieWriterStory = defineStory({
   id: 'zombie-writer',
   title: 'Fencing a zombie capture',
   shows:

@@ -2,25 +2,25 @@ import { describe, expect, test } from 'vitest';
 import { orThrow } from '../../model/arguments.ts';
 import { RELEASE_NAME } from '../../model/release.ts';
 import { presetLayout } from '../layouts/presets.ts';
-import { aStoreDies } from '../library/a-store-dies.ts';
+import { aStoreDiesStory } from '../library/a-store-dies.ts';
 import { libraryDoc } from '../library/index.ts';
 import { readAddress, runAddress, writeAddress } from './address.ts';
 import type { PageAddress } from './address.ts';
 import { SCREEN_ROUTES } from './route.ts';
 
 const VIEWPOINT = { at: 1_000, selection: null, clicks: [] };
-const OWN = runAddress({ ...aStoreDies, id: 'mine' }, { ...VIEWPOINT, clicks: [1], opens: 'edit' });
+const OWN = runAddress({ ...aStoreDiesStory, id: 'mine' }, { ...VIEWPOINT, clicks: [1], opens: 'edit' });
 const LAYOUT = { ...presetLayout('standby'), id: 'mine', title: 'Mine, too' };
 
 describe.each<PageAddress>([
-  runAddress(aStoreDies, { ...VIEWPOINT, versus: "--set 'seed=2'" }),
+  runAddress(aStoreDiesStory, { ...VIEWPOINT, versus: "--set 'seed=2'" }),
   OWN,
   { kind: 'home' },
   { kind: 'course' },
   { kind: 'new' },
   { kind: 'path', design: 'basics', step: 1, viewpoint: { at: null, selection: null }, isQuestion: true },
   { kind: 'path', design: 'undo', step: 3, viewpoint: { at: 7, selection: null, stop: 2 } },
-  runAddress(aStoreDies, {
+  runAddress(aStoreDiesStory, {
     ...VIEWPOINT,
     stageView: 'sorter',
     changefeed: 'cf-2',
@@ -91,7 +91,7 @@ test('a payload can carry the release and the clicks', async () => {
 });
 
 test('no link is made that would not open', async () => {
-  const link = await writeAddress(runAddress({ ...aStoreDies, title: 'x'.repeat(200) }));
+  const link = await writeAddress(runAddress({ ...aStoreDiesStory, title: 'x'.repeat(200) }));
   expect(link).toEqual({ ok: false, error: expect.stringContaining('title: expected') });
 });
 

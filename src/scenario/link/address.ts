@@ -6,17 +6,17 @@ import { LIMITS } from '../document/limits.ts';
 import { parseScenario } from '../document/parse.ts';
 import { omitDefaults } from '../document/sparse.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
-import { FORMER_CHAPTERS } from '../library/former-chapters.ts';
+import { LEGACY_TUTORIAL_CHAPTERS } from '../library/former-chapters.ts';
 import { libraryDoc } from '../library/index.ts';
 import { SCREEN_TOUR_LESSON } from '../library/lessons/this-screen.ts';
 import { scenarioOfLesson } from '../library/path-runs.ts';
 import { LEARNING_PATH_IDS, stepHref, stepsOfLearningPath, type PathStepRef } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
-import { CHOICE_PARAMS } from './choices.ts';
+import { DISPLAY_CHOICE_URL_PARAMS } from './choices.ts';
 import { decodeRoute, encodeLink, readParams, readRoute, viewpointParams } from './codec.ts';
 import type { DecodedLink, LinkOptions } from './codec.ts';
 import { layoutsParams, readLayouts } from './layouts.ts';
-import { paramOf, queryString, releaseIn } from './route.ts';
+import { paramOf, queryString, releaseInParams } from './route.ts';
 import type { Route } from './route.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 import { UNKNOWN_LINK_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
@@ -87,7 +87,7 @@ export async function readAddress(text: string): Promise<Result<Link>> {
   const route = readRoute(text);
   if (!route.ok) return route;
   const link = await readLink(route.value);
-  const release = releaseIn(route.value.params) ?? RELEASE_NAME;
+  const release = releaseInParams(route.value.params) ?? RELEASE_NAME;
   // Add the release that made the link to the error, since a later release may have a story or a field that this one lacks.
   return link.ok || release === RELEASE_NAME
     ? link
@@ -103,7 +103,7 @@ async function readLink(route: Route): Promise<Result<Link>> {
   }
   const address = await readScreen(route);
   if (!address.ok) return address;
-  const release = releaseIn(route.params);
+  const release = releaseInParams(route.params);
   if (release !== undefined)
     return ok({ address: address.value, origin: { ...UNKNOWN_LINK_ORIGIN, release }, ignored: [] });
   const ignored = paramOf(route.params, 'r') === undefined ? [] : ['r'];
@@ -129,9 +129,9 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<PageAdd
 
 /** Resolves a link to a chapter of the former course to the lesson's caption or quiz question that replaced it. */
 function readChapter(path: string, params: Route['params']): Result<PageAddress> {
-  const chapter = FORMER_CHAPTERS[Number(path) - 1];
+  const chapter = LEGACY_TUTORIAL_CHAPTERS[Number(path) - 1];
   if (chapter === undefined)
-    return fail(`link: expected a chapter from 1 to ${FORMER_CHAPTERS.length} after #/course/`);
+    return fail(`link: expected a chapter from 1 to ${LEGACY_TUTORIAL_CHAPTERS.length} after #/course/`);
   const { design, watch, predict } = chapter;
   const part = paramOf(params, 'part');
   if (part === 'predict') return readStep(`${design}/${predict}`, [['question', '']]);
@@ -141,7 +141,7 @@ function readChapter(path: string, params: Route['params']): Result<PageAddress>
 }
 
 /** The URL parameters that a built-in lesson accepts. Its run is fixed, so its link only says how that is shown. */
-const LESSON_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'break', ...CHOICE_PARAMS]);
+const LESSON_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'break', ...DISPLAY_CHOICE_URL_PARAMS]);
 
 function readLessonParams(params: Route['params']) {
   return readParams(params.filter(([name]) => LESSON_PARAMS.has(name)));

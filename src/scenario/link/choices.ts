@@ -86,41 +86,46 @@ const CHOICES: { readonly [K in keyof DisplayChoices]: Choice<DisplayChoices[K]>
   zoom: { ...RANGE, param: 'zoom' },
 };
 
-export const CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof DisplayChoices)[];
-export const CHOICE_PARAMS = CHOICE_KEYS.map((key) => CHOICES[key].param);
+export const DISPLAY_CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof DisplayChoices)[];
+export const DISPLAY_CHOICE_URL_PARAMS = DISPLAY_CHOICE_KEYS.map((key) => CHOICES[key].param);
 
 const pick = (
   keys: readonly (keyof DisplayChoices)[],
   valueOf: (key: keyof DisplayChoices) => unknown,
 ): PartialDisplayChoices => Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
 
-export const DEFAULT_DISPLAY_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as DisplayChoices;
+export const DEFAULT_DISPLAY_CHOICES = pick(
+  DISPLAY_CHOICE_KEYS,
+  (key) => CHOICES[key].usual,
+) as DisplayChoices;
 
 /**
  * Returns the display options that differ from their defaults. The default view of the cluster drawing is `usualView`; if that is not
  * given, any view counts as differing.
  */
-export function nonDefaultChoices(
+export function nonDefaultDisplayChoices(
   source: Partial<DisplayChoices>,
   usualView?: StageView,
 ): PartialDisplayChoices {
   const usual = { ...DEFAULT_DISPLAY_CHOICES, stageView: usualView };
   return pick(
-    CHOICE_KEYS.filter((key) => source[key] !== undefined && !isDeepEqual(source[key], usual[key])),
+    DISPLAY_CHOICE_KEYS.filter((key) => source[key] !== undefined && !isDeepEqual(source[key], usual[key])),
     (key) => source[key],
   );
 }
 
 /** Parses one link parameter as a display choice; null if it is not one, or its value is malformed. */
-export function readChoice(param: string, text: string): PartialDisplayChoices | null {
-  const key = CHOICE_KEYS.find((each) => CHOICES[each].param === param);
+export function parseDisplayChoiceParam(param: string, text: string): PartialDisplayChoices | null {
+  const key = DISPLAY_CHOICE_KEYS.find((each) => CHOICES[each].param === param);
   const value = key && CHOICES[key].read(text);
   return key === undefined || value === undefined ? null : { [key]: value };
 }
 
-export function choiceParams(source: PartialDisplayChoices): (readonly [param: string, text: string])[] {
-  const chosen = nonDefaultChoices(source);
-  return CHOICE_KEYS.filter((key) => key in chosen).map((key) => {
+export function displayChoicesToParams(
+  source: PartialDisplayChoices,
+): (readonly [param: string, text: string])[] {
+  const chosen = nonDefaultDisplayChoices(source);
+  return DISPLAY_CHOICE_KEYS.filter((key) => key in chosen).map((key) => {
     const choice: Choice<unknown> = CHOICES[key];
     return [choice.param, (choice.write ?? String)(chosen[key] ?? '')];
   });

@@ -9,14 +9,14 @@ import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { decodeBase64Url, encodeBase64Url } from './base64url.ts';
 import { checksum } from './checksum.ts';
-import { choiceParams, readChoice } from './choices.ts';
+import { displayChoicesToParams, parseDisplayChoiceParam } from './choices.ts';
 import { deflateAscii, inflateAscii } from './deflate.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { withCurrentWording } from './former-words.ts';
-import { queryString, releaseIn, routeOf, splitParams } from './route.ts';
-import type { Param, Route } from './route.ts';
+import { queryString, releaseInParams, routeOf, splitParams } from './route.ts';
+import type { QueryParam, Route } from './route.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 import { formatLinkFingerprint, parseLinkFingerprint } from './fingerprint.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
@@ -26,7 +26,7 @@ import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, omitDefaults } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
-import { CHECKED_RULES } from '../rules/index.ts';
+import { RULES_GUARDED_BY_CHECKS } from '../rules/index.ts';
 
 /**
  * The decoded link of a run. A link keeps the run and the viewpoint on it apart:
@@ -150,7 +150,7 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
     ignored,
     ...secretsField([...run.value.dropped, ...dropped]),
   };
-  const release = releaseIn(given);
+  const release = releaseInParams(given);
   return ok(
     release === undefined ? link : { ...link, view: { clicks: [], ...view }, origin: { ...origin, release } },
   );
@@ -160,7 +160,7 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
 interface LinkedRun {
   readonly scenario: ScenarioDoc;
   readonly fp: string | null;
-  readonly params: readonly Param[];
+  readonly params: readonly QueryParam[];
   /** The fields from which a secret was removed. */
   readonly dropped: readonly string[];
 }
@@ -273,7 +273,7 @@ interface Params {
   readonly ignored: readonly string[];
 }
 
-export function readParams(params: readonly Param[]): Result<Params> {
+export function readParams(params: readonly QueryParam[]): Result<Params> {
   let seed: number | null = null;
   let at: SimTime | null = null;
   let selection: string | null = null;
@@ -302,7 +302,7 @@ export function readParams(params: readonly Param[]): Result<Params> {
     } else if (name === 'fp') {
       fp = value;
     } else if (name !== 'r' || !isReleaseName(value)) {
-      const shown = readShown(name, value) ?? readChoice(name, value);
+      const shown = readShown(name, value) ?? parseDisplayChoiceParam(name, value);
       if (shown === null) ignored.push(name);
       else rest = { ...rest, ...shown };
     }
@@ -315,7 +315,10 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isPageMode(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
   if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
-  if (name === 'break' && (value === EXPLAIN_ANY_VIOLATION || CHECKED_RULES.some(({ id }) => id === value)))
+  if (
+    name === 'break' &&
+    (value === EXPLAIN_ANY_VIOLATION || RULES_GUARDED_BY_CHECKS.some(({ id }) => id === value))
+  )
     return { brokenRule: value };
   if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
   if (name === 'edit' || name === 'hunt') return { opens: name };
@@ -332,7 +335,7 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
     ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
     ...(viewpoint.stop === undefined ? [] : [`stop=${viewpoint.stop}`]),
-    ...choiceParams(viewpoint).map(([name, text]) => `${name}=${escapeParam(text)}`),
+    ...displayChoicesToParams(viewpoint).map(([name, text]) => `${name}=${escapeParam(text)}`),
     ...(viewpoint.brokenRule === undefined ? [] : [`break=${escapeParam(viewpoint.brokenRule)}`]),
     ...varyParams(viewpoint),
     ...clicksParam(viewpoint),

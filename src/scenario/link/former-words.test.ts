@@ -5,7 +5,11 @@ import { withTimers } from '../document/with-timers.ts';
 import { libraryDoc } from '../library/index.ts';
 import { originalScenarioOf } from '../library/original.ts';
 import { decodeLink, encodeLink } from './codec.ts';
-import { FORMER_TIMINGS, FORMER_TEXT_CHECKSUMS, withCurrentWording } from './former-words.ts';
+import {
+  FORMER_CAPTION_TIMING_CHECKSUMS,
+  FORMER_TEXT_CHECKSUMS,
+  withCurrentWording,
+} from './former-words.ts';
 
 test('a link with a story’s former caption opens with today’s, and keeps what its sender wrote', async () => {
   const story = must(libraryDoc('ycsb-a'), 'the story');
@@ -58,6 +62,8 @@ test.each(SAVED)('$id keeps the moments of its captions once one was edited', (s
 
 test('former words belong to stories of the library', () => {
   expect(
-    Object.keys({ ...FORMER_TEXT_CHECKSUMS, ...FORMER_TIMINGS }).filter((id) => libraryDoc(id) === null),
+    Object.keys({ ...FORMER_TEXT_CHECKSUMS, ...FORMER_CAPTION_TIMING_CHECKSUMS }).filter(
+      (id) => libraryDoc(id) === null,
+    ),
   ).toEqual([]);
 });

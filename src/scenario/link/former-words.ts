@@ -89,7 +89,7 @@ export const FORMER_TEXT_CHECKSUMS: Readonly<Record<string, readonly string[]>> 
  * The `captionTimingChecksum` values that built-in scenarios had in earlier releases, on fast and on production timers. When you move or
  * add a caption, add the old checksums here.
  */
-export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
+export const FORMER_CAPTION_TIMING_CHECKSUMS: Readonly<Record<string, readonly string[]>> = {
   'rawkv-case-3-1-split': ['ab06211b'],
   balance: ['b7e1d4d6'],
   'hot-region': ['199b9709'],
@@ -139,7 +139,8 @@ export function withCurrentWording(scenario: ScenarioDoc): ScenarioDoc {
   const current = (text: string, today = text) => (former.includes(checksum(text)) ? today : text);
   const captionOf = (beat: CaptionSpec) => story.beats.find(({ id }) => id === beat.id)?.caption;
   const beats = scenario.beats.map((beat) => ({ ...beat, caption: current(beat.caption, captionOf(beat)) }));
-  const hasFormerTiming = FORMER_TIMINGS[story.id]?.includes(captionTimingChecksum(beats)) === true;
+  const hasFormerTiming =
+    FORMER_CAPTION_TIMING_CHECKSUMS[story.id]?.includes(captionTimingChecksum(beats)) === true;
   const isOutdated = hasFormerTiming && beats.every((beat) => beat.caption === captionOf(beat));
   return {
     ...scenario,

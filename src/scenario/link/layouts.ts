@@ -6,7 +6,7 @@ import { isPreset, PRESET_IDS, DEFAULT_PRESETS } from '../layouts/presets.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { paramOf } from './route.ts';
-import type { Param } from './route.ts';
+import type { QueryParam } from './route.ts';
 
 const RUN = '#/run/';
 
@@ -26,7 +26,7 @@ export async function layoutsParams(request: LayoutsRequest): Promise<Result<str
   return ok([`of=${parts.join()}`, ...(request.load === 'txn' ? [] : [`load=${request.load}`])]);
 }
 
-export async function readLayouts(params: readonly Param[]): Promise<Result<LayoutsRequest>> {
+export async function readLayouts(params: readonly QueryParam[]): Promise<Result<LayoutsRequest>> {
   const load = LAYOUT_WORKLOADS.find((each) => each === (paramOf(params, 'load') ?? 'txn'));
   if (load === undefined) return fail('link: expected load=txn or load=raw');
   const words = paramOf(params, 'of')?.split(',') ?? DEFAULT_PRESETS;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { aStoreDies } from '../library/a-store-dies.ts';
+import { aStoreDiesStory } from '../library/a-store-dies.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { fragmentOf } from './pasted.ts';
 
@@ -23,7 +23,7 @@ const gap = fc.constantFrom('', '\n', '\r\n  ', '\n> ', '\u200b', '\u00ad', '\u2
 
 test('a link opens whole however mail and chat have wrapped and decorated it', async () => {
   const viewpoint = { at: 2_500_000, selection: 'region:3' };
-  const docs = fc.constantFrom(aStoreDies, { ...aStoreDies, untilUs: 9_000_000 });
+  const docs = fc.constantFrom(aStoreDiesStory, { ...aStoreDiesStory, untilUs: 9_000_000 });
   await fc.assert(
     fc.asyncProperty(docs, around, gap, fc.nat(), async (scenario, decorate, between, place) => {
       const link = await encodeLink(scenario, viewpoint);
@@ -41,7 +41,7 @@ test('a comparison keeps the punctuation that it ends with', async () => {
   await fc.assert(
     fc.asyncProperty(fc.string(), fc.constantFrom('', ')', '.', "'", '"', '*'), async (text, end) => {
       const viewpoint = { at: null, selection: null, versus: text + end };
-      const link = await encodeLink(aStoreDies, viewpoint);
+      const link = await encodeLink(aStoreDiesStory, viewpoint);
       for (const form of formsOf(`(${link.ok ? link.value : ''})`))
         expect(await decodeLink(form)).toMatchObject({
           value: { view: viewpoint },

@@ -10,10 +10,10 @@ export interface Route {
   readonly kind: (typeof SCREEN_ROUTES)[number] | 'run' | 'home';
   /** The path after the screen's name, or the whole path of a run. */
   readonly path: string;
-  readonly params: readonly Param[];
+  readonly params: readonly QueryParam[];
 }
 
-export type Param = readonly [name: string, value: string];
+export type QueryParam = readonly [name: string, value: string];
 
 /** Parses a whole URL or its part from `#` on, as people paste it. Null if the text is not a link. */
 export function routeOf(text: string): Route | null {
@@ -28,18 +28,18 @@ export function routeOf(text: string): Route | null {
 }
 
 /** Returns the value of a link parameter. If it is repeated, the last one counts. */
-export function paramOf(params: readonly Param[], name: string): string | undefined {
+export function paramOf(params: readonly QueryParam[], name: string): string | undefined {
   return params.findLast(([each]) => each === name)?.[1];
 }
 
 /** Returns the release that a link's parameters name; undefined if they name none, or a malformed one. */
-export function releaseIn(params: readonly Param[]): string | undefined {
+export function releaseInParams(params: readonly QueryParam[]): string | undefined {
   const release = paramOf(params, 'r');
   return release !== undefined && isReleaseName(release) ? release : undefined;
 }
 
 /** Splits a query such as `a=1&b` into names and unescaped values. */
-export function splitParams(search: string): Param[] {
+export function splitParams(search: string): QueryParam[] {
   return search
     .split('&')
     .filter((part) => part !== '')

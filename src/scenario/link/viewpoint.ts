@@ -15,7 +15,7 @@ export function isPageMode(text: string | null): text is PageMode {
 }
 
 /** The tools in the panel below the cluster drawing, in the order of their tabs. */
-export const TOOLS = [
+export const TOOL_PANEL_IDS = [
   'checks',
   'log',
   'messages',
@@ -28,10 +28,10 @@ export const TOOLS = [
   'recovery',
   'console',
 ] as const;
-export type ToolId = (typeof TOOLS)[number];
+export type ToolId = (typeof TOOL_PANEL_IDS)[number];
 
 export function isTool(text: string | null): text is ToolId {
-  return TOOLS.some((tool) => tool === text);
+  return TOOL_PANEL_IDS.some((tool) => tool === text);
 }
 
 /** The display state that a link carries besides the run, such as the time, the selection and the tool. */

@@ -20,7 +20,7 @@ export interface ValidationExperiment {
   readonly seconds: number;
 }
 
-export const FAULT_AT = 10 * US_PER_S;
+export const EXPERIMENT_FAULT_AT_US = 10 * US_PER_S;
 
 const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', sumPercent: 0, asyncCommit: true };
 const READER = { kind: 'reads', id: 'reader', az: 'az-3', replicaRead: 'closest-replicas', thinkUs: '2s' };
@@ -28,7 +28,7 @@ const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
 const storesIn = (...zones: number[]) => zones.map((zone) => ({ az: `az-${zone}` }));
 
 /** A setup of three zones, each with a store and a PD member. Each of six Regions has its own thread. */
-export const PLAIN_SETUP: ValidationSetup = {
+export const BASIC_THREE_ZONE_SETUP: ValidationSetup = {
   cluster: {
     pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
     etcd: null,
@@ -40,19 +40,19 @@ export const PLAIN_SETUP: ValidationSetup = {
 
 /** The plain setup with the leader lease that was PD's default before 8.5.2. */
 export const OLD_PD_LEASE_SETUP: ValidationSetup = {
-  ...PLAIN_SETUP,
+  ...BASIC_THREE_ZONE_SETUP,
   config: { pd: { leaderLeaseUs: '3s', tsoWindowMs: 3_000 } },
 };
 
 export const MANY_REGIONS_SETUP: ValidationSetup = {
-  cluster: { ...PLAIN_SETUP.cluster, splitKeys: upTo(149).map((i) => `t1_r${i + 1}`) },
+  cluster: { ...BASIC_THREE_ZONE_SETUP.cluster, splitKeys: upTo(149).map((i) => `t1_r${i + 1}`) },
   workload: [{ ...BANK, threads: 2, accounts: 150 }],
 };
 
 export const CHANGEFEED_SETUP: ValidationSetup = {
-  ...PLAIN_SETUP,
+  ...BASIC_THREE_ZONE_SETUP,
   cluster: {
-    ...PLAIN_SETUP.cluster,
+    ...BASIC_THREE_ZONE_SETUP.cluster,
     captures: storesIn(2, 3),
     recovery: { az: 'az-2' },
     changefeeds: [{ id: 'cf-1', spans: 2, splitKeys: ['t1_r30'] }],
@@ -113,6 +113,6 @@ export function experimentScenario(
 
 /** Returns the scenario that reproduces a published measurement. Its PD evicts slow stores, as a stock one does. */
 export function publishedScenario(id: string, title: string, experiment: ValidationExperiment): ScenarioDoc {
-  const scenario = experimentScenario(`published-${id}`, title, experiment, FAULT_AT);
+  const scenario = experimentScenario(`published-${id}`, title, experiment, EXPERIMENT_FAULT_AT_US);
   return { ...scenario, config: withSlowStoreEviction(scenario.config) };
 }

@@ -13,7 +13,7 @@ import type { ValidationMetric } from './rows.ts';
  */
 const TOLERANCES = { steady: [0.2, 0.1], event: [1, 0.15] } as const;
 
-export interface MeasuredRow extends ValidationExperiment {
+export interface RealClusterMeasurement extends ValidationExperiment {
   readonly title: string;
   readonly figure: ValidationMetric;
   /** The measured value of each pass on the real cluster. */
@@ -204,14 +204,14 @@ const ROWS = {
     faults: ['resignOwner'],
     seconds: 25,
   },
-} satisfies Record<string, MeasuredRow>;
+} satisfies Record<string, RealClusterMeasurement>;
 
 export type MeasuredId = keyof typeof ROWS;
 
-export const REAL_CLUSTER_MEASUREMENTS: Readonly<Record<MeasuredId, MeasuredRow>> = ROWS;
+export const REAL_CLUSTER_MEASUREMENTS: Readonly<Record<MeasuredId, RealClusterMeasurement>> = ROWS;
 export const MEASURED_IDS = Object.keys(ROWS) as readonly MeasuredId[];
 
-export function measuredDocumentOf(id: MeasuredId, seed: number): ScenarioDoc {
+export function scenarioOfMeasurement(id: MeasuredId, seed: number): ScenarioDoc {
   return {
     ...experimentScenario(
       `measured-${id}`,
@@ -227,7 +227,10 @@ export function measuredDocumentOf(id: MeasuredId, seed: number): ScenarioDoc {
  * True if the real cluster's median lies within the range of the simulated values, plus a tolerance that was fixed together with the
  * predictions.
  */
-export function agreesWithReal({ real, faults }: MeasuredRow, simulated: readonly number[]): boolean {
+export function agreesWithReal(
+  { real, faults }: RealClusterMeasurement,
+  simulated: readonly number[],
+): boolean {
   const [margin, share] = TOLERANCES[faults.length === 0 ? 'steady' : 'event'];
   const tolerance = Math.max(margin, share * (medianOf(simulated) ?? NaN));
   const median = medianOf(real) ?? NaN;

@@ -2,14 +2,14 @@ import { PUBLISHED_MEASUREMENTS, METRIC_UNITS } from './rows.ts';
 import type { ValidationMetric, PublishedId } from './rows.ts';
 import SIMULATED from './simulated.json' with { type: 'json' };
 
-export const toTenth = (value: number): number => Math.round(10 * value) / 10;
+export const roundToTenth = (value: number): number => Math.round(10 * value) / 10;
 
 /** Formats the range of a metric over seeds or passes: `11.2–17.9 s`. */
 export function rangeText(values: readonly number[], figure: ValidationMetric): string {
-  const ends = new Set([Math.min(...values), Math.max(...values)].map(toTenth));
+  const ends = new Set([Math.min(...values), Math.max(...values)].map(roundToTenth));
   return `${[...ends].join('–')} ${METRIC_UNITS[figure]}`;
 }
 
-export function simulatedText(id: PublishedId): string {
+export function simulatedRangeText(id: PublishedId): string {
   return rangeText(SIMULATED[id], PUBLISHED_MEASUREMENTS[id].figure);
 }

@@ -1,4 +1,4 @@
-import { offByDefaultRule, rule } from './rule.ts';
+import { offByDefaultRule, defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const RESOLVED = 'resolved-ts-safety';
@@ -11,28 +11,28 @@ const QUOTA = 'sink-memory';
 
 /** The protocol rules of change data capture inside a store. */
 export const CDC_RULES: readonly RuleSpec[] = [
-  rule(
+  defineRule(
     'R-OBSERVE-BEFORE-ACK',
     'A write reaches the CDC endpoint before it is acknowledged to the client.',
     [RESOLVED],
     'tikv: components/raftstore/src/store/fsm/apply.rs',
     'busy-feed',
   ),
-  rule(
+  defineRule(
     'R-FIFO-ENDPOINT',
     'The CDC endpoint sends rows and resolved ts in the order in which it received them.',
     [RESOLVED],
     'tikv: components/cdc/src/endpoint.rs',
     'late-feed',
   ),
-  rule(
+  defineRule(
     'R-CHECK-LEADER',
     'A resolved ts is published only after a quorum has confirmed the leader. config.cdc.checkLeader sets whether this check runs before or after the timestamp is chosen.',
     [QUORUM, RESOLVED],
     'tikv#7390; tikv: components/resolved_ts/src/advance.rs',
     'stale-leader',
   ),
-  rule(
+  defineRule(
     'R-CHECK-EPOCH',
     'The leader check for a resolved ts also compares the Region epoch.',
     [QUORUM, RESOLVED],
@@ -46,70 +46,70 @@ export const CDC_RULES: readonly RuleSpec[] = [
     'Raftide’s own, missing from tikv: components/resolved_ts/src/advance.rs',
     'merge-resolved-ts',
   ),
-  rule(
+  defineRule(
     'R-EARLY-QUORUM',
     'A round of leader checks ends as soon as every Region has a quorum, without waiting for unresponsive stores.',
     [PROGRESS],
     'tikv#15567',
     'silent-store',
   ),
-  rule(
+  defineRule(
     'R-GLOBAL-MIN-LOCK',
     'A resolved ts stays below the timestamp of the oldest write in flight on the store.',
     [RESOLVED],
     'rfcs: text/0083-rawkv-change-data-capture.md',
     'busy-feed',
   ),
-  rule(
+  defineRule(
     'R-NO-RTS-BEFORE-INIT',
     'No resolved ts is sent or accepted until the incremental scan has finished.',
     [RESOLVED, CHECKPOINT],
     'tikv#12156',
     'rts-before-init',
   ),
-  rule(
+  defineRule(
     'R-SNAPSHOT-ATOMIC',
     'The incremental scan takes its snapshot at the log index where the store starts to observe changes.',
     [CUT],
     'tikv: components/cdc/src/initializer.rs',
     'late-feed',
   ),
-  rule(
+  defineRule(
     'R-OBSERVE-ID',
     'Batches of changes with an outdated observe id are dropped.',
     [PROGRESS, RESOLVED],
     'tikv: components/cdc/src/delegate.rs',
     'old-observation',
   ),
-  rule(
+  defineRule(
     'R-NO-EVENT-AFTER-ERROR',
     'After a subscription gets an error, no more events are sent for it.',
     [RESOLVED],
     'tikv#17248',
     'scan-meets-split',
   ),
-  rule(
+  defineRule(
     'R-EPOCH-EVENT',
     'A split or merge ends the subscription with EpochNotMatch, sent in order with the changes.',
     [RESOLVED, CHECKPOINT, DOWNSTREAM],
     'tikv: components/cdc/src/delegate.rs',
     'scan-meets-split',
   ),
-  rule(
+  defineRule(
     'R-DESTROY-EVENT',
     'When a store destroys its replica of a Region, it ends that Region’s subscriptions with RegionNotFound.',
     [PROGRESS],
     'tikv#7356',
     'merged-away',
   ),
-  rule(
+  defineRule(
     'R-KEEP-OBSERVING',
     'A store keeps observing a Region until its last subscriber leaves.',
     [CUT, DOWNSTREAM],
     'tikv#12262',
     'two-feeds',
   ),
-  rule(
+  defineRule(
     'R-CONGESTION',
     'When the event feeds have used up their memory quota, the store ends a Region’s subscription with Congested.',
     [QUOTA],

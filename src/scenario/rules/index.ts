@@ -5,7 +5,7 @@ import { READ_RULES } from './reads.ts';
 import { RECOVERY_RULES } from './recovery.ts';
 import { SCHEMA_RULES } from './schemas.ts';
 import { TIMESTAMP_RULES } from './timestamps.ts';
-import { rulesNeedingFeature, rule } from './rule.ts';
+import { rulesNeedingFeature, defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 import { TXN_RULES } from './txn.ts';
 import { STREAM_RULES } from './streaming.ts';
@@ -24,63 +24,63 @@ export const RULES: readonly RuleSpec[] = [
   ...CAPTURE_RULES,
 
   // The rules of Regions and Raft consensus.
-  rule(
+  defineRule(
     'R-COMMIT-OWN-TERM',
     'A leader commits an entry by counting replicas only if the entry is from its own term.',
     ['leader-completeness', 'state-machine-safety'],
     'Raft paper, 5.4.2 and figure 8',
     'old-term-entry',
   ),
-  rule(
+  defineRule(
     'R-VOTE-AFTER-PERSIST',
     'A vote is sent only after it is on disk.',
     ['election-safety'],
     'Raft paper, figure 2',
     'vote-before-disk',
   ),
-  rule(
+  defineRule(
     'R-ACK-AFTER-PERSIST',
     'A follower acknowledges log entries only after they are on disk.',
     ['leader-completeness', 'state-machine-safety'],
     'Raft paper, figure 2',
     'ack-before-disk',
   ),
-  rule(
+  defineRule(
     'R-VOTE-LOG-CHECK',
     'A peer votes only for a candidate whose log is at least as up to date as its own.',
     ['leader-completeness', 'state-machine-safety'],
     'Raft paper, 5.4.1',
     'incomplete-log',
   ),
-  rule(
+  defineRule(
     'R-JOINT-BOTH-HALVES',
     'During a membership change, every decision needs a majority of both the old and the new voters.',
     ['leader-completeness', 'state-machine-safety'],
     'Raft paper, 6',
     'joint-halves',
   ),
-  rule(
+  defineRule(
     'R-READ-QUORUM',
     'Without a lease, a leader serves a read only after a quorum has confirmed that it is still the leader.',
     [READS],
     'Raft thesis, 6.4',
     'deposed-reader',
   ),
-  rule(
+  defineRule(
     'R-READ-OWN-TERM',
     'A new leader serves no reads until it has committed an entry in its own term.',
     [READS, 'linearizability'],
     'Raft thesis, 6.4; tikv#6340; etcd#7332',
     'read-before-own-term',
   ),
-  rule(
+  defineRule(
     'R-READ-CTX-UNIQUE',
     'Each read index request has a unique context, so that a delayed response cannot confirm a later read.',
     [READS, 'linearizability'],
     'etcd#20418; etcd-io/raft#397',
     'late-heartbeat',
   ),
-  rule(
+  defineRule(
     'R-CAS-ONCE',
     'A compare-and-swap that may already have been executed is not retried.',
     ['linearizability'],
@@ -89,14 +89,14 @@ export const RULES: readonly RuleSpec[] = [
   ),
   ...rulesNeedingFeature(
     'relay',
-    rule(
+    defineRule(
       'R-RELAY-OWN-ACK',
       'A replica that relays entries acknowledges them only for itself, not for the replicas that it relays to.',
       ['leader-completeness', 'state-machine-safety'],
       'rfcs#98',
       'fr-own-ack',
     ),
-    rule(
+    defineRule(
       'R-RELAY-TERM',
       'When a leader’s term ends, a replica discards the entries that it had yet to relay for that leader.',
       ['election-safety', 'state-machine-safety'],
@@ -104,63 +104,63 @@ export const RULES: readonly RuleSpec[] = [
       'fr-late-read',
     ),
   ),
-  rule(
+  defineRule(
     'R-MERGE-CATCHUP-BY-INDEX',
     'A merge’s source peer counts as caught up only when it has applied the PrepareMerge of this merge, not of an earlier one.',
     ['merge-completeness'],
     'tikv#6460',
     'merge-generations',
   ),
-  rule(
+  defineRule(
     'R-ROLLBACK-MAJORITY',
     'A merge is rolled back only when a majority of the source Region’s peers ask for it.',
     ['merge-rollback'],
     'tikv#6584',
     'merge-rollback-minority',
   ),
-  rule(
+  defineRule(
     'R-MERGE-ATOMIC-DESTROY',
     'A store applies a snapshot and destroys the Regions that it replaces in one atomic write.',
     ['merge-completeness'],
     'tikv#7027',
     'merge-crash-in-snapshot',
   ),
-  rule(
+  defineRule(
     'R-MERGE-FLAG-RESTORE',
     'A store that restarts restores the merge state of its Regions.',
     ['merge-completeness'],
     'tikv#5868',
     'merge-restart',
   ),
-  rule(
+  defineRule(
     'R-LEASE-SUSPECT-EARLY',
     'A leader gives up its lease before it tells any peer that a PrepareMerge is committed.',
     ['lease-disjoint', READS],
     'tikv#8056',
     'lease-in-merge',
   ),
-  rule(
+  defineRule(
     'R-NO-EARLY-VOTE',
     'A store does not vote for one election timeout after a restart, because a leader’s lease may still depend on it.',
     ['lease-disjoint', READS],
     'tikv#15035',
     'forgotten-lease',
   ),
-  rule(
+  defineRule(
     'R-READ-EPOCH-RECHECK',
     'A read that had to wait checks the Region epoch again before it is served.',
     [READS],
     'tikv#1682',
     'read-across-split',
   ),
-  rule(
+  defineRule(
     'R-PREVOTE',
     'A peer checks that it could win an election before it increments its term.',
     ['leader-calm'],
     'Raft thesis, 9.6',
     'lonely-candidate',
   ),
-  rule(
+  defineRule(
     'R-CHECK-QUORUM',
     'A leader that does not hear from a quorum steps down.',
     ['leader-calm'],
@@ -201,9 +201,9 @@ export function storyShowsRule(story: string): boolean {
 }
 
 /** The protocol rules whose absence an invariant check can notice. */
-export const CHECKED_RULES: readonly RuleSpec[] = RULES.filter(({ guards }) => guards.length > 0);
+export const RULES_GUARDED_BY_CHECKS: readonly RuleSpec[] = RULES.filter(({ guards }) => guards.length > 0);
 
 /** The protocol rules that have a built-in scenario which fails without them. */
-export const RULES_WITH_FAILING_STORY: readonly RuleSpec[] = CHECKED_RULES.filter(
+export const RULES_WITH_FAILING_STORY: readonly RuleSpec[] = RULES_GUARDED_BY_CHECKS.filter(
   ({ story }) => story !== '',
 );

@@ -1,4 +1,4 @@
-import { rulesNeedingFeature, rule } from './rule.ts';
+import { rulesNeedingFeature, defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const SNAPSHOT = ['snapshot-isolation', 'bank-sum'];
@@ -7,70 +7,70 @@ const SAFE_TS = ['safe-ts-sound'];
 /** The protocol rules of follower reads and stale reads. */
 export const READ_RULES: readonly RuleSpec[] = rulesNeedingFeature(
   'readers',
-  rule(
+  defineRule(
     'R-REPLICA-APPLIED',
     'A follower serves a read only after it has applied the log up to the leader’s read index.',
     SNAPSHOT,
     'tikv#5051',
     'reads-follower-waits',
   ),
-  rule(
+  defineRule(
     'R-REPLICA-LOCKS',
     'The leader checks for a memory lock on the key of a follower read.',
     SNAPSHOT,
     'tikv#8926',
     'reads-follower-waits',
   ),
-  rule(
+  defineRule(
     'R-REPLICA-MAX-TS',
     'The leader raises its max ts to the timestamp of a follower read.',
     SNAPSHOT,
     'tikv#8669',
     'reads-follower-waits',
   ),
-  rule(
+  defineRule(
     'R-REPLICA-LOCKS-AT-LEADER',
     'A former leader forwards a follower’s read index request unchanged, so that the current leader checks the locks.',
     SNAPSHOT,
     'tikv#12115',
     'reads-follower-waits',
   ),
-  rule(
+  defineRule(
     'R-STALE-SAFE-TS',
     'A replica serves a stale read only at or below its safe ts.',
     SNAPSHOT,
     'tikv#9347',
     'reads-zone-cut',
   ),
-  rule(
+  defineRule(
     'R-SAFE-TS-INDEX',
     'A replica adopts a safe ts only after it has applied the log up to the index sent with it.',
     SAFE_TS,
     'tikv#10104',
     'reads-zone-cut',
   ),
-  rule(
+  defineRule(
     'R-SAFE-TS-LOCKS',
     'A new leader scans its locks before it advances the safe ts.',
     SAFE_TS,
     'tikv: components/resolved_ts/src/scanner.rs',
     'reads-lock-holds-safe-ts',
   ),
-  rule(
+  defineRule(
     'R-SAFE-TS-MERGE-MIN',
     'A merged Region takes the lower safe ts of the two.',
     SAFE_TS,
     'tikv#10215',
     'reads-through-merge',
   ),
-  rule(
+  defineRule(
     'R-SAFE-TS-MERGE-STOP',
     'The safe ts of a merge’s source Region stops advancing when PrepareMerge commits.',
     SAFE_TS,
     'tikv#10215',
     'reads-through-merge',
   ),
-  rule(
+  defineRule(
     'R-STALE-GC',
     'A client rejects a stale read below the GC safe point.',
     ['gc-safe-point'],

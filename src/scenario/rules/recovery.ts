@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { RuleSpec } from './rule.ts';
-import { rulesNeedingFeature, ruleWithCommands, rule } from './rule.ts';
+import { rulesNeedingFeature, ruleWithCommands, defineRule } from './rule.ts';
 
 const POINT = 'point-in-time';
 const COVERAGE = 'redo-coverage';
@@ -9,7 +9,7 @@ const COVERAGE = 'redo-coverage';
 export const RECOVERY_RULES: readonly RuleSpec[] = [
   ...rulesNeedingFeature(
     'syncpoints',
-    rule(
+    defineRule(
       'R-SYNCPOINT-KEEP',
       'An owner that reaches the same syncpoint again keeps the existing row (INSERT IGNORE).',
       [POINT],
@@ -30,43 +30,43 @@ export const RECOVERY_RULES: readonly RuleSpec[] = [
       'tiflow: cdc/scheduler/internal/v3/replication/replication_manager.go',
       'dr-store-outage',
     ),
-    rule(
+    defineRule(
       'R-REDO-ALL-SPANS',
       'The redo log’s resolved ts is the minimum over all spans, including those that no capture is replicating.',
       [COVERAGE],
       'tiflow#5587',
     ),
-    rule(
+    defineRule(
       'R-REDO-MONOTONE',
       'The redo log’s resolved ts does not go back when a span that has moved reports an older one.',
       ['watermark-order'],
       'tiflow#7884; tiflow#8601',
     ),
-    rule(
+    defineRule(
       'R-REDO-KEEP',
       'A redo log file is deleted only after the checkpoint has passed all of its rows.',
       [COVERAGE],
       'tiflow: cdc/redo/meta_manager.go',
     ),
-    rule(
+    defineRule(
       'R-REDO-PATIENCE',
       'If the redo log’s storage is unavailable, a capture retries for minutes before it restarts the changefeed.',
       [],
       'tiflow#8089',
     ),
-    rule(
+    defineRule(
       'R-REDO-APPLY-ALL',
       'Redo apply reads every file with rows after the checkpoint, even if some of them are after the resolved ts.',
       [POINT],
       'tiflow#8318',
     ),
-    rule(
+    defineRule(
       'R-REDO-SAFE-MODE',
       'Redo apply writes an inserted row with REPLACE, because the row may already exist downstream.',
       [],
       'tiflow#7526; ticdc#2167',
     ),
-    rule(
+    defineRule(
       'R-REDO-APPLY-QUOTA',
       'Redo apply writes in batches that fit its memory quota, however long the log is.',
       ['sink-memory'],

@@ -2,7 +2,7 @@ import type { ScenarioCommand } from '../document/document.ts';
 import type { StoryId } from '../library/catalogue.ts';
 
 /** Optional parts of the system that some protocol rules need, and most scenarios lack. */
-export type Feature = 'hlc' | 'relay' | 'readers' | 'redo' | 'syncpoints';
+export type OptionalSystemFeature = 'hlc' | 'relay' | 'readers' | 'redo' | 'syncpoints';
 
 /**
  * A protocol rule that a scenario can switch on or off. With the rule off, the checks in `guards` must catch the bug that the real system
@@ -25,7 +25,7 @@ export interface RuleSpec {
    */
   readonly given?: readonly string[];
   /** The rule applies only in a scenario that has this feature. */
-  readonly needs?: Feature;
+  readonly needs?: OptionalSystemFeature;
   /** Commands that the page's "Now break it" adds to the runs with and without the rule, so that the violation has a visible consequence. */
   readonly provoke?: readonly ScenarioCommand[];
   /**
@@ -35,7 +35,7 @@ export interface RuleSpec {
   readonly initially: 'on' | 'off';
 }
 
-export const rule = (
+export const defineRule = (
   id: string,
   words: string,
   guards: readonly string[],
@@ -44,26 +44,31 @@ export const rule = (
 ): RuleSpec => ({ id, words, guards, source, story, initially: 'on' });
 
 /** Defines a protocol rule that matters only in a system with another flaw, which the settings `given` add to the rule's scenario. */
-export const ruleWithSettings = (given: readonly string[], ...entry: Parameters<typeof rule>): RuleSpec => ({
-  ...rule(...entry),
+export const ruleWithSettings = (
+  given: readonly string[],
+  ...entry: Parameters<typeof defineRule>
+): RuleSpec => ({
+  ...defineRule(...entry),
   given,
 });
 
 /** Defines a protocol rule for which switching it off breaks its example scenario only if the commands `provoke` are added too. */
 export const ruleWithCommands = (
   provoke: readonly ScenarioCommand[],
-  ...entry: Parameters<typeof rule>
+  ...entry: Parameters<typeof defineRule>
 ): RuleSpec => ({
-  ...rule(...entry),
+  ...defineRule(...entry),
   provoke,
 });
 
 /** Defines a rule that the real systems do not have, so it is off by default. */
-export const offByDefaultRule = (...entry: Parameters<typeof rule>): RuleSpec => ({
-  ...rule(...entry),
+export const offByDefaultRule = (...entry: Parameters<typeof defineRule>): RuleSpec => ({
+  ...defineRule(...entry),
   initially: 'off',
 });
 
 /** Marks rules as applying only in a scenario with the given feature. */
-export const rulesNeedingFeature = (needs: Feature, ...rules: readonly RuleSpec[]): RuleSpec[] =>
-  rules.map((each) => ({ ...each, needs }));
+export const rulesNeedingFeature = (
+  needs: OptionalSystemFeature,
+  ...rules: readonly RuleSpec[]
+): RuleSpec[] => rules.map((each) => ({ ...each, needs }));

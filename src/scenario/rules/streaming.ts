@@ -1,46 +1,46 @@
-import { rule } from './rule.ts';
+import { defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
 const PARTIAL = 'risingwave#14041';
 
 export const STREAM_RULES: readonly RuleSpec[] = [
-  rule(
+  defineRule(
     'R-STREAM-WATERMARK',
     'A table consumes a row from the topic only after the watermark of every partition has reached it.',
     ['stream-content'],
     'tiflow: cdc/owner/ddl_sink.go',
     'ckpt-whole-way',
   ),
-  rule(
+  defineRule(
     'R-STREAM-ALIGN',
     'Once a barrier arrives on one input, a join stops reading that input until the barrier arrives on the other.',
     ['stream-alignment'],
     CHECKPOINTS,
     'ckpt-slow-view',
   ),
-  rule(
+  defineRule(
     'R-STREAM-CURSOR',
     'A table commits its position in the changefeed together with its rows.',
     ['stream-one-epoch'],
     CHECKPOINTS,
     'ckpt-upload-fails',
   ),
-  rule(
+  defineRule(
     'R-STREAM-DRAIN',
     'Meta waits for a commit in progress to finish before it restarts the views in that commit.',
     ['stream-epoch-order'],
     'risingwave: src/meta/src/barrier/worker.rs',
     'ckpt-view-fails',
   ),
-  rule(
+  defineRule(
     'R-STREAM-UPSTREAM-FIRST',
     'A view that reads the log of another view in its database gets a barrier only after its upstream views have committed that epoch.',
     ['stream-upstream-first', 'stream-created-below'],
     PARTIAL,
     'ckpt-query-epoch',
   ),
-  rule(
+  defineRule(
     'R-STREAM-PIN-LOG',
     'Meta keeps a view’s log until every view in the same database that reads it has committed that part.',
     ['stream-log-kept'],

@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { rulesNeedingFeature, ruleWithCommands, rule } from './rule.ts';
+import { rulesNeedingFeature, ruleWithCommands, defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const TSO = 'tso-monotonic';
@@ -14,42 +14,42 @@ const READS = 'read-your-writes';
 
 /** The protocol rules of timestamps: PD's, and those of raw writes with both cached timestamps and hybrid clocks. */
 export const TIMESTAMP_RULES: readonly RuleSpec[] = [
-  rule(
+  defineRule(
     'R-TSO-SYNC-FIRST',
     'A new PD leader allocates timestamps only after it has read the upper bound that the previous leader saved.',
     [TSO, TSO_WINDOW, CAUSALITY],
     'pd: pkg/tso/tso.go; pd#4885',
     'h11-pd-falls-back',
   ),
-  rule(
+  defineRule(
     'R-TSO-CLEAR',
     'A PD member that loses leadership clears the timestamps that it holds in memory.',
     [TSO],
     'pd: pkg/tso/tso.go; pd#572',
     'pd-failover-and-back',
   ),
-  rule(
+  defineRule(
     'R-TSO-SAVE-GUARDED',
     'A PD member can save the timestamp upper bound only while it still holds the leader key in etcd.',
     [TSO_WINDOW, TSO],
     'pd#9171',
     'pd-late-save',
   ),
-  rule(
+  defineRule(
     'R-TSO-POSTCHECK',
     'Before PD returns a timestamp, it checks again that its lease has not expired.',
     [TSO_ISSUER, TSO],
     'pd: pkg/tso/tso.go',
     'pd-leader-paused',
   ),
-  rule(
+  defineRule(
     'R-FLUSH-LEADER',
     'A new leader discards its cached timestamps before it assigns one to a write.',
     [CAUSALITY, READS],
     'tikv#13520',
     'h1-transfer-without-flush',
   ),
-  rule(
+  defineRule(
     'R-FLUSH-MERGE',
     'After a merge, the leader of the target Region discards its cached timestamps.',
     [CAUSALITY, READS],
@@ -57,7 +57,7 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'h5-merge-without-flush',
   ),
   {
-    ...rule(
+    ...defineRule(
       'R-SYNC-GATE',
       'A leader rejects writes until it has synced its timestamps for the current term and Region version.',
       [STAMPED, CAUSALITY, READS],
@@ -66,14 +66,14 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     ),
     alsoIn: 'h2-flush-too-late',
   },
-  rule(
+  defineRule(
     'R-TERM-CHECK',
     'A write that got its timestamp in one term is not proposed in a later term.',
     [STAMPED, RESOLVED, CAUSALITY],
     'tikv: components/raftstore/src/store/util.rs (check_term); tikv#13520',
     'h4b-stamped-then-deposed',
   ),
-  rule(
+  defineRule(
     'R-CLEAR-ON-FAILED-FLUSH',
     'A flush empties the timestamp cache even if it fails to fetch a new batch.',
     [PROVIDER, CAUSALITY],
@@ -88,7 +88,7 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'tikv: components/causal_ts/src/tso.rs',
     'h12-clear-after-insert',
   ),
-  rule(
+  defineRule(
     'R-BATCH-LIST',
     'A store caches several batches of timestamps, so that it can keep writing while PD is unavailable.',
     ['write-availability'],
@@ -97,42 +97,42 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
   ),
   ...rulesNeedingFeature(
     'hlc',
-    rule(
+    defineRule(
       'R-RMT-LEADER',
       'With HLC, a new leader advances its clock past the largest timestamp of its Region.',
       [REGION_MAX_TS, CAUSALITY],
       'rfcs#86, first draft',
       'hlc-transfer',
     ),
-    rule(
+    defineRule(
       'R-RMT-APPENDED',
       'With HLC, the largest timestamp of a Region includes log entries that are not yet applied.',
       [REGION_MAX_TS, CAUSALITY],
       'rfcs#86, first draft, which counts applied entries only',
       'hlc-unapplied',
     ),
-    rule(
+    defineRule(
       'R-RMT-SNAP',
       'With HLC, a snapshot carries the largest timestamp of its Region.',
       [REGION_MAX_TS, CAUSALITY],
       'rfcs#86, first draft, which leaves snapshots out',
       'h7-snapshot-without-max-ts',
     ),
-    rule(
+    defineRule(
       'R-RMT-SPLIT',
       'With HLC, a new Region inherits the largest timestamp of the one it was split from.',
       [REGION_MAX_TS, CAUSALITY],
       'rfcs#86, first draft',
       'hlc-split',
     ),
-    rule(
+    defineRule(
       'R-RMT-MERGE',
       'With HLC, the leader of a merged Region advances its clock past the largest timestamp of both Regions.',
       [REGION_MAX_TS, CAUSALITY],
       'rfcs#86, first draft',
       'hlc-merge',
     ),
-    rule(
+    defineRule(
       'R-HLC-RESOLVED',
       'With HLC, a store that confirms a resolved ts includes it in its Raft messages, and every clock advances past it.',
       [RESOLVED],
@@ -140,14 +140,14 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
       'hlc-resolved-ts',
     ),
   ),
-  rule(
+  defineRule(
     'R-LOCK-BEFORE-TS',
     'A write takes its memory lock before it gets its timestamp.',
     [RESOLVED, 'key-guard'],
     'rfcs: text/0083-rawkv-change-data-capture.md',
     'h8-lock-after-ts',
   ),
-  rule(
+  defineRule(
     'R-SECOND-TS',
     'A write gets a larger timestamp than its memory lock.',
     [RESOLVED, 'key-guard'],
@@ -155,7 +155,7 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'h8-lock-after-ts',
   ),
 
-  rule(
+  defineRule(
     'R-TS-IN-LATCH',
     'An atomic operation gets its timestamp after it acquires the latch on its key, not before.',
     ['cas-chain', 'linearizability'],

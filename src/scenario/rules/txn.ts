@@ -1,4 +1,4 @@
-import { rule } from './rule.ts';
+import { defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const ATOMICITY = 'txn-atomicity';
@@ -9,119 +9,119 @@ const RESOLVED = 'resolved-ts-safety';
 
 /** The protocol rules of transactions: Percolator's, and those that change data capture needs. */
 export const TXN_RULES: readonly RuleSpec[] = [
-  rule(
+  defineRule(
     'R-TXN-CONFLICT-CHECK',
     'A prewrite fails (WriteConflict) if another transaction committed the key after this one began.',
     [SNAPSHOT, SUM],
     'Percolator paper, 2.2; tikv: src/storage/txn/actions/prewrite.rs',
     'txn-bank',
   ),
-  rule(
+  defineRule(
     'R-TXN-READ-LOCKS',
     'A read waits for any lock whose transaction could still commit below the read’s timestamp.',
     [SNAPSHOT, SUM],
     'Percolator paper, 2.2; tikv: components/txn_types/src/lock.rs (check_ts_conflict)',
     'txn-bank',
   ),
-  rule(
+  defineRule(
     'R-TXN-PRIMARY-FIRST',
     'The primary key is committed before any other key, because it alone decides the transaction’s outcome.',
     [ATOMICITY],
     'Percolator paper, 2.2; client-go: txnkv/transaction/commit.go',
     'half-committed',
   ),
-  rule(
+  defineRule(
     'R-TXN-ROLLBACK-RECORD',
     'A rollback leaves a record, so that a prewrite that arrives late is rejected (SelfRolledBack).',
     [ATOMICITY],
     'tikv: src/storage/txn/actions/check_txn_status.rs',
     'late-lock',
   ),
-  rule(
+  defineRule(
     'R-TXN-MAX-TS',
     'With async commit, the commit ts is larger than the timestamp of every earlier read, and than every published resolved ts.',
     [SNAPSHOT, RESOLVED],
     'tikv: components/concurrency_manager/src/lib.rs',
     'async-commit',
   ),
-  rule(
+  defineRule(
     'R-TXN-MEMORY-LOCK',
     'With async commit, locks are visible to reads and to the resolved ts even before they are applied.',
     [SNAPSHOT, RESOLVED],
     'tikv: components/concurrency_manager/src/lib.rs',
     'async-commit',
   ),
-  rule(
+  defineRule(
     'R-TXN-TRACK-LOCKS',
     'The resolved ts of a Region stays below the start ts of every lock in it.',
     [RESOLVED],
     'tikv: components/resolved_ts/src/resolver.rs',
     'locks-before-feed',
   ),
-  rule(
+  defineRule(
     'R-TXN-SCAN-LOCKS',
     'An incremental scan reads the existing locks before it sends INITIALIZED.',
     [RESOLVED, ATOMICITY, 'checkpoint-soundness'],
     'tikv: components/cdc/src/initializer.rs',
     'locks-before-feed',
   ),
-  rule(
+  defineRule(
     'R-TXN-SINK-WHOLE',
     'The sink writes all of a transaction’s changes to one table in a single downstream commit (transaction-atomicity = table).',
     [ATOMICITY],
     'tiflow: pkg/config/sink.go (transaction-atomicity)',
     'txn-bank',
   ),
-  rule(
+  defineRule(
     'R-CDC-ONE-PC',
     'A one-phase commit writes no lock, so its commit record is sent as a complete row (COMMITTED).',
     ['target-completeness', 'checkpoint-soundness'],
     'tikv: components/cdc/src/delegate.rs',
     'txn-follow',
   ),
-  rule(
+  defineRule(
     'R-TXN-LOCK-NEWEST',
     'A pessimistic lock request fails (WriteConflict) if the key has a version newer than the for-update ts, and the statement is retried.',
     [SNAPSHOT, SUM],
     'tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs',
     'txn-follow',
   ),
-  rule(
+  defineRule(
     'R-CDC-OLD-VALUE',
     'A row’s old value is read at the for-update ts, or just before the commit ts of a one-phase commit, not at the start ts.',
     ['old-value'],
     'tikv: components/cdc/src/delegate.rs',
     'txn-follow',
   ),
-  rule(
+  defineRule(
     'R-TXN-DEADLOCK',
     'A transaction that waits while holding locks is reported to the deadlock detector, which fails the request that would complete a cycle.',
     ['deadlock-ends'],
     'tikv: src/server/lock_manager/deadlock.rs',
     'txn-deadlock',
   ),
-  rule(
+  defineRule(
     'R-LOCKS-SPLIT',
     'In a split, in-memory pessimistic locks move to the new Region with their keys.',
     [EXCLUSIVE],
     'tikv: components/raftstore/src/store/txn_ext.rs',
     'txn-locks-move',
   ),
-  rule(
+  defineRule(
     'R-LOCKS-TRANSFER',
     'A leader replicates its in-memory pessimistic locks through Raft before it transfers leadership.',
     [EXCLUSIVE],
     'tikv: components/raftstore/src/store/fsm/peer.rs (propose_locks_before_transfer_leader)',
     'txn-locks-move',
   ),
-  rule(
+  defineRule(
     'R-LOCKS-MERGE',
     'The source Region of a merge replicates its in-memory pessimistic locks through Raft before PrepareMerge.',
     [EXCLUSIVE],
     'tikv: components/raftstore/src/store/peer.rs (propose_locks_before_prepare_merge)',
     'txn-locks-move',
   ),
-  rule(
+  defineRule(
     'R-TXN-LOST-LOCK',
     'If a pessimistic lock is lost and its key has been written since the start ts, the prewrite fails (PessimisticLockNotFound).',
     [SNAPSHOT, SUM],

@@ -1,8 +1,8 @@
 import { isDeepEqual } from '../../base/same.ts';
 import { US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
-import type { FigurePair, CurveKind } from '../../model/trade-off.ts';
+import type { PlottedFigurePair, CurveKind } from '../../model/trade-off.ts';
 import { withoutTimestampCache } from '../document/baselines.ts';
-import { sortCommands, commandAbsentFrom } from '../document/commands.ts';
+import { sortCommands, absentCommandPredicate } from '../document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { timersInUseOf } from '../document/timers.ts';
 import type { StoryId } from '../library/catalogue.ts';
@@ -12,7 +12,7 @@ import { libraryDoc } from '../library/index.ts';
  * A predefined trade-off of a built-in scenario: one setting at several values, shown as a slider. The scenario's protocol page has the
  * arithmetic, which `tests/figures/dials.test.ts` checks.
  */
-export interface Dial {
+export interface TradeOffDial {
   readonly over: readonly string[];
   readonly values: readonly string[];
   /** The slider's labels, if they are more informative than the values. */
@@ -22,7 +22,7 @@ export interface Dial {
   readonly opensOn: string;
   /** A time in the run at which the cluster drawing shows the effect of the varied setting. */
   readonly showsAt: SimTime;
-  readonly figures: FigurePair;
+  readonly figures: PlottedFigurePair;
   /** Adapts the scenario so that it is a fair experiment for all values of the varied setting. */
   readonly prepare: (story: ScenarioDoc) => ScenarioDoc;
   /** The alternative configurations whose curves a trade-off chart shows beside the scenario's own. If absent, the default baseline is used. */
@@ -49,7 +49,7 @@ const loadUntil = ({ workload }: ScenarioDoc, endAtUs: SimTime) =>
 const kills = (command: ScenarioCommand, process: string) =>
   command.do === 'kill' && command.process === process;
 
-export const DIALS = {
+export const TRADE_OFF_DIALS = {
   'ycsb-a': {
     over: ZONES.map((_, i) => `cluster.distances.${i}.roundTripUs`),
     values: ['0.5ms', '1ms', '2ms', '5ms', '10ms', '30ms'],
@@ -144,18 +144,18 @@ export const DIALS = {
     prepare: (story) => ({ ...story, untilUs: 15 * US_PER_S }),
     alternatives: {},
   },
-} as const satisfies Partial<Record<StoryId, Dial>>;
+} as const satisfies Partial<Record<StoryId, TradeOffDial>>;
 
-export type DialId = keyof typeof DIALS;
+export type TradeOffDialId = keyof typeof TRADE_OFF_DIALS;
 
-export const DIAL_IDS = Object.keys(DIALS) as readonly DialId[];
+export const TRADE_OFF_DIAL_IDS = Object.keys(TRADE_OFF_DIALS) as readonly TradeOffDialId[];
 
 /** Returns a scenario's predefined trade-off (dial), or null. A dial applies only with its story's zones, stores and script, on fast timers. */
-export function dialOf(scenario: ScenarioDoc): DialId | null {
+export function tradeOffDialOf(scenario: ScenarioDoc): TradeOffDialId | null {
   const { id, cluster, commands } = scenario;
-  const dial = DIAL_IDS.find((each) => each === id);
+  const dial = TRADE_OFF_DIAL_IDS.find((each) => each === id);
   const story = libraryDoc(id);
   if (dial === undefined || story === null || timersInUseOf(scenario).timers !== 'watchable') return null;
   const hasCluster = isDeepEqual([cluster.azs, cluster.stores], [story.cluster.azs, story.cluster.stores]);
-  return hasCluster && !story.commands.some(commandAbsentFrom(commands)) ? dial : null;
+  return hasCluster && !story.commands.some(absentCommandPredicate(commands)) ? dial : null;
 }

@@ -5,11 +5,11 @@ import type { Setting } from '../../model/settings/setting.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { formatAction, formatSeconds } from '../actions/index.ts';
 import { isCaptureFaultOrRepair } from '../document/baselines.ts';
-import { isContinueRun } from '../document/continuation.ts';
+import { isContinueRunCommand } from '../document/continuation.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { setScenarioFields } from '../document/set.ts';
 import meanings from './meanings.json' with { type: 'json' };
-import { sinkFields } from './sink-fields.ts';
+import { variableSinkUriParams } from './sink-fields.ts';
 
 /** A field of a document that a trade-off can vary. */
 export interface VariableField {
@@ -56,7 +56,7 @@ export function variableFieldsOf({ config, workload, cluster, commands }: Scenar
       numbersIn(spec, `cluster.streaming.${i}`, of('streaming')),
     ),
     ...commands.flatMap((command, i) =>
-      isContinueRun(command) ? [] : numbersIn(command, `commands.${i}`, () => formatAction(command)),
+      isContinueRunCommand(command) ? [] : numbersIn(command, `commands.${i}`, () => formatAction(command)),
     ),
   ];
 }
@@ -65,7 +65,7 @@ function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => st
   return Object.entries(spec).flatMap(([name, given]: [string, unknown]) => {
     const path = `${prefix}.${name}`;
     if (name === 'sink' && typeof given === 'string')
-      return sinkFields(given).map(([parameter, value, meaning]) => ({
+      return variableSinkUriParams(given).map(([parameter, value, meaning]) => ({
         path: `${path}.${parameter}`,
         value,
         meaning,
@@ -90,7 +90,7 @@ export function fieldText(path: string, value: unknown): string {
 }
 
 /** Like `setScenarioFields`, but a leader lease that would outlast the election timeout is cut to nine tenths of it, as in TiKV's defaults. */
-export function setPathsFittingLease(
+export function setFieldsAndClampLease(
   scenario: ScenarioDoc,
   assignments: readonly string[],
 ): Result<ScenarioDoc> {
@@ -115,7 +115,7 @@ export function setPathsFittingLease(
  */
 export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: VariableField): string[] {
   const isValid = (each: unknown) => {
-    const run = setPathsFittingLease(scenario, [`${path}=${fieldText(path, each)}`]);
+    const run = setFieldsAndClampLease(scenario, [`${path}=${fieldText(path, each)}`]);
     if (!run.ok || !path.includes('.sink.')) return run.ok;
     // A sink silently clamps a URI parameter that is out of range, so check that the value really took effect.
     return variableFieldsOf(run.value).some((field) => field.path === path && field.value === each);
@@ -159,7 +159,11 @@ const REAL_NAMES =
   /\w[\w.]*[-_.][\w.-]*\w|(?<=(?:TiKV|PD|CDC|TiDB|client-go|RisingWave|YCSB): )\w+(?=[.,]| \()/g;
 
 /** Adds the correct path to a "no such field" error, if the user gave the setting's name in the real system or only the end of its path. */
-export function withPathHint(scenario: ScenarioDoc, assignments: readonly string[], error: string): string {
+export function addFieldPathHintToError(
+  scenario: ScenarioDoc,
+  assignments: readonly string[],
+  error: string,
+): string {
   const [, before, field] = /^(|.*: )(\S+): there is no such field/s.exec(error) ?? [];
   if (field === undefined) return error;
   const typed =

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { orThrow } from '../../model/arguments.ts';
 import { sqlTargetOf } from '../../model/sink-uri.ts';
-import { NO_CHANGES, applyVariantChanges } from '../document/variant.ts';
+import { NO_VARIANT_CHANGES, applyVariantChanges } from '../document/variant.ts';
 import { libraryDoc } from '../library/index.ts';
 import { variableFieldsOf, proposedValues, searchFields } from './fields.ts';
 import { notesOnTradeOff } from './notes.ts';
@@ -36,7 +36,10 @@ test('a comma inside JSON belongs to its value', () => {
 
 test('a click that is varied is still left out of the baseline, which is run once', () => {
   const clicked = orThrow(
-    applyVariantChanges(story('a-store-dies'), { ...NO_CHANGES, do: ['at=1s kill process=capture-b'] }),
+    applyVariantChanges(story('a-store-dies'), {
+      ...NO_VARIANT_CHANGES,
+      do: ['at=1s kill process=capture-b'],
+    }),
   );
   const { points, runs } = orThrow(planVary(clicked, [0], { over: ['commands.0.at=1s,5s'] }));
   expect(points.map(({ clicks }) => clicks)).toEqual([[0], [], [1], []]);

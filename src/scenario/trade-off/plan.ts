@@ -4,29 +4,29 @@ import { isDeepEqual } from '../../base/same.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseSize } from '../../model/size.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
-import type { FigurePair, CurveKind } from '../../model/trade-off.ts';
+import type { PlottedFigurePair, CurveKind } from '../../model/trade-off.ts';
 import type { TradeOffRemark } from '../../model/words/point.ts';
 import { isCaptureFaultOrRepair } from '../document/baselines.ts';
-import { sortCommands, commandAbsentFrom } from '../document/commands.ts';
-import { headlessEndTime, isContinueRun } from '../document/continuation.ts';
+import { sortCommands, absentCommandPredicate } from '../document/commands.ts';
+import { headlessEndTime, isContinueRunCommand } from '../document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { filterWarnings } from '../document/filters.ts';
 import { setScenarioFields } from '../document/set.ts';
 import { sinkWarnings } from '../document/sinks.ts';
 import { parseChanges, applyVariantChanges } from '../document/variant.ts';
-import { baselineOf, designOf } from '../library/design-of.ts';
-import { DESIGNS } from '../library/designs.ts';
+import { baselineScenarioOf, publishedDesignOf } from '../library/design-of.ts';
+import { PUBLISHED_DESIGNS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
-import { dialOf, DIALS, type Dial, type DialId } from './dials.ts';
-import { setPathsFittingLease, withPathHint } from './fields.ts';
-import { readFigures, parseValueLists, type ValueList, type VaryRequest } from './request.ts';
+import { tradeOffDialOf, TRADE_OFF_DIALS, type TradeOffDial, type TradeOffDialId } from './dials.ts';
+import { setFieldsAndClampLease, addFieldPathHintToError } from './fields.ts';
+import { parseMetricPair, parseValueLists, type ValueList, type VaryRequest } from './request.ts';
 import { isTestWrite } from '../document/test-write.ts';
 
 /** The plan of a trade-off chart, which varies a setting: its points and their runs, all validated. */
 export interface VaryPlan {
   readonly scenario: string;
   readonly request: VaryRequest;
-  readonly dial: DialId | null;
+  readonly dial: TradeOffDialId | null;
   readonly over: readonly string[];
   /** The values for the chart's axis. Numbers are sorted ascending, however they were given. */
   readonly values: readonly string[];
@@ -34,16 +34,16 @@ export interface VaryPlan {
   readonly warnings: readonly TradeOffRemark[];
   /** True if the leader lease of some run was shortened to fit a shorter election timeout. */
   readonly shortensLease: boolean;
-  readonly figures: FigurePair;
+  readonly figures: PlottedFigurePair;
   /** What the chart's `baseline` curve is derived from. With `scopes`, it is another streaming cluster in the same run. */
   readonly against: 'flags' | 'dial' | 'design' | 'scopes' | 'clicks' | null;
   /** The points, ordered by value as given, then by curve. */
-  readonly points: readonly PlannedPoint[];
+  readonly points: readonly PlannedChartPoint[];
   /** The distinct scenarios to run. Chart points of one curve share a run if the varied value does not affect that curve. */
   readonly runs: readonly ScenarioDoc[];
 }
 
-export interface PlannedPoint {
+export interface PlannedChartPoint {
   readonly value: string;
   readonly line: CurveKind;
   /** The scenario that this point of the trade-off chart runs, one of the plan's `runs`. */
@@ -75,19 +75,19 @@ export function planVary(
 }
 
 function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryRequest): Result<VaryPlan> {
-  const id = request.over.length === 0 ? dialOf(scenario) : null;
-  const dial: Dial | null = id && DIALS[id];
+  const id = request.over.length === 0 ? tradeOffDialOf(scenario) : null;
+  const dial: TradeOffDial | null = id && TRADE_OFF_DIALS[id];
   const figures =
     request.figures === undefined
-      ? ok(dial?.figures ?? defaultFigures(scenario))
-      : readFigures(request.figures);
+      ? ok(dial?.figures ?? defaultPlottedMetrics(scenario))
+      : parseMetricPair(request.figures);
   if (!figures.ok) return figures;
   const varied = dial === null ? overLists(scenario, request.over) : overDial(scenario, dial);
   if (!varied.ok) return varied;
   const { over, values, warnings, shortensLease } = varied.value;
   const against = againstOf(scenario, clicks, request, dial);
   const runs: ScenarioDoc[] = [];
-  const points: PlannedPoint[] = [];
+  const points: PlannedChartPoint[] = [];
   for (const [i, each] of varied.value.runs.entries()) {
     const own = { ...each, untilUs: request.until ?? headlessEndTime(each, null) };
     const isClick = clickTest(scenario, clicks, own);
@@ -148,7 +148,7 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
   if (!lists.ok) return lists;
   const [first] = lists.value;
   if (first !== undefined) return withValues(scenario, lists.value, first.values);
-  const why = Object.hasOwn(DIALS, scenario.id) ? ' with other timers, stores or commands' : '';
+  const why = Object.hasOwn(TRADE_OFF_DIALS, scenario.id) ? ' with other timers, stores or commands' : '';
   return fail(
     `${scenario.id} has no dial${why}; expected --over with a path and values, such as workload.threads=1,2,4`,
   );
@@ -158,9 +158,9 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
  * Builds the runs for a story's predefined trade-off chart. Commands that a user added keep their times, and are not counted when a varied
  * path names a command by its index.
  */
-function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: Dial): Result<Varied> {
+function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: TradeOffDial): Result<Varied> {
   const { commands } = must(libraryDoc(scenario.id), 'the story of a dial');
-  const added = scenario.commands.filter(commandAbsentFrom(commands));
+  const added = scenario.commands.filter(absentCommandPredicate(commands));
   const lists = over.map((path, i) => ({
     path,
     values: values.map((value) => textsOf?.(value)[i] ?? value),
@@ -184,9 +184,10 @@ function withValues(
   for (const [i, value] of values.entries()) {
     const assignments = lists.map((list) => `${list.path}=${list.values[i]}`);
     const plain = setScenarioFields(scenario, assignments);
-    const run = plain.ok ? plain : setPathsFittingLease(scenario, assignments);
+    const run = plain.ok ? plain : setFieldsAndClampLease(scenario, assignments);
     shortensLease ||= !plain.ok;
-    if (!run.ok) return fail(`--over ${assignments[0]}: ${withPathHint(scenario, assignments, run.error)}`);
+    if (!run.ok)
+      return fail(`--over ${assignments[0]}: ${addFieldPathHintToError(scenario, assignments, run.error)}`);
     const earlier = values.slice(0, i).find((other, j) => other === value || isDeepEqual(runs[j], run.value));
     if (earlier !== undefined)
       return fail(
@@ -200,10 +201,10 @@ function withValues(
 /** Returns a predicate for whether the user added a command. It stays true for a command in which the trade-off varies a field. */
 function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: ScenarioDoc) {
   const clicked = commands.filter((_, i) => clicks.includes(i));
-  const changed = clicked.some(commandAbsentFrom(own.commands))
-    ? own.commands.filter(commandAbsentFrom(commands))
+  const changed = clicked.some(absentCommandPredicate(own.commands))
+    ? own.commands.filter(absentCommandPredicate(commands))
     : [];
-  const isScript = commandAbsentFrom([...clicked, ...changed]);
+  const isScript = absentCommandPredicate([...clicked, ...changed]);
   return (command: ScenarioCommand) => !isScript(command);
 }
 
@@ -211,19 +212,19 @@ function againstOf(
   scenario: ScenarioDoc,
   clicks: readonly number[],
   request: VaryRequest,
-  dial: Dial | null,
+  dial: TradeOffDial | null,
 ): VaryPlan['against'] {
   if (request.against !== undefined) return 'flags';
   if (dial?.alternatives !== undefined) return 'dial';
   if (streamOf(scenario, true) !== streamOf(scenario, false)) return 'scopes';
   if (designBaseline(scenario) !== null) return 'design';
-  return clicks.some((index) => !isContinueRun(scenario.commands[index])) ? 'clicks' : null;
+  return clicks.some((index) => !isContinueRunCommand(scenario.commands[index])) ? 'clicks' : null;
 }
 
 function othersOf(
   against: Exclude<VaryPlan['against'], 'flags'>,
   own: ScenarioDoc,
-  dial: Dial | null,
+  dial: TradeOffDial | null,
   isClick: (command: ScenarioCommand) => boolean,
 ) {
   switch (against) {
@@ -240,7 +241,7 @@ function othersOf(
         baseline: {
           ...own,
           commands: own.commands.filter(
-            (each) => isContinueRun(each) || isTestWrite(each, own.commands) || !isClick(each),
+            (each) => isContinueRunCommand(each) || isTestWrite(each, own.commands) || !isClick(each),
           ),
         },
       };
@@ -260,8 +261,8 @@ function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: Scenario
  * scenario's own conditions for stopping.
  */
 function designBaseline(own: ScenarioDoc): ScenarioDoc | null {
-  const design = designOf(own);
-  const baseline = design && baselineOf(design, own);
+  const design = publishedDesignOf(own);
+  const baseline = design && baselineScenarioOf(design, own);
   return (
     baseline && { ...baseline, stopOnViolation: own.stopOnViolation, stopWhenDrained: own.stopWhenDrained }
   );
@@ -278,18 +279,18 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
  * Returns the two metrics to plot by default. If the last failure stops a capture, they are the worst lag and the write latency. Otherwise
  * they are those of the published design that the scenario is about, or else those that its last failure affects.
  */
-export function defaultFigures(scenario: ScenarioDoc): FigurePair {
-  const design = designOf(scenario);
+export function defaultPlottedMetrics(scenario: ScenarioDoc): PlottedFigurePair {
+  const design = publishedDesignOf(scenario);
   const failure = scenario.commands.findLast((each) => ['kill', 'pause', 'fault'].includes(each.do));
   const second = scenario.cluster.changefeeds.length > 0 ? 'medianLagMs' : 'crossZoneBytes';
   if (design === 'ticdc' || (failure !== undefined && isCaptureFaultOrRepair(failure)))
     return ['worstLagMs', 'writeP50Ms'];
-  if (design !== null) return DIALS[DESIGNS[design].stories[0]].figures;
+  if (design !== null) return TRADE_OFF_DIALS[PUBLISHED_DESIGNS[design].stories[0]].figures;
   return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', second];
 }
 
 /** Returns the name of a trade-off chart's point as in a link, such as `own:5ms`. */
-export function nameOfPoint({ line, value }: Pick<PlannedPoint, 'line' | 'value'>): string {
+export function linkNameOfChartPoint({ line, value }: Pick<PlannedChartPoint, 'line' | 'value'>): string {
   return `${line}:${value}`;
 }
 

@@ -3,14 +3,14 @@ import {
   PLOTTED_FIGURE_IDS,
   type PointResults,
   type CurveKind,
-  type PointReason,
+  type TradeOffStatusReason,
   type PointResult,
 } from '../../model/trade-off.ts';
-import { linkTimeForEnd } from '../document/continuation.ts';
-import { rawDelaysOf } from '../document/raw-delays.ts';
+import { linkTimeToReplayWholeRun } from '../document/continuation.ts';
+import { rawKvLagSourcesOf } from '../document/raw-delays.ts';
 import { runAddress, writeAddress } from '../link/address.ts';
 import { NO_VIEWPOINT } from '../link/viewpoint.ts';
-import type { PlannedPoint, VaryPlan } from './plan.ts';
+import type { PlannedChartPoint, VaryPlan } from './plan.ts';
 
 /** What `raftide vary --json` prints (docs/guides/trade-offs.md). */
 export interface VaryReport {
@@ -31,9 +31,13 @@ export interface VaryPoint extends Omit<PointResult, 'why'> {
 }
 
 /** The results of a plan's runs, in their order; an entry is null until its run has finished. */
-export type PlanResults = readonly (PointResults | null)[];
+export type TradeOffRunResults = readonly (PointResults | null)[];
 
-export function resultOfPoint(plan: VaryPlan, answers: PlanResults, point: PlannedPoint): PointResult | null {
+export function resultOfPoint(
+  plan: VaryPlan,
+  answers: TradeOffRunResults,
+  point: PlannedChartPoint,
+): PointResult | null {
   const answer = answers[plan.runs.indexOf(point.run)];
   const result = answer?.[point.stream] ?? answer?.[0] ?? null;
   return result !== null && skipsDefault(plan, point)
@@ -45,9 +49,9 @@ export function resultOfPoint(plan: VaryPlan, answers: PlanResults, point: Plann
  * True if RawKV's extra changefeed lag applies to other points of a trade-off curve but not to this one. In a scenario without raw keys it
  * applies only to non-default values, so the curve dips at the default.
  */
-function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolean {
-  const own = rawDelaysOf(run);
-  const others = points.filter((other) => other.line === line).map((other) => rawDelaysOf(other.run));
+function skipsDefault({ points }: VaryPlan, { run, line }: PlannedChartPoint): boolean {
+  const own = rawKvLagSourcesOf(run);
+  const others = points.filter((other) => other.line === line).map((other) => rawKvLagSourcesOf(other.run));
   return (
     own.safeIntervalFor === 'none' &&
     others.some(
@@ -59,9 +63,9 @@ function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolea
 /** Builds the report of a trade-off. Its links begin with `base`. */
 export async function varyReport(
   plan: VaryPlan,
-  answers: PlanResults,
+  answers: TradeOffRunResults,
   base: string,
-  inWords: (why: PointReason) => string,
+  inWords: (why: TradeOffStatusReason) => string,
 ): Promise<VaryReport> {
   const points = plan.points.map(async (point): Promise<VaryPoint> => {
     const { value, line, run, clicks } = point;
@@ -69,7 +73,9 @@ export async function varyReport(
       resultOfPoint(plan, answers, point),
       'the result of a point',
     );
-    const link = await writeAddress(runAddress(run, { ...NO_VIEWPOINT, at: linkTimeForEnd(run), clicks }));
+    const link = await writeAddress(
+      runAddress(run, { ...NO_VIEWPOINT, at: linkTimeToReplayWholeRun(run), clicks }),
+    );
     return {
       value,
       line,

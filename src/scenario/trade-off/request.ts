@@ -3,7 +3,7 @@ import { parseDuration, type SimTime } from '../../model/time.ts';
 import {
   PLOTTED_FIGURES,
   PLOTTED_FIGURE_IDS,
-  type FigurePair,
+  type PlottedFigurePair,
   type PlottedFigureId,
 } from '../../model/trade-off.ts';
 import type { TradeOffRemark } from '../../model/words/point.ts';
@@ -116,7 +116,7 @@ function splitValues(text: string): string[] {
   return values;
 }
 
-export function readFigures(text: string): Result<FigurePair> {
+export function parseMetricPair(text: string): Result<PlottedFigurePair> {
   const names = text.split(',').map((name) => name.trim());
   const unknown = names.find((name) => !Object.hasOwn(PLOTTED_FIGURES, name));
   if (unknown !== undefined)

@@ -3,7 +3,7 @@ import { parseSinkUri } from '../../model/sink-uri.ts';
 type SinkField = readonly [name: string, value: number | boolean, meaning: string];
 
 /** Returns the parameters of a sink's URI that a trade-off offers to vary, each with the value in effect. */
-export function sinkFields(uri: string): SinkField[] {
+export function variableSinkUriParams(uri: string): SinkField[] {
   const parsed = parseSinkUri(uri);
   if (!parsed.ok) return [];
   const sink = parsed.value;

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
 import {
-  flag,
-  name,
+  booleanSchema,
+  nameSchema,
   withDefault,
-  percent,
+  percentSchema,
   strictObjectSchema,
-  time,
+  durationSchema,
   integerSchema,
 } from '../document/schema-parts.ts';
 import { threadCountSchema } from './parts.ts';
@@ -63,17 +63,17 @@ export const DEFAULT_APPEND = {
 
 export const appendSchema = strictObjectSchema({
   kind: v.literal('append'),
-  id: name,
+  id: nameSchema,
   threads: withDefault(threadCountSchema, DEFAULT_APPEND.threads),
   lists: withDefault(integerSchema(1, 1_000), DEFAULT_APPEND.lists),
   // At most ten steps, because an appended element ends with its step's number as one digit.
   steps: withDefault(integerSchema(1, 10), DEFAULT_APPEND.steps),
-  appendPercent: withDefault(percent, DEFAULT_APPEND.appendPercent),
+  appendPercent: withDefault(percentSchema, DEFAULT_APPEND.appendPercent),
   rotateAfter: withDefault(integerSchema(10, 1_000), DEFAULT_APPEND.rotateAfter),
-  startAtUs: withDefault(time(), DEFAULT_APPEND.startAtUs),
-  endAtUs: withDefault(time(), DEFAULT_APPEND.endAtUs),
-  thinkUs: withDefault(time(), DEFAULT_APPEND.thinkUs),
+  startAtUs: withDefault(durationSchema(), DEFAULT_APPEND.startAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_APPEND.endAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_APPEND.thinkUs),
   lockTtlMs: withDefault(integerSchema(1, 120_000), DEFAULT_APPEND.lockTtlMs),
-  asyncCommit: withDefault(flag, DEFAULT_APPEND.asyncCommit),
-  onePc: withDefault(flag, DEFAULT_APPEND.onePc),
+  asyncCommit: withDefault(booleanSchema, DEFAULT_APPEND.asyncCommit),
+  onePc: withDefault(booleanSchema, DEFAULT_APPEND.onePc),
 });

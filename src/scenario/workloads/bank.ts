@@ -4,13 +4,13 @@ import { US_PER_MS } from '../../model/time.ts';
 import { TXN_MODES } from '../../model/txn.ts';
 import type { TxnMode } from '../../model/txn.ts';
 import {
-  flag,
-  name,
-  oneOf,
+  booleanSchema,
+  nameSchema,
+  enumSchema,
   withDefault,
-  percent,
+  percentSchema,
   strictObjectSchema,
-  time,
+  durationSchema,
   integerSchema,
 } from '../document/schema-parts.ts';
 import { endTimeProblem, threadCountSchema, valueBytesSchema } from './parts.ts';
@@ -82,21 +82,21 @@ const BALANCE_MAX = 1_000_000_000;
 
 export const bankSchema = strictObjectSchema({
   kind: v.literal('bank'),
-  id: name,
+  id: nameSchema,
   threads: withDefault(threadCountSchema, DEFAULT_BANK.threads),
   accounts: withDefault(integerSchema(2, ACCOUNTS_MAX), DEFAULT_BANK.accounts),
   firstAccount: v.exactOptional(integerSchema(0, FIRST_ACCOUNT_MAX)),
-  cluster: v.exactOptional(oneOf(['upstream', 'recovery'])),
+  cluster: v.exactOptional(enumSchema(['upstream', 'recovery'])),
   balance: withDefault(integerSchema(0, BALANCE_MAX), DEFAULT_BANK.balance),
-  startAtUs: withDefault(time(), DEFAULT_BANK.startAtUs),
-  endAtUs: withDefault(time(), DEFAULT_BANK.endAtUs),
-  thinkUs: withDefault(time(), DEFAULT_BANK.thinkUs),
-  sumPercent: withDefault(percent, DEFAULT_BANK.sumPercent),
+  startAtUs: withDefault(durationSchema(), DEFAULT_BANK.startAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_BANK.endAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_BANK.thinkUs),
+  sumPercent: withDefault(percentSchema, DEFAULT_BANK.sumPercent),
   lockTtlMs: withDefault(integerSchema(1, 120_000), DEFAULT_BANK.lockTtlMs),
-  asyncCommit: withDefault(flag, DEFAULT_BANK.asyncCommit),
-  onePc: withDefault(flag, DEFAULT_BANK.onePc),
-  mode: withDefault(oneOf(TXN_MODES), DEFAULT_BANK.mode),
-  keepAlive: withDefault(flag, DEFAULT_BANK.keepAlive),
+  asyncCommit: withDefault(booleanSchema, DEFAULT_BANK.asyncCommit),
+  onePc: withDefault(booleanSchema, DEFAULT_BANK.onePc),
+  mode: withDefault(enumSchema(TXN_MODES), DEFAULT_BANK.mode),
+  keepAlive: withDefault(booleanSchema, DEFAULT_BANK.keepAlive),
   noteBytes: withDefault(valueBytesSchema, DEFAULT_BANK.noteBytes),
 });
 

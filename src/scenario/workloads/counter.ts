@@ -1,5 +1,11 @@
 import * as v from 'valibot';
-import { flag, name, withDefault, strictObjectSchema, time } from '../document/schema-parts.ts';
+import {
+  booleanSchema,
+  nameSchema,
+  withDefault,
+  strictObjectSchema,
+  durationSchema,
+} from '../document/schema-parts.ts';
 import { keyCountSchema, threadCountSchema, valueBytesSchema } from './parts.ts';
 
 /**
@@ -40,12 +46,12 @@ export const DEFAULT_COUNTER = {
 
 export const counterSchema = strictObjectSchema({
   kind: v.literal('counter'),
-  id: name,
+  id: nameSchema,
   threads: withDefault(threadCountSchema, DEFAULT_COUNTER.threads),
   keys: withDefault(keyCountSchema, DEFAULT_COUNTER.keys),
-  startAtUs: withDefault(time(), DEFAULT_COUNTER.startAtUs),
-  thinkUs: withDefault(time(), DEFAULT_COUNTER.thinkUs),
-  pauseBetweenUs: withDefault(time(), DEFAULT_COUNTER.pauseBetweenUs),
-  readBack: withDefault(flag, DEFAULT_COUNTER.readBack),
+  startAtUs: withDefault(durationSchema(), DEFAULT_COUNTER.startAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_COUNTER.thinkUs),
+  pauseBetweenUs: withDefault(durationSchema(), DEFAULT_COUNTER.pauseBetweenUs),
+  readBack: withDefault(booleanSchema, DEFAULT_COUNTER.readBack),
   valueBytes: withDefault(valueBytesSchema, DEFAULT_COUNTER.valueBytes),
 });

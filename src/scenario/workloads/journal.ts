@@ -3,14 +3,14 @@ import { US_PER_MS } from '../../model/time.ts';
 import { TXN_MODES } from '../../model/txn.ts';
 import type { TxnMode } from '../../model/txn.ts';
 import {
-  filterRules,
-  flag,
-  name,
-  oneOf,
+  filterRulesSchema,
+  booleanSchema,
+  nameSchema,
+  enumSchema,
   withDefault,
-  percent,
+  percentSchema,
   strictObjectSchema,
-  time,
+  durationSchema,
   integerSchema,
 } from '../document/schema-parts.ts';
 import { threadCountSchema } from './parts.ts';
@@ -66,17 +66,17 @@ export const DEFAULT_JOURNAL = {
 
 export const journalSchema = strictObjectSchema({
   kind: v.literal('journal'),
-  id: name,
+  id: nameSchema,
   threads: withDefault(threadCountSchema, DEFAULT_JOURNAL.threads),
-  tables: v.exactOptional(filterRules),
+  tables: v.exactOptional(filterRulesSchema),
   rows: withDefault(integerSchema(1, 1_000), DEFAULT_JOURNAL.rows),
-  deletePercent: withDefault(percent, DEFAULT_JOURNAL.deletePercent),
-  startAtUs: withDefault(time(), DEFAULT_JOURNAL.startAtUs),
-  endAtUs: withDefault(time(), DEFAULT_JOURNAL.endAtUs),
-  thinkUs: withDefault(time(), DEFAULT_JOURNAL.thinkUs),
-  reloadUs: withDefault(time(US_PER_MS), DEFAULT_JOURNAL.reloadUs),
+  deletePercent: withDefault(percentSchema, DEFAULT_JOURNAL.deletePercent),
+  startAtUs: withDefault(durationSchema(), DEFAULT_JOURNAL.startAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_JOURNAL.endAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_JOURNAL.thinkUs),
+  reloadUs: withDefault(durationSchema(US_PER_MS), DEFAULT_JOURNAL.reloadUs),
   lockTtlMs: withDefault(integerSchema(1, 120_000), DEFAULT_JOURNAL.lockTtlMs),
-  asyncCommit: withDefault(flag, DEFAULT_JOURNAL.asyncCommit),
-  onePc: withDefault(flag, DEFAULT_JOURNAL.onePc),
-  mode: withDefault(oneOf(TXN_MODES), DEFAULT_JOURNAL.mode),
+  asyncCommit: withDefault(booleanSchema, DEFAULT_JOURNAL.asyncCommit),
+  onePc: withDefault(booleanSchema, DEFAULT_JOURNAL.onePc),
+  mode: withDefault(enumSchema(TXN_MODES), DEFAULT_JOURNAL.mode),
 });

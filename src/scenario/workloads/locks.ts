@@ -1,6 +1,12 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { name, withDefault, strictObjectSchema, time, integerSchema } from '../document/schema-parts.ts';
+import {
+  nameSchema,
+  withDefault,
+  strictObjectSchema,
+  durationSchema,
+  integerSchema,
+} from '../document/schema-parts.ts';
 import { threadCountSchema } from './parts.ts';
 
 /** Threads that take and give up locks by compare-and-swap, all in atomic mode. */
@@ -31,10 +37,10 @@ export const DEFAULT_LOCKS = {
 
 export const locksSchema = strictObjectSchema({
   kind: v.literal('locks'),
-  id: name,
+  id: nameSchema,
   threads: withDefault(threadCountSchema, DEFAULT_LOCKS.threads),
   locks: withDefault(integerSchema(1, 1_000), DEFAULT_LOCKS.locks),
-  startAtUs: withDefault(time(), DEFAULT_LOCKS.startAtUs),
-  endAtUs: withDefault(time(), DEFAULT_LOCKS.endAtUs),
-  thinkUs: withDefault(time(), DEFAULT_LOCKS.thinkUs),
+  startAtUs: withDefault(durationSchema(), DEFAULT_LOCKS.startAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_LOCKS.endAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_LOCKS.thinkUs),
 });

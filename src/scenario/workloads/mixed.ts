@@ -1,6 +1,12 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { name, withDefault, percent, strictObjectSchema, time } from '../document/schema-parts.ts';
+import {
+  nameSchema,
+  withDefault,
+  percentSchema,
+  strictObjectSchema,
+  durationSchema,
+} from '../document/schema-parts.ts';
 import { endTimeProblem, keyCountSchema, threadCountSchema, valueBytesSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
@@ -41,14 +47,14 @@ export const DEFAULT_MIXED = {
 
 export const mixedSchema = strictObjectSchema({
   kind: v.literal('mixed'),
-  id: name,
+  id: nameSchema,
   threads: withDefault(threadCountSchema, DEFAULT_MIXED.threads),
   keys: withDefault(keyCountSchema, DEFAULT_MIXED.keys),
-  startAtUs: withDefault(time(), DEFAULT_MIXED.startAtUs),
-  endAtUs: withDefault(time(), DEFAULT_MIXED.endAtUs),
-  thinkUs: withDefault(time(), DEFAULT_MIXED.thinkUs),
-  readPercent: withDefault(percent, DEFAULT_MIXED.readPercent),
-  deletePercent: withDefault(percent, DEFAULT_MIXED.deletePercent),
+  startAtUs: withDefault(durationSchema(), DEFAULT_MIXED.startAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_MIXED.endAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_MIXED.thinkUs),
+  readPercent: withDefault(percentSchema, DEFAULT_MIXED.readPercent),
+  deletePercent: withDefault(percentSchema, DEFAULT_MIXED.deletePercent),
   valueBytes: withDefault(valueBytesSchema, DEFAULT_MIXED.valueBytes),
 });
 

@@ -3,11 +3,11 @@ import { US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../document/limits.ts';
 import {
   keyBoundarySchema,
-  list,
-  name,
+  listSchema,
+  nameSchema,
   withDefault,
   strictObjectSchema,
-  time,
+  durationSchema,
   integerSchema,
 } from '../document/schema-parts.ts';
 import { endTimeProblem, threadCountSchema, valueBytesSchema } from './parts.ts';
@@ -53,12 +53,12 @@ const range = strictObjectSchema({ from: keyBoundarySchema, puts: weight, gets: 
 
 export const rangesSchema = strictObjectSchema({
   kind: v.literal('ranges'),
-  id: name,
+  id: nameSchema,
   threads: withDefault(threadCountSchema, DEFAULT_RANGES.threads),
-  ranges: list(range, LIMITS.regions, 1),
-  startAtUs: withDefault(time(), DEFAULT_RANGES.startAtUs),
-  endAtUs: withDefault(time(), DEFAULT_RANGES.endAtUs),
-  thinkUs: withDefault(time(), DEFAULT_RANGES.thinkUs),
+  ranges: listSchema(range, LIMITS.regions, 1),
+  startAtUs: withDefault(durationSchema(), DEFAULT_RANGES.startAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_RANGES.endAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_RANGES.thinkUs),
   valueBytes: withDefault(valueBytesSchema, DEFAULT_RANGES.valueBytes),
 });
 

@@ -6,19 +6,19 @@ import type { ReadPolicy } from '../../model/reads.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import {
-  flag,
-  name,
-  oneOf,
+  booleanSchema,
+  nameSchema,
+  enumSchema,
   withDefault,
   strictObjectSchema,
-  time,
+  durationSchema,
   integerSchema,
 } from '../document/schema-parts.ts';
 import { labelsSchema } from '../document/schema-placement.ts';
 import { ACCOUNTS_MAX } from './bank.ts';
 import { endTimeProblem, threadCountSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
-import { accountRangeOfReader, firstBank } from './traits.ts';
+import { accountRangeOfReader, firstBankWorkload } from './traits.ts';
 
 /** Reads accounts of the first `bank` workload, from a client process of its own (docs/protocols/reads.md). */
 export interface ReadsWorkload extends ReadPolicy {
@@ -59,23 +59,23 @@ export const DEFAULT_READS = {
 
 export const readsSchema = strictObjectSchema({
   kind: v.literal('reads'),
-  id: name,
-  az: v.exactOptional(name),
-  replicaRead: withDefault(oneOf(REPLICA_READS), DEFAULT_READS.replicaRead),
+  id: nameSchema,
+  az: v.exactOptional(nameSchema),
+  replicaRead: withDefault(enumSchema(REPLICA_READS), DEFAULT_READS.replicaRead),
   labels: v.exactOptional(labelsSchema),
-  stalenessUs: withDefault(time(), DEFAULT_READS.stalenessUs),
-  bounded: withDefault(flag, DEFAULT_READS.bounded),
+  stalenessUs: withDefault(durationSchema(), DEFAULT_READS.stalenessUs),
+  bounded: withDefault(booleanSchema, DEFAULT_READS.bounded),
   keys: withDefault(integerSchema(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
   firstAccount: v.exactOptional(integerSchema(0, 2 * ACCOUNTS_MAX)),
   accounts: v.exactOptional(integerSchema(1, ACCOUNTS_MAX)),
   threads: withDefault(threadCountSchema, DEFAULT_READS.threads),
-  startAtUs: withDefault(time(), DEFAULT_READS.startAtUs),
-  endAtUs: withDefault(time(), DEFAULT_READS.endAtUs),
-  thinkUs: withDefault(time(), DEFAULT_READS.thinkUs),
+  startAtUs: withDefault(durationSchema(), DEFAULT_READS.startAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_READS.endAtUs),
+  thinkUs: withDefault(durationSchema(), DEFAULT_READS.thinkUs),
 });
 
 export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): WorkloadProblem | null {
-  const bank = firstBank(scenario);
+  const bank = firstBankWorkload(scenario);
   if (bank === undefined) return { field: 'kind', expected: 'a bank workload to read from', got: spec.kind };
   const zones = scenario.cluster.azs.map(({ id }) => id);
   if (spec.az !== undefined && !zones.includes(spec.az))

@@ -10,7 +10,7 @@ export function isEndless(spec: WorkloadSpec): boolean {
   return 'endAtUs' in spec && spec.endAtUs === 0 && !('operations' in spec && spec.operations > 0);
 }
 
-export function runsUpstream(spec: WorkloadSpec): boolean {
+export function runsOnUpstreamCluster(spec: WorkloadSpec): boolean {
   return spec.kind !== 'bank' || spec.cluster !== 'recovery';
 }
 
@@ -20,7 +20,7 @@ export function writesRows({ kind }: WorkloadSpec): boolean {
 }
 
 /** True if the workload's plain puts go to keys that are named after its threads, as those of the `locks` workload are. */
-export function putsThreadKeys({ kind }: WorkloadSpec): boolean {
+export function writesPerThreadKeys({ kind }: WorkloadSpec): boolean {
   return kind === 'counter' || kind === 'mixed';
 }
 
@@ -61,8 +61,8 @@ export function nonReadWorkloadsOf({ workload }: Workloads): Exclude<WorkloadSpe
 }
 
 /** Returns the first upstream bank workload, whose accounts the `reads` workloads read. */
-export function firstBank({ workload }: Workloads): BankWorkload | undefined {
-  return workload.filter((spec) => spec.kind === 'bank').find(runsUpstream);
+export function firstBankWorkload({ workload }: Workloads): BankWorkload | undefined {
+  return workload.filter((spec) => spec.kind === 'bank').find(runsOnUpstreamCluster);
 }
 
 export function accountRangeOfReader(

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { LIMITS } from '../document/limits.ts';
 import {
-  name,
-  oneOf,
+  nameSchema,
+  enumSchema,
   withDefault,
   strictObjectSchema,
-  time,
+  durationSchema,
   integerSchema,
 } from '../document/schema-parts.ts';
 import { endTimeProblem, threadCountSchema } from './parts.ts';
@@ -61,17 +61,17 @@ export const DEFAULT_YCSB = {
 
 export const ycsbSchema = strictObjectSchema({
   kind: v.literal('ycsb'),
-  id: name,
-  mix: withDefault(oneOf(['a', 'b', 'c', 'd', 'f']), DEFAULT_YCSB.mix),
+  id: nameSchema,
+  mix: withDefault(enumSchema(['a', 'b', 'c', 'd', 'f']), DEFAULT_YCSB.mix),
   threads: withDefault(threadCountSchema, DEFAULT_YCSB.threads),
   records: withDefault(integerSchema(1, LIMITS.keys), DEFAULT_YCSB.records),
   fields: withDefault(integerSchema(1, 100), DEFAULT_YCSB.fields),
   fieldBytes: withDefault(integerSchema(1, 10_000), DEFAULT_YCSB.fieldBytes),
-  startAtUs: withDefault(time(), DEFAULT_YCSB.startAtUs),
+  startAtUs: withDefault(durationSchema(), DEFAULT_YCSB.startAtUs),
   operations: withDefault(integerSchema(0, 1_000_000_000), DEFAULT_YCSB.operations),
-  endAtUs: withDefault(time(), DEFAULT_YCSB.endAtUs),
+  endAtUs: withDefault(durationSchema(), DEFAULT_YCSB.endAtUs),
   targetOpsPerS: withDefault(integerSchema(0, 1_000_000), DEFAULT_YCSB.targetOpsPerS),
-  arrivals: withDefault(oneOf(['even', 'random']), DEFAULT_YCSB.arrivals),
+  arrivals: withDefault(enumSchema(['even', 'random']), DEFAULT_YCSB.arrivals),
 });
 
 export function ycsbProblem(spec: YcsbWorkload): WorkloadProblem | null {

@@ -2,10 +2,10 @@ import { unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
 import { changefeedDdlFields } from '../../model/catalogue.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { SinkTargetPart } from '../../model/frame.ts';
+import type { SinkPartitionProgress } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Actor, Context, Message, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, QueuedWork } from '../../sim/actor.ts';
 import { injectedWriteError } from '../../sim/refusal.ts';
 import { bytesOf, HEADER_BYTES } from './msg.ts';
 import type {
@@ -47,11 +47,11 @@ export class BrokerActor implements Actor {
   /** By topic: each watermark that was higher than all before it, and when it was appended. */
   private rises = new Map<string, SharedLog<{ readonly ts: Ts; readonly atUs: number }>>();
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     ctx.sometimes('target.broker-restarted', this.topics.size > 0);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as BrokerMessage;
     switch (request.kind) {
       case 'mq.produce': {
@@ -84,7 +84,7 @@ export class BrokerActor implements Actor {
     // It sets none.
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     const { from, request } = work as Append;
     const { id, topic, partitions, changefeed, ddl } = request;
     const logs =
@@ -127,7 +127,7 @@ export class BrokerActor implements Actor {
     return this.topics;
   }
 
-  parts(topic: string): readonly SinkTargetPart[] {
+  parts(topic: string): readonly SinkPartitionProgress[] {
     const upToTs = this.watermarks.get(topic) ?? TS_ZERO;
     const logs = this.topics.get(topic) ?? [];
     return logs.map((log, partition) => ({ name: `${topic} ${partition}`, count: log.length, upToTs }));
@@ -162,7 +162,7 @@ export class BrokerActor implements Actor {
     logs: Topic,
     { partition, records }: PartitionRecords,
     { changefeed, topic }: Produce,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const log = logs[partition];
     if (log === undefined) return;
@@ -188,7 +188,7 @@ export class BrokerActor implements Actor {
       }
   }
 
-  private fetched({ id, topic, offsets }: Fetch, ctx: Context): FetchResponse {
+  private fetched({ id, topic, offsets }: Fetch, ctx: ActorContext): FetchResponse {
     const logs = this.topics.get(topic) ?? [];
     const partitions = logs.map((log, i) => {
       const from = offsets[i] ?? 0;

@@ -12,7 +12,7 @@ import type { Ts } from '../../model/ts.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { OpenTxn } from '../../model/txn.ts';
 import type { ConsoleAnswer as Answered, ClientFailure } from '../../model/words/clients.ts';
-import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
 import { awaitedLocks } from '../tikv-client/txn/work.ts';
@@ -204,7 +204,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /* ---- Actor -------------------------------------------------------------------------------------- */
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     const now = ctx.monotonicUs();
     this.workloads.forEach((workload, index) => {
       if (isBurst(workload.id)) return;
@@ -214,7 +214,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.ddl.startJobs(ctx);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     if (message.kind === 'client.do') {
       const { spec, typed } = message as ClientDo;
       this.begin(this.slots.takeOneOff(), spec, typed, ctx);
@@ -232,7 +232,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     } else this.tikv.receive(from, message, this, ctx);
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     const due = timer as ActorTimer;
     switch (due.kind) {
       case 'client.begin':
@@ -272,7 +272,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     // The client has no lanes.
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.tikv.disconnected(peer, this, ctx);
   }
 
@@ -308,7 +308,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /* ---- workloads ----------------------------------------------------------------------------------- */
 
-  private onBegin(index: number, ctx: Context): void {
+  private onBegin(index: number, ctx: ActorContext): void {
     const now = ctx.monotonicUs();
     for (const slot of this.slots.ofWorkload(index)) {
       const workload = this.workload(slot);
@@ -318,7 +318,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     }
   }
 
-  private addWorkload(spec: WorkloadSpec, ctx: Context): void {
+  private addWorkload(spec: WorkloadSpec, ctx: ActorContext): void {
     const index = this.workloads.length;
     const place = { firstThread: this.threads, run: this.run, tables: this.options.tables };
     this.workloads.push(makeWorkload(spec, place));
@@ -326,7 +326,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.onBegin(index, ctx);
   }
 
-  private onContinue({ workloads, added }: ClientContinue, ctx: Context): void {
+  private onContinue({ workloads, added }: ClientContinue, ctx: ActorContext): void {
     if (added !== null && this.workloads.every(({ id }) => isBurst(id))) this.addWorkload(added, ctx);
     for (const workload of this.workloads) {
       if (workload.continued || !workloads.includes(workload.id)) continue;
@@ -336,18 +336,18 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /** A workload that is closing finishes first, since one of its threads waits for that timestamp. */
-  private resumeIfContinued(workload: Workload, ctx: Context): void {
+  private resumeIfContinued(workload: Workload, ctx: ActorContext): void {
     if (!workload.continued || workload.stopped || workload.closing) return;
     if (workload.active === 0)
       ctx.trace({ kind: 'workload.resumed', client: this.process, workload: workload.id });
     resume(this.slots.ofWorkload(this.workloads.indexOf(workload)), workload, this, ctx);
   }
 
-  private onNext(slot: Slot, ctx: Context): void {
+  private onNext(slot: Slot, ctx: ActorContext): void {
     step(slot, this.workload(slot), this, ctx);
   }
 
-  private onPhase(index: number, ctx: Context): void {
+  private onPhase(index: number, ctx: ActorContext): void {
     const workload = must(this.workloads[index], 'workload');
     workload.released = true;
     workload.meeting = 0;
@@ -361,7 +361,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /* ---- operations ---------------------------------------------------------------------------------- */
 
-  private onStatement({ txn, statement, typed }: ClientStatement, ctx: Context): void {
+  private onStatement({ txn, statement, typed }: ClientStatement, ctx: ActorContext): void {
     if (statement.type === 'begin') {
       this.begin(this.slots.takeOneOff(), namedTxn(txn, statement.mode), typed, ctx);
       return;
@@ -371,7 +371,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     else onStatement(slot, { statement, typed }, this, ctx);
   }
 
-  begin(slot: Slot, spec: OpSpec, typed: string, ctx: Context): void {
+  begin(slot: Slot, spec: OpSpec, typed: string, ctx: ActorContext): void {
     slot.busy = true;
     slot.spec = spec;
     slot.work = null;
@@ -402,7 +402,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     operation.begin(slot, this, ctx);
   }
 
-  call(slot: Slot, spec: CallSpec, ctx: Context): void {
+  call(slot: Slot, spec: CallSpec, ctx: ActorContext): void {
     this.tikv.call(slot, spec, this, ctx);
   }
 
@@ -410,28 +410,28 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.tikv.forget(slot);
   }
 
-  askTs(slot: Slot, ctx: Context): void {
+  askTs(slot: Slot, ctx: ActorContext): void {
     this.tikv.askTs(slot.index, this, ctx);
     this.keepSweeping(ctx);
   }
 
-  sleep(slot: Slot, us: number, ctx: Context): void {
+  sleep(slot: Slot, us: number, ctx: ActorContext): void {
     const timer: ActorTimer = { kind: 'client.slept', slot: slot.index, request: slot.request };
     ctx.setTimer(us, timer);
   }
 
-  tell(slot: Slot, answer: Answered, ctx: Context): void {
+  tell(slot: Slot, answer: Answered, ctx: ActorContext): void {
     if (slot.typed === '') return;
     const { request, typed } = slot;
     ctx.trace({ kind: 'client.answered', client: this.process, request, typed, answer });
   }
 
-  background({ spec, work, request }: Slot, ctx: Context): Slot {
+  background({ spec, work, request }: Slot, ctx: ActorContext): Slot {
     const deadlineUs = ctx.monotonicUs() + ctx.limit('client.op-seconds') * US_PER_S;
     return Object.assign(this.slots.takeOneOff(), { isBackground: true, spec, work, request, deadlineUs });
   }
 
-  end(slot: Slot, how: Ending, ctx: Context): void {
+  end(slot: Slot, how: Ending, ctx: ActorContext): void {
     this.tikv.forget(slot);
     if (slot.isBackground) {
       slot.isBackground = false;
@@ -478,24 +478,24 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     );
   }
 
-  onAnswered(call: Call, answer: Answer, ctx: Context): void {
+  onAnswered(call: Call, answer: Answer, ctx: ActorContext): void {
     const slot = this.callerOf(call.caller);
     operationOf(slot.spec).onAnswer(slot, call, answer, this, ctx);
   }
 
-  onGaveUp(call: Call, error: ClientFailure, ctx: Context): void {
+  onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void {
     const slot = this.callerOf(call.caller);
     if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
     ctx.sometimes('limit.client.op-seconds', slot.deadlineUs - ctx.monotonicUs() < US_PER_S);
     operationOf(slot.spec).onGaveUp(slot, call, error, this, ctx);
   }
 
-  onScattered(call: Call, range: KeyRange, ctx: Context): void {
+  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void {
     const slot = this.callerOf(call.caller);
     operationOf(slot.spec).onScattered?.(slot, call, range, this, ctx);
   }
 
-  onTs(caller: number, ts: Ts, ctx: Context): void {
+  onTs(caller: number, ts: Ts, ctx: ActorContext): void {
     const slot = this.callerOf(caller);
     if (slot.busy) {
       operationOf(slot.spec).onTs?.(slot, ts, this, ctx);
@@ -508,25 +508,25 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.resumeIfContinued(workload, ctx);
   }
 
-  onNoTs(caller: number, ctx: Context): void {
+  onNoTs(caller: number, ctx: ActorContext): void {
     const slot = this.callerOf(caller);
     if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
     ctx.sometimes('limit.client.op-seconds', slot.busy);
     operationOf(slot.spec).onNoTs?.(slot, ['failure.no-timestamp'], this, ctx);
   }
 
-  onRetry({ caller, attempts: attempt }: Call, error: ClientFailure, ctx: Context): void {
+  onRetry({ caller, attempts: attempt }: Call, error: ClientFailure, ctx: ActorContext): void {
     const { request, busy } = this.callerOf(caller);
     if (busy) ctx.trace({ kind: 'client.retried', client: this.process, request, error, attempt });
   }
 
-  wake(us: number, timer: ClientTimer, ctx: Context): void {
+  wake(us: number, timer: ClientTimer, ctx: ActorContext): void {
     ctx.setTimer(us, timer);
   }
 
   /* ---- time-outs ------------------------------------------------------------------------------------- */
 
-  private keepSweeping(ctx: Context): void {
+  private keepSweeping(ctx: ActorContext): void {
     if (this.sweeping) return;
     this.sweeping = true;
     // A call to PD has a shorter timeout, and a sweep must see it in the second half of that.
@@ -534,7 +534,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     ctx.setTimer(Math.ceil(everyUs), SWEEP);
   }
 
-  private onSweep(ctx: Context): void {
+  private onSweep(ctx: ActorContext): void {
     this.tikv.sweep(this, ctx);
     this.holdGc(ctx);
     this.sweeping = false;
@@ -545,7 +545,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
    * TiDB keeps the safe point below its oldest running transaction (tidb: pkg/store/gcworker/gc_worker.go, calcSafePointByMinStartTS).
    * It reports that all the time; here only one that has used up half of the life time is worth a message.
    */
-  private holdGc(ctx: Context): void {
+  private holdGc(ctx: ActorContext): void {
     const beforeUs = ctx.monotonicUs() - (this.options.config.pd?.gcLifeTimeUs ?? Infinity) / 2;
     if (beforeUs < 0) return;
     let oldest = TS_MAX;

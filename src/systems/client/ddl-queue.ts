@@ -1,7 +1,7 @@
-import { ddlVerbAndTable, singleTableJobs } from '../../model/catalogue.ts';
+import { ddlVerbAndTable, splitIntoSingleTableJobs } from '../../model/catalogue.ts';
 import type { DdlJob } from '../../model/catalogue.ts';
 import { ddlJobKey } from '../../model/record-key.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { TxnWork } from '../tikv-client/txn/work.ts';
 import type { Ending } from './operation.ts';
 import type { TxnSpec } from './operations/txn-program.ts';
@@ -28,13 +28,13 @@ export class DdlQueue {
 
   constructor(private jobs: readonly DdlJob[] = []) {}
 
-  submit(job: DdlJob, sql: string, ctx: Context): void {
+  submit(job: DdlJob, sql: string, ctx: ActorContext): void {
     this.jobs = [...this.jobs, job];
     ctx.trace({ kind: 'ddl.submitted', ...named(job), sql });
     this.startJobs(ctx);
   }
 
-  startJobs(ctx: Context): void {
+  startJobs(ctx: ActorContext): void {
     this.jobs.forEach((job, i) => {
       if (this.running.includes(job.version) || this.jobs.slice(0, i).some((other) => collide(job, other)))
         return;
@@ -44,7 +44,7 @@ export class DdlQueue {
     });
   }
 
-  onEnded(job: DdlJob, how: Ending, { commitTs, startTs, mutations }: TxnWork, ctx: Context): void {
+  onEnded(job: DdlJob, how: Ending, { commitTs, startTs, mutations }: TxnWork, ctx: ActorContext): void {
     this.running = this.running.filter((version) => version !== job.version);
     if (how === 'acked') {
       this.jobs = this.jobs.filter(({ version }) => version !== job.version);
@@ -77,7 +77,7 @@ function collide(a: DdlJob, b: DdlJob): boolean {
 }
 
 function namesOf(job: DdlJob): readonly string[] {
-  return singleTableJobs(job).flatMap(({ before, after }) =>
+  return splitIntoSingleTableJobs(job).flatMap(({ before, after }) =>
     [before, after].flatMap((table) => table?.name ?? []),
   );
 }

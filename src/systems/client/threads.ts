@@ -1,12 +1,12 @@
 import type { Rng } from '../../base/rng.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { OpSpec, Slot } from './slot.ts';
 import type { Workload } from './workload.ts';
 
 /** What the threads of a workload need of their client. */
 export interface ThreadHost {
-  begin(slot: Slot, spec: OpSpec, typed: string, ctx: Context): void;
-  askTs(slot: Slot, ctx: Context): void;
+  begin(slot: Slot, spec: OpSpec, typed: string, ctx: ActorContext): void;
+  askTs(slot: Slot, ctx: ActorContext): void;
 }
 
 export type ThreadTimer =
@@ -16,7 +16,7 @@ export type ThreadTimer =
   | { readonly kind: 'client.next'; readonly slot: number };
 
 /** The thread's next move. */
-export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Context): void {
+export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   const move = workload.next(slot.thread, slot.made, ctx.monotonicUs(), () => rngOf(slot, workload, ctx));
   switch (move.type) {
     case 'op':
@@ -43,7 +43,7 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Cont
 }
 
 /** After an operation (or at the start): acts at once, or when it is due. */
-export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: Context): void {
+export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   const now = ctx.monotonicUs();
   slot.dueUs = workload.nextDueUs(slot.dueUs, now, () => rngOf(slot, workload, ctx));
   if (slot.dueUs <= now) {
@@ -55,7 +55,12 @@ export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: Cont
 }
 
 /** Starts the threads again that have made their last move. */
-export function resume(slots: readonly Slot[], workload: Workload, host: ThreadHost, ctx: Context): void {
+export function resume(
+  slots: readonly Slot[],
+  workload: Workload,
+  host: ThreadHost,
+  ctx: ActorContext,
+): void {
   const done = slots.filter(({ isDone }) => isDone);
   workload.active += done.length;
   for (const slot of done) {
@@ -65,7 +70,7 @@ export function resume(slots: readonly Slot[], workload: Workload, host: ThreadH
   }
 }
 
-function rngOf(slot: Slot, workload: Workload, ctx: Context): Rng {
+function rngOf(slot: Slot, workload: Workload, ctx: ActorContext): Rng {
   slot.stream ||= `workload/${workload.id}/${slot.thread}`;
   return ctx.rng(slot.stream);
 }

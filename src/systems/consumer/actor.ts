@@ -1,6 +1,6 @@
 import type { TopicConsumerRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer } from '../../sim/actor.ts';
 import type { Fetch, FetchResponse, QueueRecord } from '../broker/msg.ts';
 
 /** Between two questions for more, µs. */
@@ -67,11 +67,11 @@ export class ConsumerActor implements Actor {
     readonly topic: string,
   ) {}
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     ctx.setTimer(POLL_US, POLL);
   }
 
-  receive(_from: ProcessId, message: Message, ctx: Context): void {
+  receive(_from: ProcessId, message: Message, ctx: ActorContext): void {
     const answer = message as FetchResponse;
     if (answer.kind !== 'mq.fetch-response' || answer.id !== this.asked.id) return;
     this.asked = { id: answer.id, polls: 0 };
@@ -85,7 +85,7 @@ export class ConsumerActor implements Actor {
     if (answer.partitions.some((records) => records.length > 0)) this.ask(ctx);
   }
 
-  timer(_timer: Timer, ctx: Context): void {
+  timer(_timer: Timer, ctx: ActorContext): void {
     const { polls } = this.asked;
     if (polls === 0 || polls > TIMEOUT_POLLS) this.ask(ctx);
     else this.asked = { ...this.asked, polls: polls + 1 };
@@ -131,7 +131,7 @@ export class ConsumerActor implements Actor {
     return new ConsumerActor(this.broker, this.topic);
   }
 
-  private ask(ctx: Context): void {
+  private ask(ctx: ActorContext): void {
     const id = this.asked.id + 1;
     this.asked = { id, polls: 1 };
     const fetch: Fetch = {

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { EtcdRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import type { Lease } from './leases.ts';
 import type { EtcdRequest, EtcdTap } from './msg.ts';
 import type { Change } from './state.ts';
@@ -37,12 +37,12 @@ export class EtcdActor implements Actor {
     this.state = new EtcdState(tap);
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.state.leases.restartAll(ctx.monotonicUs());
     ctx.setTimer(LEASE_CHECK_US, CHECK_LEASES);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as EtcdRequest;
     switch (request.kind) {
       case 'etcd.grant':
@@ -70,14 +70,14 @@ export class EtcdActor implements Actor {
     }
   }
 
-  timer(_timer: Timer, ctx: Context): void {
+  timer(_timer: Timer, ctx: ActorContext): void {
     for (const lease of this.state.leases.takeExpired(ctx.monotonicUs())) {
       append({ type: 'expire', lease: lease.id }, HEADER_BYTES, ctx);
     }
     ctx.setTimer(LEASE_CHECK_US, CHECK_LEASES);
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     this.state.apply((work as WalWork).change, ALONE, ctx);
   }
 
@@ -111,7 +111,7 @@ export class EtcdActor implements Actor {
   }
 }
 
-function append(change: Change, bytes: number, ctx: Context): void {
+function append(change: Change, bytes: number, ctx: ActorContext): void {
   const work: WalWork = { kind: 'etcd.wal', change };
   ctx.write(work, bytes + HEADER_BYTES);
 }

@@ -20,7 +20,7 @@ import {
   resolveConfig,
   startNode,
 } from '../../raft/index.ts';
-import type { Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import type { EtcdFailed, EtcdKeepAlive, EtcdPeerMessage, EtcdRange, EtcdRequest, EtcdTap } from './msg.ts';
 import type { Lease } from './leases.ts';
 import type { Change } from './state.ts';
@@ -165,7 +165,7 @@ export class EtcdMember {
     return { ...this.state.status(this.options.process, electionPrefix, nowUs), insidePd: true };
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.starts++;
     // A new cluster begins with a leader, as its Regions do; who comes back waits less than a whole timeout (etcd: adjustTicks).
     if (this.starts === 1 && this.id === 1) this.node.campaign();
@@ -175,7 +175,7 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const known = message as EtcdRequest | EtcdPeerMessage;
     switch (known.kind) {
       case 'etcd.raft':
@@ -202,7 +202,7 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
-  timer(ctx: Context): void {
+  timer(ctx: ActorContext): void {
     ctx.setTimer(this.options.tickUs, TICK);
     this.ticks++;
     this.node.tick();
@@ -212,7 +212,7 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     const { entries, hardState, messages } = work as WalWork;
     this.save(entries, hardState);
     this.writing = false;
@@ -221,7 +221,7 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     const member = this.options.members.indexOf(peer) + 1;
     if (member > 0) this.node.reportUnreachable(member);
     this.forget(peer);
@@ -229,7 +229,7 @@ export class EtcdMember {
   }
 
   /** Hands leadership to another member, whichever chance names. */
-  resign(ctx: Context): void {
+  resign(ctx: ActorContext): void {
     const others = this.options.members.filter((member) => member !== this.options.process);
     if (!this.leads || others.length === 0) return;
     const next = others[ctx.rng('etcd').below(others.length)] ?? '';
@@ -238,7 +238,7 @@ export class EtcdMember {
   }
 
   /** Asks the leader to hand leadership to this member (etcd: server/etcdserver/server.go, MoveLeader). */
-  askToLead(ctx: Context): void {
+  askToLead(ctx: ActorContext): void {
     this.node.transferLeader(this.options.members.indexOf(this.options.process) + 1);
     this.goOn(ctx);
   }
@@ -279,7 +279,7 @@ export class EtcdMember {
   /* ---- the log ---------------------------------------------------------------------------------------- */
 
   /** Does what the core wants done, until there is nothing or the disk has to be waited for. */
-  private goOn(ctx: Context): void {
+  private goOn(ctx: ActorContext): void {
     this.noteCommitted();
     if (this.unsent.length > 0 && this.node.lead !== NONE) {
       const { unsent } = this;
@@ -301,7 +301,7 @@ export class EtcdMember {
   }
 
   /** A leader's entries go out while its own disk still writes them; everything else waits for the disk. */
-  private carryOut(ready: Ready, ctx: Context): void {
+  private carryOut(ready: Ready, ctx: ActorContext): void {
     const { entries, hardState, messages } = ready;
     const early = this.leads
       ? messages.filter(({ type }) => type === 'MsgApp' || type === 'MsgHeartbeat')
@@ -330,7 +330,7 @@ export class EtcdMember {
     if (this.node.lead !== NONE) this.leaderlessSince = this.ticks;
   }
 
-  private apply({ index, term, data }: Entry, ctx: Context): void {
+  private apply({ index, term, data }: Entry, ctx: ActorContext): void {
     this.applied = index;
     if (data === null) {
       // The first entry of a term: all before it is applied, so a new leader knows every lease.
@@ -344,7 +344,7 @@ export class EtcdMember {
     this.state.apply(change, { answers, tells: index <= this.ledTo }, ctx);
   }
 
-  private send(messages: readonly RaftMessage[], ctx: Context): void {
+  private send(messages: readonly RaftMessage[], ctx: ActorContext): void {
     for (const message of messages) {
       const bytes = HEADER_BYTES + entriesSize(message.entries);
       if (message.entries.length > 0) this.markLimits(message, ctx);
@@ -353,7 +353,7 @@ export class EtcdMember {
     }
   }
 
-  private markLimits({ to, entries }: RaftMessage, ctx: Context): void {
+  private markLimits({ to, entries }: RaftMessage, ctx: ActorContext): void {
     ctx.reaches('etcd.message-bytes', entriesSize(entries));
     this.node.forEachProgress((id, { inflights }) =>
       ctx.sometimes('limit.etcd.inflight', id === to && inflights.full()),
@@ -362,7 +362,7 @@ export class EtcdMember {
 
   /* ---- requests --------------------------------------------------------------------------------------- */
 
-  private passOn(ask: number, ctx: Context): void {
+  private passOn(ask: number, ctx: ActorContext): void {
     const waiting = this.asks.get(ask);
     if (waiting === undefined) return;
     const { from, request } = waiting;
@@ -376,7 +376,7 @@ export class EtcdMember {
     return this.node.propose(proposal) === 'ok';
   }
 
-  private answerReads(ctx: Context): void {
+  private answerReads(ctx: ActorContext): void {
     for (const [ask, index] of this.reads) {
       if (index > this.applied) continue;
       this.reads.delete(ask);
@@ -387,7 +387,7 @@ export class EtcdMember {
     }
   }
 
-  private renew(ask: number, lease: number, ctx: Context): void {
+  private renew(ask: number, lease: number, ctx: ActorContext): void {
     const from = this.options.process;
     if (this.countsLeases) this.node.readIndex(renewalOf({ from, ask, lease }));
     else if (this.node.lead !== NONE && !this.leads) {
@@ -397,7 +397,7 @@ export class EtcdMember {
   }
 
   /** A quorum still follows: one that was frozen, or is cut off, must not renew what another counts (etcd#15247). */
-  private onLeadershipSure({ from, ask, lease }: Renewal, ctx: Context): void {
+  private onLeadershipSure({ from, ask, lease }: Renewal, ctx: ActorContext): void {
     if (!this.countsLeases) return;
     const ttlUs = this.state.leases.keepAlive(lease, ctx.monotonicUs());
     if (from === this.options.process) {
@@ -408,7 +408,7 @@ export class EtcdMember {
     ctx.send(from, answered);
   }
 
-  private onRenewed(ask: number, ttlUs: number, ctx: Context): void {
+  private onRenewed(ask: number, ttlUs: number, ctx: ActorContext): void {
     const waiting = this.asks.get(ask);
     if (waiting?.request.kind !== 'etcd.keep-alive') return;
     this.asks.delete(ask);
@@ -417,14 +417,14 @@ export class EtcdMember {
   }
 
   /** Reads and keep-alives change nothing in the log, so they can be asked for again. */
-  private askAgain(ctx: Context): void {
+  private askAgain(ctx: ActorContext): void {
     for (const [ask, { request }] of this.asks)
       if ((request.kind === 'etcd.range' && !this.reads.has(ask)) || request.kind === 'etcd.keep-alive')
         this.passOn(ask, ctx);
   }
 
   /** Tells those whose time is over, and, without a leader for long, everybody. */
-  private giveUp(ctx: Context): void {
+  private giveUp(ctx: ActorContext): void {
     const leaderless = this.ticks - this.leaderlessSince >= LEADERLESS_TIMEOUTS * this.electionTicks;
     const late = new Set<ProcessId>();
     for (const { from, untilTick } of this.asks.values())
@@ -455,7 +455,7 @@ export class EtcdMember {
     return this.leads && this.countsIn === this.node.term;
   }
 
-  private endLeases(ctx: Context): void {
+  private endLeases(ctx: ActorContext): void {
     if (!this.countsLeases) return;
     const { leases } = this.state;
     for (const { id } of leases.takeExpired(ctx.monotonicUs()))

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
-import type { Context, Message } from '../../sim/actor.ts';
+import type { ActorContext, Message } from '../../sim/actor.ts';
 
 /**
  * Messages of the coordination service. Requests carry an `id` that the answer repeats. Revisions count from 1:
@@ -212,5 +212,5 @@ export class EtcdMembers {
 /** Where others listen to what etcd holds without etcd knowing them: taps point upward. */
 export interface EtcdTap {
   /** `kv` is durable and visible; `from` wrote it. Called before anybody else hears of it. */
-  onPut(from: ProcessId, kv: EtcdKeyValue, ctx: Context): void;
+  onPut(from: ProcessId, kv: EtcdKeyValue, ctx: ActorContext): void;
 }

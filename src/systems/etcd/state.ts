@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { EtcdRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import { LeaseTable } from './leases.ts';
 import type {
   EtcdEvent,
@@ -53,7 +53,7 @@ export class EtcdState {
     return this.store.revision;
   }
 
-  apply(change: Change, part: Part, ctx: Context): void {
+  apply(change: Change, part: Part, ctx: ActorContext): void {
     if (change.type === 'expire') {
       const lease = this.leases.remove(change.lease);
       if (lease === null) return;
@@ -87,14 +87,14 @@ export class EtcdState {
   }
 
   /** Reads what has been applied. */
-  onRange(from: ProcessId, request: EtcdRange, ctx: Context): void {
+  onRange(from: ProcessId, request: EtcdRange, ctx: ActorContext): void {
     const kvs = this.store.range(request.key, request.prefix);
     const bytes = HEADER_BYTES + kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
     const { revision } = this.store;
     answer(from, { kind: 'etcd.range-response', bytes, id: request.id, revision, kvs }, ctx);
   }
 
-  onWatch(from: ProcessId, request: EtcdWatch, ctx: Context): void {
+  onWatch(from: ProcessId, request: EtcdWatch, ctx: ActorContext): void {
     const { watch, prefix, startRevision } = request;
     if (startRevision !== 0 && startRevision <= this.store.compactedRevision) {
       ctx.sometimes('etcd.watch-compacted');
@@ -155,7 +155,7 @@ export class EtcdState {
     };
   }
 
-  private applyTxn(from: ProcessId, request: EtcdTxn, part: Part, ctx: Context): void {
+  private applyTxn(from: ProcessId, request: EtcdTxn, part: Part, ctx: ActorContext): void {
     const { id, compares, success, failure } = request;
     const missing = this.missingLease(success) || this.missingLease(failure);
     const result = missing
@@ -179,7 +179,7 @@ export class EtcdState {
     return ops.some((op) => op.type === 'put' && op.lease !== 0 && !this.leases.has(op.lease));
   }
 
-  private publish(events: readonly EtcdEvent[], ctx: Context): void {
+  private publish(events: readonly EtcdEvent[], ctx: ActorContext): void {
     if (events.length === 0) return;
     if (ctx.reaches('etcd.history', this.store.revision)) this.store.compact(ctx.limit('etcd.history'));
     for (const { process, watch, prefix, startRevision } of this.watchers.values()) {
@@ -195,7 +195,7 @@ export class EtcdState {
     watch: number,
     events: readonly EtcdEvent[],
     compactedRevision: number,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const bytes =
       HEADER_BYTES + events.reduce((sum, event) => sum + event.kv.key.length + event.kv.value.length, 0);
@@ -209,6 +209,6 @@ function watcherKey(process: ProcessId, watch: number): string {
 }
 
 /** Gives the compiler a chance to check each answer against its type. */
-export function answer(to: ProcessId, response: EtcdResponse, ctx: Context): void {
+export function answer(to: ProcessId, response: EtcdResponse, ctx: ActorContext): void {
   ctx.send(to, response);
 }

@@ -1,11 +1,11 @@
 import { must, unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
 import { changefeedDdlFields } from '../../model/catalogue.ts';
-import type { SinkTargetPart } from '../../model/frame.ts';
+import type { SinkPartitionProgress } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { Actor, Context, Message, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, QueuedWork } from '../../sim/actor.ts';
 import { injectedWriteError } from '../../sim/refusal.ts';
 import type { ObjectMessage, ObjectRequest, ObjectResponse, PutObject } from './msg.ts';
 
@@ -33,13 +33,13 @@ export class ObjectStoreActor implements Actor {
   /** By path of a `metadata`. */
   private upTo = new Map<string, Ts>();
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     const hasObjects = this.places.size > 0;
     ctx.sometimes('target.object-store-restarted', hasObjects && ctx.self === REDO_STORE);
     ctx.sometimes('stream.object-store-restarted', hasObjects && ctx.self !== REDO_STORE);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as ObjectMessage;
     switch (request.kind) {
       case 's3.put':
@@ -78,7 +78,7 @@ export class ObjectStoreActor implements Actor {
     // It sets none.
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     const { from, request } = work as Change;
     const { id, path } = request;
     if (request.kind === 's3.delete') {
@@ -125,7 +125,7 @@ export class ObjectStoreActor implements Actor {
   }
 
   /** Files by table; `metadata` says how far each changefeed has written. */
-  parts(root: string): readonly SinkTargetPart[] {
+  parts(root: string): readonly SinkPartitionProgress[] {
     const folders = new Map<string, number>();
     for (const path of this.paths(`${root}/`)) {
       const folder = path.slice(0, path.lastIndexOf('/'));
@@ -160,7 +160,7 @@ function answer(
   id: number,
   body: string | null,
   paths: readonly string[],
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const bytes = HEADER_BYTES + (body?.length ?? 0) + paths.join('').length;
   const response: ObjectResponse = { kind: 's3.response', bytes, id, body, paths };

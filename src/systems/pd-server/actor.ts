@@ -1,6 +1,6 @@
 import type { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { ForwardingContext } from '../../sim/forwarding-context.ts';
 import type { EtcdMember } from '../etcd/member.ts';
 import type { PdActor } from '../pd/index.ts';
@@ -31,7 +31,7 @@ class PartContext extends ForwardingContext {
   private readonly peer: Letter['for'];
   private readonly letters: Letter[];
 
-  constructor(ctx: Context, peer: Letter['for'], letters: Letter[]) {
+  constructor(ctx: ActorContext, peer: Letter['for'], letters: Letter[]) {
     super(ctx);
     this.peer = peer;
     this.letters = letters;
@@ -70,7 +70,7 @@ export class PdServer implements Actor {
     this.etcd = etcd;
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.turn(ctx, (pd, etcd) => {
       this.etcd.start(etcd);
       this.pd.start(pd);
@@ -78,7 +78,7 @@ export class PdServer implements Actor {
     if (this.preference !== null) ctx.setTimer(this.preference.everyUs, CHECK_PRIORITY);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     this.turn(ctx, (pd, etcd) => {
       if (message.kind.startsWith('etcd.')) this.etcd.receive(from, message, etcd);
       // Who leads PD gives up etcd's leadership, and PD's follows (pd: pkg/member/member.go, ResignEtcdLeader).
@@ -88,7 +88,7 @@ export class PdServer implements Actor {
     });
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     this.turn(ctx, (pd, etcd) => {
       if (timer.kind === 'etcd.tick') this.etcd.timer(etcd);
       else if (timer.kind === CHECK_PRIORITY.kind) this.checkPriority(etcd);
@@ -96,7 +96,7 @@ export class PdServer implements Actor {
     });
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     this.turn(ctx, (_, etcd) => this.etcd.written(work, etcd));
   }
 
@@ -104,7 +104,7 @@ export class PdServer implements Actor {
     // Neither part has lanes.
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.turn(ctx, (pd, etcd) => {
       this.early = this.early?.filter(({ from }) => from !== peer) ?? null;
       this.etcd.disconnected(peer, etcd);
@@ -127,7 +127,7 @@ export class PdServer implements Actor {
   }
 
   /** One thing happens to one part; then both go on until neither has anything to say to the other. */
-  private turn(ctx: Context, happens: (pd: Context, etcd: Context) => void): void {
+  private turn(ctx: ActorContext, happens: (pd: ActorContext, etcd: ActorContext) => void): void {
     const letters: Letter[] = [];
     const pd = new PartContext(ctx, 'etcd', letters);
     const etcd = new PartContext(ctx, 'pd', letters);
@@ -142,13 +142,13 @@ export class PdServer implements Actor {
   }
 
   /** A member that outranks etcd's leader takes over, and PD's leadership follows (pd: pkg/member/member.go, CheckPriority). */
-  private checkPriority(ctx: Context): void {
+  private checkPriority(ctx: ActorContext): void {
     const { lesser, everyUs } = must(this.preference, 'a preference');
     ctx.setTimer(everyUs, CHECK_PRIORITY);
     if (lesser.includes(this.etcd.leader)) this.etcd.askToLead(ctx);
   }
 
-  private open(ctx: Context): void {
+  private open(ctx: ActorContext): void {
     const early = this.early ?? [];
     this.early = null;
     for (const { from, message } of early) this.receive(from, message, ctx);

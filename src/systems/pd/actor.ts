@@ -5,7 +5,7 @@ import type { ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../mo
 import type { Region } from '../../model/region.ts';
 import type { StepDownReason } from '../../model/words/servers.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import type { EtcdResponse } from '../etcd/msg.ts';
 import { PdDisk, isPdWork } from './disk.ts';
 import type { Known, PdWork } from './disk.ts';
@@ -151,12 +151,12 @@ export class PdActor implements Actor {
 
   /* ---- Actor -------------------------------------------------------------------------------------- */
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     if (this.election === null) this.reign(ctx);
     else this.election.start(ctx);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const { election } = this;
     if (election === null) {
       this.serve(from, message, ctx);
@@ -179,7 +179,7 @@ export class PdActor implements Actor {
     }
   }
 
-  private serve(from: ProcessId, message: Message, ctx: Context): void {
+  private serve(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as PdMessage;
     // A successor may have announced a later safe point.
     if (request.kind === 'pd.get-read-state' && ctx.monotonicUs() >= this.tso.leaseUntilUs) return;
@@ -187,7 +187,7 @@ export class PdActor implements Actor {
     else this.service.serve(from, request, ctx);
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     const due = timer as PdTimer;
     const { election } = this;
     switch (due.kind) {
@@ -208,13 +208,13 @@ export class PdActor implements Actor {
     }
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     assert(isPdWork(work), `not PD's work: ${work.kind}`);
     this.onSaved(work, 0, ctx);
   }
 
   /** It is durable: on this member's disk, or at this revision in etcd. */
-  private onSaved(work: PdWork, revision: number, ctx: Context): void {
+  private onSaved(work: PdWork, revision: number, ctx: ActorContext): void {
     this.disk.apply(work);
     if (work.kind === 'pd.save-window') this.tso.onSaved(work.boundMs, revision, ctx);
     this.service.onSaved(work, ctx);
@@ -224,7 +224,7 @@ export class PdActor implements Actor {
     // PD has no lanes.
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     // Requests are answered on whatever connection exists; operators are pushed again on heartbeats.
     if (peer === this.options.etcd) this.election?.onDisconnected(ctx);
   }
@@ -248,11 +248,11 @@ export class PdActor implements Actor {
   /* ---- leadership ---------------------------------------------------------------------------------- */
 
   /** Where etcd is inside PD: this member leads etcd from now on, or does no more. */
-  onEtcdLed(here: boolean, ctx: Context): void {
+  onEtcdLed(here: boolean, ctx: ActorContext): void {
     if (this.election !== null && this.election.mayLead !== here) this.election.onEtcdLed(here, ctx);
   }
 
-  private onNews(news: ElectionNews | null, ctx: Context): void {
+  private onNews(news: ElectionNews | null, ctx: ActorContext): void {
     if (news === null || this.election === null) return;
     switch (news.type) {
       case 'elected':
@@ -267,7 +267,7 @@ export class PdActor implements Actor {
   }
 
   /** Elected: begins with what was saved; who leads the Regions is learnt from heartbeats. */
-  private takeOver(saved: readonly PdWork[], election: Election, ctx: Context): void {
+  private takeOver(saved: readonly PdWork[], election: Election, ctx: ActorContext): void {
     const { process, cluster } = this.options;
     ctx.trace({ kind: 'pd.elected', pd: process, cluster, revision: election.revision });
     this.disk = this.first.clone();
@@ -278,14 +278,14 @@ export class PdActor implements Actor {
     this.reign(new SavingContext(ctx, election));
   }
 
-  private reign(ctx: Context): void {
+  private reign(ctx: ActorContext): void {
     this.service.saveIds(ctx);
     ctx.sometimes('pd.restarted-or-took-over', this.disk.savedMs > 0);
     this.tso.start(this.disk.savedMs, ctx);
     this.service.start(ctx);
   }
 
-  private whyNotLead(election: Election, ctx: Context): StepDownReason | null {
+  private whyNotLead(election: Election, ctx: ActorContext): StepDownReason | null {
     const nowUs = ctx.monotonicUs();
     if (nowUs >= election.leaseUntilUs) return ['pd.lease-expired'];
     if (!election.mayLead) return ['pd.etcd-led-elsewhere'];
@@ -293,7 +293,7 @@ export class PdActor implements Actor {
     return election.failedToSave(nowUs, saveTimeoutUs) ? ['pd.window-not-saved'] : null;
   }
 
-  private stepDown(reason: StepDownReason, ctx: Context): void {
+  private stepDown(reason: StepDownReason, ctx: ActorContext): void {
     if (!this.leads || this.election === null) return;
     const { process, cluster } = this.options;
     this.leads = false;
@@ -306,7 +306,7 @@ export class PdActor implements Actor {
   }
 
   /** What it saves goes to etcd where there are several members. */
-  private saving(ctx: Context): Context {
+  private saving(ctx: ActorContext): ActorContext {
     return this.election === null ? ctx : new SavingContext(ctx, this.election);
   }
 }

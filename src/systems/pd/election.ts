@@ -3,7 +3,7 @@ import type { RuleSet } from '../../model/config.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { StepDownReason } from '../../model/words/servers.ts';
-import type { Context, Timer } from '../../sim/actor.ts';
+import type { ActorContext, Timer } from '../../sim/actor.ts';
 import type { EtcdCompare, EtcdKeyValue, EtcdRequest, EtcdResponse } from '../etcd/msg.ts';
 import type { PdWork } from './disk.ts';
 
@@ -84,7 +84,7 @@ export class Election {
   }
 
   /** Where etcd is inside PD: this member leads etcd from now on, or does no more. */
-  onEtcdLed(here: boolean, ctx: Context): void {
+  onEtcdLed(here: boolean, ctx: ActorContext): void {
     this.mayLeadNow = here;
     if (here && this.phase === 'watching') this.look(ctx);
   }
@@ -121,13 +121,13 @@ export class Election {
     return this.created;
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.ask({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
     this.look(ctx);
   }
 
   /** Keeps what the leader knows. The window's guard is a rule; everything else always has it. */
-  save(work: PdWork, bytes: number, ctx: Context): void {
+  save(work: PdWork, bytes: number, ctx: ActorContext): void {
     const guarded = work.kind !== 'pd.save-window' || ruleOn(this.options.rules, 'R-TSO-SAVE-GUARDED');
     const mine: EtcdCompare = { target: 'create', key: LEADER_KEY, op: '=', revision: this.created };
     const put = { type: 'put', key: keyOf(work), value: JSON.stringify(work), lease: 0 } as const;
@@ -137,13 +137,13 @@ export class Election {
   }
 
   /** Gives leadership up: the key goes with the lease, and the others come first for the length of a lease. */
-  resign(ctx: Context): void {
+  resign(ctx: ActorContext): void {
     this.restUntilUs = ctx.monotonicUs() + this.options.leaseUs;
     this.revoke(ctx);
   }
 
   /** Forgets its reign. Saves under way may still be told. */
-  stepDown(ctx: Context): void {
+  stepDown(ctx: ActorContext): void {
     if (this.isInside) this.revoke(ctx);
     this.phase = 'watching';
     this.lease = 0;
@@ -154,7 +154,7 @@ export class Election {
     this.look(ctx);
   }
 
-  receive(response: EtcdResponse, ctx: Context): ElectionNews | null {
+  receive(response: EtcdResponse, ctx: ActorContext): ElectionNews | null {
     if (response.kind === 'etcd.watch-events') {
       for (const { type, kv } of response.events) this.leaderNow = type === 'put' ? kv.value : '';
       if (response.events.length > 0 && this.leaderNow === '') this.campaign(ctx);
@@ -195,7 +195,7 @@ export class Election {
     }
   }
 
-  timer(timer: ElectionTimer, ctx: Context): void {
+  timer(timer: ElectionTimer, ctx: ActorContext): void {
     switch (timer.kind) {
       case 'pd.keep-alive':
         if (timer.lease !== this.lease || this.lease === 0) return;
@@ -214,7 +214,7 @@ export class Election {
   }
 
   /** The line to etcd broke: what was asked may or may not have been done, and will not be answered. */
-  onDisconnected(ctx: Context): void {
+  onDisconnected(ctx: ActorContext): void {
     for (const [id, purpose] of this.pending) if (purpose.for !== 'save') this.pending.delete(id);
     this.arm('pd.etcd-retry', ETCD_RETRY_US, ctx);
   }
@@ -233,7 +233,7 @@ export class Election {
     return copy;
   }
 
-  private onReconnect(ctx: Context): void {
+  private onReconnect(ctx: ActorContext): void {
     this.ask({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
     if (this.phase === 'leading') {
       this.keepAlive(ctx);
@@ -251,12 +251,12 @@ export class Election {
     this.look(ctx);
   }
 
-  private look(ctx: Context): void {
+  private look(ctx: ActorContext): void {
     const id = this.expect({ for: 'look', askedUs: ctx.monotonicUs() });
     this.ask({ kind: 'etcd.range', bytes: 32, id, key: LEADER_KEY, prefix: false }, ctx);
   }
 
-  private onLooked(kvs: readonly EtcdKeyValue[], ctx: Context): null {
+  private onLooked(kvs: readonly EtcdKeyValue[], ctx: ActorContext): null {
     this.leaderNow = kvs[0]?.value ?? '';
     if (this.leaderNow === '') this.campaign(ctx);
     else if (this.leaderNow === this.options.process && this.isInside) this.clearOwnKey(ctx);
@@ -264,7 +264,7 @@ export class Election {
   }
 
   /** A former life of this member led: nobody has to wait for that lease (pd: pkg/member/member.go, CheckLeader). */
-  private clearOwnKey(ctx: Context): void {
+  private clearOwnKey(ctx: ActorContext): void {
     if (this.phase !== 'watching') return;
     const own: EtcdCompare = { target: 'value', key: LEADER_KEY, op: '=', value: this.options.process };
     const clear = { type: 'delete', key: LEADER_KEY, prefix: false } as const;
@@ -272,7 +272,7 @@ export class Election {
     this.ask({ kind: 'etcd.txn', bytes: 64, id, compares: [own], success: [clear], failure: [] }, ctx);
   }
 
-  private campaign(ctx: Context): void {
+  private campaign(ctx: ActorContext): void {
     if (this.phase !== 'watching' || !this.mayLeadNow) return;
     const nowUs = ctx.monotonicUs();
     if (nowUs < this.restUntilUs) {
@@ -284,7 +284,7 @@ export class Election {
     this.ask({ kind: 'etcd.grant', bytes: 16, id, ttlUs: this.options.leaseUs }, ctx);
   }
 
-  private onGranted(lease: number, untilUs: number, ctx: Context): void {
+  private onGranted(lease: number, untilUs: number, ctx: ActorContext): void {
     this.phase = 'campaigning';
     this.lease = lease;
     this.leaseUntil = untilUs;
@@ -303,7 +303,7 @@ export class Election {
       readonly ranges: readonly (readonly EtcdKeyValue[])[];
       readonly error: string;
     },
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     if (this.phase !== 'campaigning') return;
     if (!response.succeeded || response.error !== '') {
@@ -327,16 +327,16 @@ export class Election {
     return { type: 'elected', saved: kvs.map((kv) => JSON.parse(kv.value) as PdWork) };
   }
 
-  private revoke(ctx: Context): void {
+  private revoke(ctx: ActorContext): void {
     this.ask({ kind: 'etcd.revoke', bytes: 16, id: this.expect({ for: 'revoke' }), lease: this.lease }, ctx);
   }
 
-  private keepAlive(ctx: Context): void {
+  private keepAlive(ctx: ActorContext): void {
     const id = this.expect({ for: 'keep-alive', askedUs: ctx.monotonicUs() });
     this.ask({ kind: 'etcd.keep-alive', bytes: 16, id, lease: this.lease }, ctx);
   }
 
-  private arm(kind: ElectionTimer['kind'], delayUs: number, ctx: Context): void {
+  private arm(kind: ElectionTimer['kind'], delayUs: number, ctx: ActorContext): void {
     const timer: ElectionTimer = { kind, lease: this.lease };
     ctx.setTimer(delayUs, timer);
   }
@@ -346,7 +346,7 @@ export class Election {
     return this.lastId;
   }
 
-  private ask(request: EtcdRequest, ctx: Context): void {
+  private ask(request: EtcdRequest, ctx: ActorContext): void {
     ctx.send(this.options.etcd, request);
   }
 }

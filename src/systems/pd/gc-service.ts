@@ -1,7 +1,7 @@
 import type { ClusterName, ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { PdDisk, PdWork, SafePoint } from './disk.ts';
 import { GC_WORKER, GC_WORKER_TTL_US } from './gc-worker.ts';
 import type { GcTimer, GcWorker } from './gc-worker.ts';
@@ -47,11 +47,11 @@ export class GcService {
     return this.safePoints.services(nowMs);
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.worker.start(ctx);
   }
 
-  onUpdateSafePoint(from: ProcessId, request: UpdateSafePoint, ctx: Context): void {
+  onUpdateSafePoint(from: ProcessId, request: UpdateSafePoint, ctx: ActorContext): void {
     const { id, service, ts, ttlUs } = request;
     const nowMs = ctx.wallMs();
     const safePoint = this.safePoints.update(service, ts, ttlUs, nowMs);
@@ -72,7 +72,7 @@ export class GcService {
     ctx.send(from, response);
   }
 
-  onGetGcSafePoint(from: ProcessId, request: GetGcSafePoint, ctx: Context, ts = this.gcSafePoint): void {
+  onGetGcSafePoint(from: ProcessId, request: GetGcSafePoint, ctx: ActorContext, ts = this.gcSafePoint): void {
     this.worker.onPoll(request, ctx);
     const response: GetGcSafePointResponse = {
       kind: 'pd.get-gc-safe-point-response',
@@ -83,7 +83,7 @@ export class GcService {
   }
 
   /** Its own entry goes first: it holds back whoever asks for an older safe point from now on. */
-  onTimer(timer: GcTimer, ctx: Context): void {
+  onTimer(timer: GcTimer, ctx: ActorContext): void {
     if (!this.worker.isCurrent(timer)) return;
     this.worker.arm(ctx);
     const wanted = this.worker.wanted(ctx);
@@ -97,7 +97,7 @@ export class GcService {
   }
 
   /** The cluster's safe point is durable. */
-  onSaved(ts: Ts, ctx: Context): void {
+  onSaved(ts: Ts, ctx: ActorContext): void {
     this.gcSafePoint = ts;
     ctx.trace({ kind: 'pd.gc-safe-point', ...this.place, ts });
   }
@@ -110,6 +110,6 @@ export class GcService {
   }
 }
 
-function save(work: PdWork, ctx: Context): void {
+function save(work: PdWork, ctx: ActorContext): void {
   ctx.write(work, SAFE_POINT_BYTES);
 }

@@ -2,7 +2,7 @@ import type { PdConfig } from '../../model/config.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { composeTs, maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { GetGcSafePoint } from './msg.ts';
 
 export interface GcTimer {
@@ -38,7 +38,7 @@ export class GcWorker {
     this.config = config;
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.round++;
     this.arm(ctx);
   }
@@ -47,23 +47,23 @@ export class GcWorker {
     return timer.round === this.round;
   }
 
-  arm(ctx: Context): void {
+  arm(ctx: ActorContext): void {
     const timer: GcTimer = { kind: 'pd.gc', round: this.round };
     ctx.setTimer(this.config.gcRunIntervalUs, timer);
   }
 
-  onPoll({ store, oldestLock }: GetGcSafePoint, ctx: Context): void {
+  onPoll({ store, oldestLock }: GetGcSafePoint, ctx: ActorContext): void {
     this.locks.set(store, { oldestLock, atUs: ctx.monotonicUs() });
   }
 
   /** Versions replaced before this are old enough; TS_ZERO while the cluster is younger than that. */
-  wanted(ctx: Context): Ts {
+  wanted(ctx: ActorContext): Ts {
     const ms = ctx.wallMs() - Math.ceil(this.config.gcLifeTimeUs / 1_000);
     return ms <= 0 ? TS_ZERO : composeTs(ms, 0);
   }
 
   /** How far the safe point may go from `now` on, given the smallest safe point of a service. */
-  allowed(now: Ts, services: Ts, ctx: Context): Ts {
+  allowed(now: Ts, services: Ts, ctx: ActorContext): Ts {
     const since = ctx.monotonicUs() - this.config.storeDisconnectedUs;
     let limit = services;
     for (const { oldestLock, atUs } of this.locks.values()) {

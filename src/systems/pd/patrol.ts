@@ -2,7 +2,7 @@ import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import { PD_SCHEDULERS } from '../../model/settings/pd.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { PdIdleReason } from '../../model/words/pd-idle.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import { balancers } from './balance.ts';
 import type { Advice, ClusterInfo, Proposal } from './cluster-info.ts';
 import { isProposal, sizeOf, touchesLeaving } from './cluster-info.ts';
@@ -54,14 +54,14 @@ export class Patrol {
   }
 
   /** `leaving`: some store is to be emptied. */
-  start(leaving: boolean, ctx: Context): void {
+  start(leaving: boolean, ctx: ActorContext): void {
     this.picture.start(ctx.monotonicUs());
     this.running = false;
     this.startRounds(leaving, ctx);
   }
 
   /** Other schedulers, stores without leaders or settings; returns what is to be kept. */
-  reschedule(change: Partial<Schedule>, leaving: boolean, ctx: Context): Schedule {
+  reschedule(change: Partial<Schedule>, leaving: boolean, ctx: ActorContext): Schedule {
     const schedule = { ...this.picture.schedule, ...change };
     this.picture.schedule = schedule;
     this.startRounds(leaving, ctx);
@@ -85,7 +85,7 @@ export class Patrol {
   }
 
   /** Costs nothing while all that looks at the whole cluster is off. */
-  startRounds(leaving: boolean, ctx: Context): void {
+  startRounds(leaving: boolean, ctx: ActorContext): void {
     this.rests.clear();
     const { schedulers, evicted } = this.picture.schedule;
     const wanted = leaving || evicted.length > 0 || schedulers.some((name) => name !== 'joint-state-checker');
@@ -97,16 +97,16 @@ export class Patrol {
     this.running = wanted;
   }
 
-  private arm(ctx: Context): void {
+  private arm(ctx: ActorContext): void {
     const timer: PatrolTimer = { kind: 'pd.patrol', round: this.round };
     ctx.setTimer(this.picture.config.patrolUs, timer);
   }
 
-  onOperatorEnded(ctx: Context): void {
+  onOperatorEnded(ctx: ActorContext): void {
     if (this.hasWork) this.armTurn(ctx);
   }
 
-  private armTurn(ctx: Context): void {
+  private armTurn(ctx: ActorContext): void {
     const { scheduleIntervalUs, patrolUs } = this.picture.config;
     if (!this.running || this.isTurnArmed || scheduleIntervalUs >= patrolUs) return;
     this.isTurnArmed = true;
@@ -115,7 +115,7 @@ export class Patrol {
   }
 
   /** `paused`: an unsafe recovery is under way, and nothing is scheduled. */
-  onTimer(timer: PatrolTimer, around: Around, ctx: Context, paused = false): void {
+  onTimer(timer: PatrolTimer, around: Around, ctx: ActorContext, paused = false): void {
     if (!this.running || timer.round !== this.round) return;
     const isPatrol = timer.kind === 'pd.patrol';
     if (isPatrol) this.arm(ctx);
@@ -140,7 +140,7 @@ export class Patrol {
     this.runSchedulers(isPatrol, info, around, ctx);
   }
 
-  private runCheckers(info: () => ClusterInfo, around: Around, ctx: Context): void {
+  private runCheckers(info: () => ClusterInfo, around: Around, ctx: ActorContext): void {
     const { picture } = this;
     const { leaving } = info();
     if (picture.keepsReplicas || leaving.length > 0)
@@ -159,7 +159,7 @@ export class Patrol {
       });
   }
 
-  private runSchedulers(isPatrol: boolean, info: () => ClusterInfo, around: Around, ctx: Context): void {
+  private runSchedulers(isPatrol: boolean, info: () => ClusterInfo, around: Around, ctx: ActorContext): void {
     const { picture } = this;
     this.hasWork = false;
     const rng = ctx.rng('patrol');
@@ -186,7 +186,7 @@ export class Patrol {
   }
 
   /** True when an operator has begun. */
-  private follow(name: string, advice: Advice, around: Around, ctx: Context): boolean {
+  private follow(name: string, advice: Advice, around: Around, ctx: ActorContext): boolean {
     if (!isProposal(advice)) {
       this.rest(name, advice, ctx);
       return false;
@@ -203,13 +203,13 @@ export class Patrol {
   }
 
   /** Says it where it is another reason than before: rounds are many. */
-  private rest(scheduler: string, reason: PdIdleReason, ctx: Context): void {
+  private rest(scheduler: string, reason: PdIdleReason, ctx: ActorContext): void {
     if (reason[0] === 'rest.busy' || this.rests.get(scheduler) === reason[0]) return;
     this.rests.set(scheduler, reason[0]);
     ctx.trace({ kind: 'pd.resting', pd: ctx.self, scheduler, reason });
   }
 
-  private propose(proposal: Proposal, around: Around, ctx: Context): boolean {
+  private propose(proposal: Proposal, around: Around, ctx: ActorContext): boolean {
     const { scheduler, world } = around;
     if (scheduler.count(proposal.kind) >= this.limit(proposal.kind)[1]) return false;
     const row = world.regions.table.byId(proposal.region);

@@ -2,7 +2,7 @@ import type { StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import { sameEpoch } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { PdWork } from './disk.ts';
 import type { RegionHeartbeat, RegionRoute, ReportSplit } from './msg.ts';
 import type { RegionRow } from './operators.ts';
@@ -28,7 +28,7 @@ export class RegionService {
   }
 
   /** False when it was stale. */
-  onHeartbeat(beat: RegionHeartbeat, ctx: Context): boolean {
+  onHeartbeat(beat: RegionHeartbeat, ctx: ActorContext): boolean {
     const known = this.table.byId(beat.region.id);
     const isStale = known !== null && known.term > beat.term;
     ctx.sometimes('pd.heartbeat-of-former-leader', isStale, beat.region.id);
@@ -50,7 +50,7 @@ export class RegionService {
    * Both halves at once. The reporter leads the Region it split; of the new one it is the most likely leader,
    * because its peer campaigns first, until a heartbeat says so.
    */
-  onReportSplit(report: ReportSplit, ctx: Context): void {
+  onReportSplit(report: ReportSplit, ctx: ActorContext): void {
     for (const region of report.regions) {
       const known = this.table.byId(region.id);
       if (known !== null && sameEpoch(known.region.epoch, region.epoch)) continue;
@@ -70,7 +70,7 @@ export class RegionService {
   }
 
   /** After an unsafe recovery: forgets the Regions that are `lost`, and takes in those of `found` that it then lacks. */
-  reset(lost: (region: Region) => boolean, found: readonly RegionRoute[], ctx: Context): void {
+  reset(lost: (region: Region) => boolean, found: readonly RegionRoute[], ctx: ActorContext): void {
     for (const { region } of this.table.all().filter((row) => lost(row.region))) {
       this.table.remove(region.id);
       const work: PdWork = { kind: 'pd.save-region-removal', region };
@@ -93,7 +93,7 @@ export class RegionService {
     return new RegionService(this.table.clone());
   }
 
-  private take(row: RegionRow, ctx: Context): boolean {
+  private take(row: RegionRow, ctx: ActorContext): boolean {
     const known = this.table.byId(row.region.id);
     if (this.table.upsert(row) === null) return false;
     if (known === null || !sameEpoch(known.region.epoch, row.region.epoch)) {

@@ -1,4 +1,4 @@
-import type { Context, QueuedWork } from '../../sim/actor.ts';
+import type { ActorContext, QueuedWork } from '../../sim/actor.ts';
 import { ForwardingContext } from '../../sim/forwarding-context.ts';
 import type { PdWork } from './disk.ts';
 import type { Election } from './election.ts';
@@ -7,7 +7,7 @@ import type { Election } from './election.ts';
 export class SavingContext extends ForwardingContext {
   private readonly election: Election;
 
-  constructor(ctx: Context, election: Election) {
+  constructor(ctx: ActorContext, election: Election) {
     super(ctx);
     this.election = election;
   }

@@ -6,7 +6,7 @@ import { isInJointConsensus, sameEpoch } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { Proposal } from './cluster-info.ts';
 import type { IdAllocator } from './id-allocator.ts';
 import type { AdminRequest, Order, OperatorStep, OperatorStepFailed, Step } from './msg.ts';
@@ -121,7 +121,7 @@ export class Scheduler {
   }
 
   /** A checker or scheduler wants something; false when it cannot be begun. */
-  propose(proposal: Proposal, world: SchedulerWorld, ctx: Context): boolean {
+  propose(proposal: Proposal, world: SchedulerWorld, ctx: ActorContext): boolean {
     const { region, step, says, kind } = proposal;
     const row = world.regions.table.byId(region);
     if (row === null || this.refusal(region, step, world, priorityOf(says)) !== null) return false;
@@ -133,12 +133,12 @@ export class Scheduler {
     return true;
   }
 
-  onRemove(region: RegionId, ctx: Context): void {
+  onRemove(region: RegionId, ctx: ActorContext): void {
     const operator = this.book.of(region);
     if (operator !== null) this.cancel(operator, ['cancel.removed-by-hand'], ctx);
   }
 
-  onAdmin(request: AdminRequest, world: SchedulerWorld, ctx: Context): void {
+  onAdmin(request: AdminRequest, world: SchedulerWorld, ctx: ActorContext): void {
     const id = ++this.lastId;
     const { region } = request;
     const says = requested(region, request.step);
@@ -158,7 +158,7 @@ export class Scheduler {
     { id, kind, origin, says }: Omit<Operator, 'step' | 'then'>,
     steps: readonly Step[],
     world: SchedulerWorld,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const [step, ...then] = steps;
     if (step === undefined) return;
@@ -174,7 +174,7 @@ export class Scheduler {
   }
 
   /** Each step has its own time. */
-  private watch(operator: Operator, world: SchedulerWorld, ctx: Context): void {
+  private watch(operator: Operator, world: SchedulerWorld, ctx: ActorContext): void {
     const { id, kind, origin, step, then } = operator;
     const timer: OperatorTimer = { kind: 'pd.operator-timeout', operator: id, left: then.length };
     const movesData =
@@ -185,7 +185,7 @@ export class Scheduler {
   }
 
   /** The picture of this Region is new: go on with, finish, cancel or push again what concerns it. */
-  onRegion(region: RegionId, world: SchedulerWorld, ctx: Context): void {
+  onRegion(region: RegionId, world: SchedulerWorld, ctx: ActorContext): void {
     let operator: Operator | null = this.book.of(region);
     if (operator === null) {
       this.checkJoint(region, world, ctx);
@@ -210,7 +210,7 @@ export class Scheduler {
   }
 
   /** Nobody sees to a Region in a joint state: get it out (PD's joint state checker). */
-  private checkJoint(region: RegionId, world: SchedulerWorld, ctx: Context): void {
+  private checkJoint(region: RegionId, world: SchedulerWorld, ctx: ActorContext): void {
     const row = world.regions.table.byId(region);
     if (!world.leavesJointStates || row === null || row.leaderStore === 0 || !isInJointConsensus(row.region))
       return;
@@ -220,14 +220,14 @@ export class Scheduler {
     this.begin({ id, kind: 'joint', origin: row.region, says }, planLeave(row.region, id), world, ctx);
   }
 
-  onStepFailed(failed: OperatorStepFailed, ctx: Context): void {
+  onStepFailed(failed: OperatorStepFailed, ctx: ActorContext): void {
     const operator = this.book.get(failed.operator);
     if (operator === null) return;
     if (PASSING.includes(failed.reason[0]) && operator.kind !== 'admin') return;
     this.cancel(operator, failed.reason, ctx);
   }
 
-  onTimeout(timer: OperatorTimer, ctx: Context): void {
+  onTimeout(timer: OperatorTimer, ctx: ActorContext): void {
     const operator = this.book.get(timer.operator);
     if (operator !== null && operator.then.length === timer.left)
       this.cancel(operator, ['cancel.timed-out'], ctx);
@@ -282,7 +282,7 @@ export class Scheduler {
   }
 
   /** Sends the step to the leader. Once the Region changed (a merge was prepared) there is nothing left to ask. */
-  private push(operator: Operator, world: SchedulerWorld, ctx: Context): void {
+  private push(operator: Operator, world: SchedulerWorld, ctx: ActorContext): void {
     const row = world.regions.table.byId(operator.origin.id);
     if (row === null || row.leaderStore === 0 || !sameEpoch(row.region.epoch, operator.origin.epoch)) return;
     const process = world.processOf(row.leaderStore);
@@ -298,13 +298,13 @@ export class Scheduler {
     ctx.send(process, message);
   }
 
-  private finish(operator: Operator, ctx: Context): void {
+  private finish(operator: Operator, ctx: ActorContext): void {
     this.book.remove(operator);
     const { id, origin, says } = operator;
     ctx.trace({ kind: 'pd.operator-finished', pd: ctx.self, operator: id, region: origin.id, says });
   }
 
-  private cancel(operator: Operator, reason: CancelStatement, ctx: Context): void {
+  private cancel(operator: Operator, reason: CancelStatement, ctx: ActorContext): void {
     this.book.remove(operator);
     const { id, origin, says } = operator;
     ctx.trace({

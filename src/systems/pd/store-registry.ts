@@ -3,7 +3,7 @@ import { isTiFlash } from '../../model/placement/labels.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import { peerOnStore } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { PdWork, StoreRecord } from './disk.ts';
 import type { RegisterStore } from './msg.ts';
 import type { RegionRow } from './operators.ts';
@@ -71,7 +71,7 @@ export class StoreRegistry {
 
   register(
     { store, process, zone, labels, disk, learners, address, again }: RegisterStore,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const known = this.records.get(store);
     if (known?.failed === true) return;
@@ -82,13 +82,13 @@ export class StoreRegistry {
     );
   }
 
-  onHeartbeat(store: StoreId, ctx: Context): void {
+  onHeartbeat(store: StoreId, ctx: ActorContext): void {
     const record = this.records.get(store);
     if (record?.wasDown === true) this.keep({ ...record, wasDown: false }, ctx);
   }
 
   /** pd-ctl `store label`: where the store counts as being, until it restarts. */
-  label(store: StoreId, zone: string, ctx: Context): void {
+  label(store: StoreId, zone: string, ctx: ActorContext): void {
     const record = this.records.get(store);
     if (record !== undefined) this.keep({ ...record, zone }, ctx);
   }
@@ -110,7 +110,7 @@ export class StoreRegistry {
     return record.leaving === undefined ? ['no.store-leaves', store] : null;
   }
 
-  setLeaving(store: StoreId, leaving: boolean, ctx: Context): void {
+  setLeaving(store: StoreId, leaving: boolean, ctx: ActorContext): void {
     const record = this.records.get(store);
     if (record === undefined || record.leaving === 'tombstone') return;
     if ((record.leaving === 'offline') === leaving) return;
@@ -120,14 +120,14 @@ export class StoreRegistry {
   }
 
   /** `store limit all` overwrites each store's own limits, also one that `store delete` has lifted (pd: server/config/persist_options.go). */
-  dropOwnLimits(ctx: Context): void {
+  dropOwnLimits(ctx: ActorContext): void {
     for (const record of this.all())
       if (record.limits !== undefined || record.isLifted === true)
         this.keep({ ...record, limits: undefined, isLifted: false }, ctx);
   }
 
   /** Unsafe recovery does not wait until the store is empty. */
-  giveUp(store: StoreId, ctx: Context): void {
+  giveUp(store: StoreId, ctx: ActorContext): void {
     const record = this.records.get(store);
     if (record === undefined || record.leaving === 'tombstone') return;
     this.keep({ ...record, leaving: 'tombstone', failed: true }, ctx);
@@ -135,7 +135,7 @@ export class StoreRegistry {
   }
 
   /** Stores that have been emptied are gone for good. */
-  bury(regions: readonly RegionRow[], ctx: Context): void {
+  bury(regions: readonly RegionRow[], ctx: ActorContext): void {
     for (const record of [...this.records.values()]) {
       if (record.leaving !== 'offline') continue;
       const { store } = record;
@@ -149,7 +149,7 @@ export class StoreRegistry {
     }
   }
 
-  private keep(record: StoreRecord, ctx: Context): void {
+  private keep(record: StoreRecord, ctx: ActorContext): void {
     this.records.set(record.store, record);
     if (record.leaving !== 'offline') this.emptying.delete(record.store);
     const work: PdWork = { kind: 'pd.save-store', record };

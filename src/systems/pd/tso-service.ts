@@ -4,7 +4,7 @@ import { ruleOn } from '../../model/config.ts';
 import { LOGICAL_PER_TICK, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { NoTimestampReason } from '../../model/words/servers.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import { TsoAllocator } from '../timestamps/index.ts';
 import type { PdWork } from './disk.ts';
 import type { TsoRequest, TsoResponse } from './msg.ts';
@@ -57,7 +57,7 @@ export class TsoService {
   }
 
   /** Begins to serve in a reign, `savedMs` being what its predecessors saved. */
-  start(savedMs: number, ctx: Context): void {
+  start(savedMs: number, ctx: ActorContext): void {
     this.reign++;
     const boundMs = this.allocator.begin(ctx.wallMs(), savedMs);
     if (boundMs !== null) this.save(boundMs, ctx);
@@ -65,14 +65,14 @@ export class TsoService {
   }
 
   /** Leadership is over: who waits must ask another member. */
-  stop(ctx: Context): void {
+  stop(ctx: ActorContext): void {
     const waiting = this.waiting;
     this.waiting = [];
     this.allocator.stop();
     for (const entry of waiting) this.answer(entry.from, entry.id, TS_ZERO, 0, ['tso.not-leader'], ctx);
   }
 
-  onTick(timer: TsoTimer, leads: boolean, ctx: Context): void {
+  onTick(timer: TsoTimer, leads: boolean, ctx: ActorContext): void {
     if (timer.reign !== this.reign) return;
     if (!leads) {
       this.allocator.strayTick(ctx.wallMs());
@@ -85,14 +85,14 @@ export class TsoService {
   }
 
   /** `revision`: etcd's, 0 on an own disk. */
-  onSaved(boundMs: number, revision: number, ctx: Context): void {
+  onSaved(boundMs: number, revision: number, ctx: ActorContext): void {
     this.allocator.onSaved(boundMs);
     const { cluster } = this;
     ctx.trace({ kind: 'tso.window-saved', pd: ctx.self, cluster, savedMs: boundMs, revision });
     this.serveWaiting(ctx);
   }
 
-  onRequest(from: ProcessId, request: TsoRequest, ctx: Context): void {
+  onRequest(from: ProcessId, request: TsoRequest, ctx: ActorContext): void {
     const { id, count } = request;
     if (!(count >= 1 && count < LOGICAL_PER_TICK)) {
       this.answer(from, id, TS_ZERO, 0, ['tso.too-many', count], ctx);
@@ -113,7 +113,7 @@ export class TsoService {
     return copy;
   }
 
-  private grant(from: ProcessId, id: number, count: number, ctx: Context): boolean {
+  private grant(from: ProcessId, id: number, count: number, ctx: ActorContext): boolean {
     const last = this.allocator.grant(count);
     if (last === null) return false;
     // Generated is not granted: the lease may have run out meanwhile, in a long pause.
@@ -127,7 +127,7 @@ export class TsoService {
     return true;
   }
 
-  private serveWaiting(ctx: Context): void {
+  private serveWaiting(ctx: ActorContext): void {
     if (this.waiting.length === 0 || !this.allocator.serving) return;
     const waiting = this.waiting;
     this.waiting = [];
@@ -145,18 +145,18 @@ export class TsoService {
     last: Ts,
     count: number,
     error: NoTimestampReason | null,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const response: TsoResponse = { kind: 'pd.tso-response', bytes: RESPONSE_BYTES, id, last, count, error };
     ctx.send(to, response);
   }
 
-  private arm(ctx: Context): void {
+  private arm(ctx: ActorContext): void {
     const timer: TsoTimer = { kind: 'pd.tso-tick', reign: this.reign };
     ctx.setTimer(this.config.tsoUpdateUs, timer);
   }
 
-  private save(boundMs: number, ctx: Context): void {
+  private save(boundMs: number, ctx: ActorContext): void {
     const work: PdWork = { kind: 'pd.save-window', boundMs };
     ctx.write(work, WINDOW_BYTES);
   }

@@ -3,7 +3,7 @@ import type { StoreId } from '../../model/ids.ts';
 import type { KeyRange, Region } from '../../model/region.ts';
 import { formatKeyRange } from '../../model/words/formats.ts';
 import type { RecoveryStatement } from '../../model/words/operators.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { IdAllocator } from './id-allocator.ts';
 import type { PeerReports, RecoveryOrder } from './recovery-msg.ts';
 import { planOf, survives } from './recovery-plan.ts';
@@ -48,7 +48,7 @@ export function beginRecovery(
   named: readonly StoreId[],
   stores: StoreRegistry,
   config: PdConfig,
-  ctx: Context,
+  ctx: ActorContext,
 ): UnsafeRecovery | null {
   ctx.trace({ kind: 'pd.unsafe-recovery', pd: ctx.self, says: ['recovery.begun', named.join(', ')], named });
   for (const store of named) stores.giveUp(store, ctx);
@@ -63,7 +63,7 @@ export function beginRecovery(
 }
 
 /** Null when the time is over. */
-export function onTick(recovery: UnsafeRecovery, config: PdConfig, ctx: Context): UnsafeRecovery | null {
+export function onTick(recovery: UnsafeRecovery, config: PdConfig, ctx: ActorContext): UnsafeRecovery | null {
   const { living, reports, roundBeganUs, untilUs } = recovery;
   const nowUs = ctx.monotonicUs();
   if (nowUs < untilUs) return recovery;
@@ -78,7 +78,7 @@ export function onHeard(
   recovery: UnsafeRecovery,
   store: StoreId,
   stores: StoreRegistry,
-  ctx: Context,
+  ctx: ActorContext,
 ): UnsafeRecovery | null {
   const { named, failed, living, round, reports } = recovery;
   if (named.includes(store)) {
@@ -95,7 +95,7 @@ export function onReports(
   recovery: UnsafeRecovery,
   { store, round, peers }: PeerReports,
   pd: Recovering,
-  ctx: Context,
+  ctx: ActorContext,
 ): UnsafeRecovery | null {
   if (round !== recovery.round) return recovery;
   const { living, failed } = recovery;
@@ -160,7 +160,12 @@ function isColumnar(store: StoreId, stores: StoreRegistry): boolean {
 }
 
 /** Each with one replica. Without ids it is left to the next round. */
-function create(holes: readonly KeyRange[], hosts: readonly StoreId[], pd: Recovering, ctx: Context): void {
+function create(
+  holes: readonly KeyRange[],
+  hosts: readonly StoreId[],
+  pd: Recovering,
+  ctx: ActorContext,
+): void {
   const ids = pd.ids.allocate(holes.length, 1);
   if (ids === null) return;
   tell(['recovery.created', holes.map(formatKeyRange).join(', ')], ctx);
@@ -177,11 +182,11 @@ function create(holes: readonly KeyRange[], hosts: readonly StoreId[], pd: Recov
   });
 }
 
-function send(store: StoreId, order: RecoveryOrder, stores: StoreRegistry, ctx: Context): void {
+function send(store: StoreId, order: RecoveryOrder, stores: StoreRegistry, ctx: ActorContext): void {
   const process = stores.processOf(store);
   if (process !== null) ctx.send(process, order);
 }
 
-function tell(says: RecoveryStatement, ctx: Context): void {
+function tell(says: RecoveryStatement, ctx: ActorContext): void {
   ctx.trace({ kind: 'pd.unsafe-recovery', pd: ctx.self, says });
 }

@@ -3,7 +3,7 @@ import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { ToolError } from '../../model/words/tools.ts';
+import type { RecoveryToolError } from '../../model/words/tools.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import type { KvFlashback, KvFlashbackResponse, KvPrepareFlashback, Unrouted } from '../tikv/msg.ts';
 import { Rewind, REWIND_START } from './rewind.ts';
@@ -70,7 +70,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
   protected whyNot(
     { primaryTs, secondaryTs }: SyncpointPair,
     jobs: readonly CommittedDdlJob[],
-  ): ToolError | null {
+  ): RecoveryToolError | null {
     const job = jobs.find(({ ts }) => ts === primaryTs);
     return job === undefined ? null : ['tool.job-under-way', ...ddlVerbAndTable(job), secondaryTs];
   }

@@ -2,7 +2,7 @@ import type { RedoRow } from '../../formats/redo-log.ts';
 import { withTableDefinition, rowChangeOf } from '../../formats/row-change.ts';
 import type { RowChange } from '../../formats/row-change.ts';
 import { sqlStatementsForTxns } from '../../formats/sql.ts';
-import { ACCOUNTS_ONLY_HISTORY } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -10,7 +10,7 @@ import type { SqlTarget } from '../../model/sql-target.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { SinkError } from '../../model/words/servers.ts';
-import type { Context, Message } from '../../sim/actor.ts';
+import type { ActorContext, Message } from '../../sim/actor.ts';
 import type { ExecuteTxnResponse } from '../sql-server/msg.ts';
 import { requestNumber } from '../ticdc/capture-context.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
@@ -29,7 +29,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
   private request = databaseRequest(this.options.database);
   private statement: SqlDdl | null = null;
 
-  override disconnected(peer: ProcessId, ctx: Context): void {
+  override disconnected(peer: ProcessId, ctx: ActorContext): void {
     super.disconnected(peer, ctx);
     for (const each of [this.request, this.statement]) each?.disconnected(peer, this.context(ctx));
   }
@@ -100,7 +100,7 @@ function txnsOf(batch: readonly RedoRow[]) {
   for (const { key, value, commitTs, table, inserted, oldValue = inserted ? null : value } of batch) {
     const logged = { key, value, oldValue, ts: commitTs };
     const row =
-      table === undefined ? withTableDefinition(logged, ACCOUNTS_ONLY_HISTORY) : { ...logged, table };
+      table === undefined ? withTableDefinition(logged, ACCOUNTS_ONLY_CATALOGUE) : { ...logged, table };
     const change = row && rowChangeOf(row);
     if (change === null) continue;
     const name = `${commitTs} ${change.tableId}`;

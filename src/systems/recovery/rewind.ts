@@ -7,7 +7,7 @@ import type { SyncpointPair } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { ToolError } from '../../model/words/tools.ts';
+import type { RecoveryToolError } from '../../model/words/tools.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import type { Span } from '../ticdc/msg.ts';
 import { carriesJob } from '../ticdc/span.ts';
@@ -66,7 +66,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
   protected abstract work(reply: Reply, context: CaptureContext): void;
 
   /** Why these schema changes close the way back to `pair`; null if they do not. */
-  protected abstract whyNot(pair: SyncpointPair, jobs: readonly CommittedDdlJob[]): ToolError | null;
+  protected abstract whyNot(pair: SyncpointPair, jobs: readonly CommittedDdlJob[]): RecoveryToolError | null;
 
   protected begin(context: CaptureContext): void {
     this.transact([indexKey(this.options.changefeed)], [], context);

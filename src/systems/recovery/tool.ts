@@ -1,12 +1,12 @@
 import { AssertionError } from '../../base/assert.ts';
-import type { RawKvDelays, RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawKvCdcDelaySources, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { RecoveryEvent } from '../../model/events/recovery.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { RecoveryPhase, RecoveryToolName } from '../../model/recovery.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { ToolError } from '../../model/words/tools.ts';
-import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
+import type { RecoveryToolError } from '../../model/words/tools.ts';
+import type { Actor, ActorContext, Message, Timer } from '../../sim/actor.ts';
 import type { ObjectRequest, ObjectResponse } from '../object-store/msg.ts';
 import type { UpdateSafePoint, UpdateSafePointResponse } from '../pd/msg.ts';
 import type { CaptureContext, CaptureTimer } from '../ticdc/capture-context.ts';
@@ -31,7 +31,7 @@ export interface ToolOptions {
   readonly config: SystemConfig;
   readonly rules: RuleSet;
   /** Absent: for all spans. */
-  readonly safeIntervalFor?: RawKvDelays['safeIntervalFor'] | undefined;
+  readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
 }
 
 /** The answer to what a tool asked last. */
@@ -89,7 +89,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
 
   /* ---- Actor -------------------------------------------------------------------------------------- */
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.starts++;
     ctx.sometimes('recovery.tool-restarted', this.starts > 1);
     this.ids = IdSource.forIncarnation(this.starts, this.options.process);
@@ -98,11 +98,11 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     this.tick(context);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     if (!this.over) this.take(from, message, this.context(ctx));
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     const due = timer as CaptureTimer;
     if (!this.over && due.incarnation === this.starts) this.onTimer(due, this.context(ctx));
   }
@@ -111,7 +111,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
 
   worked(): void {}
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     const context = this.context(ctx);
     this.store.disconnected(peer, context);
     this.tikv.disconnected(peer, this.host(context), ctx);
@@ -196,7 +196,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     ctx.trace({ kind: 'recovery.phase', process: ctx.self, phase, keys });
   }
 
-  protected giveUp(how: 'refused' | 'failed', reason: ToolError, context: CaptureContext): void {
+  protected giveUp(how: 'refused' | 'failed', reason: RecoveryToolError, context: CaptureContext): void {
     this.end({ kind: `recovery.${how}`, process: context.ctx.self, way: this.name, reason }, context);
   }
 
@@ -252,7 +252,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 
   /** That of a capture without lease and owner, whose upstream and downstream are one cluster. */
-  protected context(ctx: Context): CaptureContext {
+  protected context(ctx: ActorContext): CaptureContext {
     const { process, pd, config, rules, safeIntervalFor } = this.options;
     const [first = ''] = pd;
     const env = {

@@ -1,14 +1,14 @@
 import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { CommittedDdlJob } from '../../model/catalogue.ts';
-import type { UndoRow } from '../../model/frame.ts';
+import type { UndoRecoveryRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isRecordKey, isSyncpointKey } from '../../model/record-key.ts';
 import type { SyncpointPair, UndoMode } from '../../model/recovery.ts';
 import { readableValue, type Table } from '../../model/table-row.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { ToolError } from '../../model/words/tools.ts';
-import type { Context, Message } from '../../sim/actor.ts';
+import type { RecoveryToolError } from '../../model/words/tools.ts';
+import type { ActorContext, Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { CaptureContext, CaptureTimer } from '../ticdc/capture-context.ts';
 import { Intake } from '../ticdc/intake.ts';
@@ -64,25 +64,27 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   }
 
   /** Null until it has found its syncpoint. */
-  progress(isWorking: boolean): UndoRow | null {
+  progress(isWorking: boolean): UndoRecoveryRow | null {
     const { txns, begun, since } = this.state;
     if (since === null) return null;
     const first = Math.max(0, Math.min(begun - 2, txns.length - SHOWN.txns));
-    const inverses = txns.slice(first, first + SHOWN.txns).map((rows, i): UndoRow['inverses'][number] => {
-      const number = first + i + 1;
-      const open = number === begun && isWorking ? 'running' : 'next';
-      return {
-        number,
-        state: number < begun ? 'done' : open,
-        ts: rows[0]?.ts ?? TS_ZERO,
-        count: rows.length,
-        rows: rows.slice(0, SHOWN.rows).map(({ key, value, oldValue }) => ({
-          key,
-          value: readableValue(key, value),
-          oldValue: readableValue(key, oldValue),
-        })),
-      };
-    });
+    const inverses = txns
+      .slice(first, first + SHOWN.txns)
+      .map((rows, i): UndoRecoveryRow['inverses'][number] => {
+        const number = first + i + 1;
+        const open = number === begun && isWorking ? 'running' : 'next';
+        return {
+          number,
+          state: number < begun ? 'done' : open,
+          ts: rows[0]?.ts ?? TS_ZERO,
+          count: rows.length,
+          rows: rows.slice(0, SHOWN.rows).map(({ key, value, oldValue }) => ({
+            key,
+            value: readableValue(key, value),
+            oldValue: readableValue(key, oldValue),
+          })),
+        };
+      });
     const phase = begun === 0 ? 'reads' : 'writes';
     return {
       mode: this.options.mode,
@@ -93,7 +95,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     };
   }
 
-  override disconnected(peer: ProcessId, ctx: Context): void {
+  override disconnected(peer: ProcessId, ctx: ActorContext): void {
     const context = this.context(ctx);
     this.intake.reset(peer);
     this.kvClient?.onDisconnected(peer, context);
@@ -115,7 +117,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   }
 
   /** The proposal has no inverse of a schema change. One with the commit ts of the syncpoint may have been executed after it. */
-  protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly CommittedDdlJob[]): ToolError | null {
+  protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly CommittedDdlJob[]): RecoveryToolError | null {
     const job = jobs.find(({ ts }) => ts >= primaryTs);
     return job === undefined ? null : ['tool.no-inverse', ...ddlVerbAndTable(job), job.ts, primaryTs];
   }

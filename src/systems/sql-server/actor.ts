@@ -4,12 +4,12 @@ import { SharedLog } from '../../base/shared-log.ts';
 import { createSchemaStatements, ddlStatement } from '../../formats/ddl.ts';
 import type { SqlRow } from '../../formats/sql.ts';
 import { changefeedDdlFields, ddlVerbAndTable } from '../../model/catalogue.ts';
-import type { SqlTableRow, SinkTargetPart } from '../../model/frame.ts';
+import type { SqlTableRow, SinkPartitionProgress } from '../../model/frame.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { injectedWriteError } from '../../sim/refusal.ts';
 import { enqueued, nextToGrant, rowsOf } from './locks.ts';
 import type { LockQueue, RowLocks } from './locks.ts';
@@ -98,12 +98,12 @@ export class SqlServerActor implements Actor {
     this.tables = new Map(initial.map((table) => [table.name, emptyTable(table)]));
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     ctx.sometimes('target.database-restarted', this.committed.length > 0);
     for (const table of new Set(this.jobs.map(tableOf))) this.work(table, ctx);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as SqlRequest;
     const { tidb } = this;
     if ((request.tidb ?? tidb) !== tidb) return answer(from, request, { tidb }, ctx);
@@ -127,7 +127,7 @@ export class SqlServerActor implements Actor {
     }
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     if (timer.kind === 'sql.lock-timeout') return this.timeOut(timer as LockTimeout, ctx);
     const step = timer as Step;
     const job = must(this.firstOf(step.table), 'running job');
@@ -137,7 +137,7 @@ export class SqlServerActor implements Actor {
     else ctx.write(step, job.request.bytes);
   }
 
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     const done = work as Commit | Step;
     if (done.kind === 'sql.commit') {
       answer(done.from, done.request, { error: this.commit(done, ctx) }, ctx);
@@ -157,7 +157,7 @@ export class SqlServerActor implements Actor {
   }
 
   /** Open transactions are rolled back. One whose COMMIT has arrived goes on. */
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     for (const { from, txn } of this.open) if (from === peer) this.rollBack(from, txn);
     this.grant(ctx);
   }
@@ -196,7 +196,7 @@ export class SqlServerActor implements Actor {
     }));
   }
 
-  parts(): readonly SinkTargetPart[] {
+  parts(): readonly SinkPartitionProgress[] {
     return [...this.tables]
       .filter(([, { rows }]) => rows.size > 0)
       .map(([name, { rows }]) => ({ name, count: rows.size, upToTs: TS_ZERO }));
@@ -222,7 +222,7 @@ export class SqlServerActor implements Actor {
     return next;
   }
 
-  private transact(from: ProcessId, request: TxnRequest, ctx: Context): void {
+  private transact(from: ProcessId, request: TxnRequest, ctx: ActorContext): void {
     const { kind, id, txn } = request;
     if (kind === 'sql.rollback') return this.rollBack(from, txn);
     if (kind === 'sql.begin') {
@@ -245,27 +245,27 @@ export class SqlServerActor implements Actor {
     } else answer(from, request, {}, ctx);
   }
 
-  private lock(from: ProcessId, request: ExecuteTxn, ctx: Context): void {
+  private lock(from: ProcessId, request: ExecuteTxn, ctx: ActorContext): void {
     this.locks = enqueued(this.locks, from, request);
     const timeout: LockTimeout = { kind: 'sql.lock-timeout', from, id: request.id };
     if (nextToGrant(this.locks) === undefined) ctx.setTimer(LOCK_WAIT_US, timeout);
   }
 
   /** Executes the statements whose rows are free. Only now can they meet an error, such as a row that the last holder inserted. */
-  private grant(ctx: Context): void {
+  private grant(ctx: ActorContext): void {
     for (let next = nextToGrant(this.locks); next !== undefined; next = nextToGrant(this.locks)) {
       this.setState(next, 'held');
       this.execute(next.from, next.request, ctx);
     }
   }
 
-  private execute(from: ProcessId, request: ExecuteTxn, ctx: Context): void {
+  private execute(from: ProcessId, request: ExecuteTxn, ctx: ActorContext): void {
     const error = this.errorOf(request, ctx);
     if (error !== null) this.rollBack(from, request.txn);
     answer(from, request, { error }, ctx);
   }
 
-  private timeOut({ from, id }: LockTimeout, ctx: Context): void {
+  private timeOut({ from, id }: LockTimeout, ctx: ActorContext): void {
     const locks = this.locksOf(from, id);
     if (locks?.state !== 'waiting') return;
     this.rollBack(from, locks.request.txn);
@@ -289,14 +289,14 @@ export class SqlServerActor implements Actor {
     this.locks = this.locks.map((each) => (each === locks ? { ...locks, state } : each));
   }
 
-  private errorOf(request: ExecuteTxn, ctx: Context): SqlError | null {
+  private errorOf(request: ExecuteTxn, ctx: ActorContext): SqlError | null {
     const refusal = injectedWriteError('sql-server', { ...request, is: 'rows' }, ctx);
     const error = refusal ?? errorOfStatements(this.tables, request.statements);
     // An optimistic transaction checks uniqueness only at COMMIT (`tidb_constraint_check_in_place` is off).
     return this.tidb && error === 'ErrMySQLDuplicateEntry' ? null : error;
   }
 
-  private commit({ from, request, snapshot }: Commit, ctx: Context): SqlError | null {
+  private commit({ from, request, snapshot }: Commit, ctx: ActorContext): SqlError | null {
     const { changefeed, statements, changes } = request;
     const unlocked = this.tidb ? rowsOf(request) : [];
     if (unlocked.some((row) => (this.versions.get(row) ?? 0) > snapshot)) {
@@ -327,7 +327,7 @@ export class SqlServerActor implements Actor {
     return this.jobs.some((job) => tableOf(job) === table && job.request.job.op === 'addIndex');
   }
 
-  private queue(job: Job, ctx: Context): void {
+  private queue(job: Job, ctx: ActorContext): void {
     const table = tableOf(job);
     const { changefeed, job: change } = job.request;
     if (this.builds(table))
@@ -337,7 +337,7 @@ export class SqlServerActor implements Actor {
   }
 
   /** Begins the next step of a table's first job, if it has one. */
-  private work(table: string, ctx: Context): void {
+  private work(table: string, ctx: ActorContext): void {
     const job = this.firstOf(table);
     if (job === undefined) return;
     const leftUs = job.leftUs ?? this.durationUs(job);
@@ -354,7 +354,7 @@ export class SqlServerActor implements Actor {
     return builds ? (table.rows.size + table.otherRows) * INDEX_US_PER_ROW : 0;
   }
 
-  private commitDdl({ changefeed, job }: ExecuteDdl, ctx: Context): SqlError | null {
+  private commitDdl({ changefeed, job }: ExecuteDdl, ctx: ActorContext): SqlError | null {
     const after = afterDdl(this.tables, job);
     const error = after.ok ? null : after.error;
     if (after.ok) {
@@ -376,7 +376,12 @@ function tableOf({ request }: Job): string {
   return ddlVerbAndTable(request.job)[1];
 }
 
-function answer(to: ProcessId, { id }: SqlRequest, says: Partial<ExecuteTxnResponse>, ctx: Context): void {
+function answer(
+  to: ProcessId,
+  { id }: SqlRequest,
+  says: Partial<ExecuteTxnResponse>,
+  ctx: ActorContext,
+): void {
   const response: ExecuteTxnResponse = {
     kind: 'sql.execute-response',
     bytes: RESPONSE_BYTES,

@@ -2,7 +2,7 @@ import { deepCopyState } from '../../base/copy.ts';
 import type { RuleSet } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
-import type { Context, QueuedWork } from '../../sim/actor.ts';
+import type { ActorContext, QueuedWork } from '../../sim/actor.ts';
 
 /** What every process of a cluster is started with. */
 export interface Env {
@@ -15,7 +15,7 @@ export interface Env {
 export abstract class StreamServer {
   constructor(readonly env: Env) {}
 
-  written(_work: QueuedWork, _ctx: Context): void {
+  written(_work: QueuedWork, _ctx: ActorContext): void {
     // Only meta has a disk.
   }
 

@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { storageProcessOf } from '../../model/streaming/spec.ts';
 import type { Epoch, FeedPosition, StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { ObjectRequest, ObjectResponse } from '../object-store/msg.ts';
 import type { Change } from './msg.ts';
 import type { TableName } from './operators.ts';
@@ -69,7 +69,7 @@ export class StorageClient {
     return [...this.requests.values()].some(({ request }) => 'path' in request && request.path === path);
   }
 
-  put(path: string, object: StateObject, ctx: Context): void {
+  put(path: string, object: StateObject, ctx: ActorContext): void {
     const body = JSON.stringify(object);
     this.ask(
       {
@@ -86,7 +86,7 @@ export class StorageClient {
   }
 
   /** Asks for those that nobody has asked for; true when all are answered. */
-  fetch(paths: readonly string[], ctx: Context): boolean {
+  fetch(paths: readonly string[], ctx: ActorContext): boolean {
     const missing = paths.filter((path) => !this.bodies.has(path));
     for (const path of missing)
       if (!this.awaits(path))
@@ -108,7 +108,7 @@ export class StorageClient {
     return this.requests.get(id)?.request.kind === 's3.put';
   }
 
-  onTimer(timer: StorageTimer, ctx: Context): void {
+  onTimer(timer: StorageTimer, ctx: ActorContext): void {
     const attempt = this.requests.get(timer.id);
     if (attempt === undefined) return;
     if (attempt.sent) return this.retry(attempt, ctx);
@@ -117,7 +117,7 @@ export class StorageClient {
     ctx.setTimer(ATTEMPT_US, timer);
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     if (peer !== storageProcessOf(this.spec.id)) return;
     for (const attempt of [...this.requests.values()]) if (attempt.sent) this.retry(attempt, ctx);
   }
@@ -128,7 +128,7 @@ export class StorageClient {
     if (request?.kind === 's3.get') this.bodies.set(request.path, body);
   }
 
-  private retry({ request, failures }: Attempt, ctx: Context): void {
+  private retry({ request, failures }: Attempt, ctx: ActorContext): void {
     if (request.kind === 's3.put' && ctx.reaches('stream.put-tries', failures + 1)) {
       this.failed = true;
       return;
@@ -139,7 +139,7 @@ export class StorageClient {
   }
 
   /** The service time passes before the request leaves, so that requests overlap as they do in a real object store. */
-  private ask(request: ObjectRequest, ctx: Context, failures = 0, waitUs = this.spec.storeUs): void {
+  private ask(request: ObjectRequest, ctx: ActorContext, failures = 0, waitUs = this.spec.storeUs): void {
     this.requests.set(request.id, { request, failures, sent: false });
     const timer: StorageTimer = { kind: 'stream.storage', id: request.id };
     ctx.setTimer(waitUs, timer);
@@ -149,7 +149,7 @@ export class StorageClient {
 const HALF_ID = 1 << 24;
 
 /** Random, so that no answer to a former actor or process is taken for one's own. */
-export function requestId(ctx: Context): number {
+export function requestId(ctx: ActorContext): number {
   const rng = ctx.rng('requests');
   return rng.below(HALF_ID) * HALF_ID + rng.below(HALF_ID);
 }

@@ -6,7 +6,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
 import { composeTs, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer } from '../../sim/actor.ts';
 import { World } from '../../sim/world.ts';
 import { EtcdActor } from '../etcd/actor.ts';
 import type { PdMessage } from '../pd/msg.ts';
@@ -156,7 +156,7 @@ export class ScriptedPd implements Actor {
   constructor(private readonly stores: readonly { store: number; process: ProcessId }[]) {}
 
   start(): void {}
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const ask = message as PdMessage;
     if (ask.kind === 'pd.tso-request') {
       const last = composeTs(1 + Math.floor(ctx.monotonicUs() / 1_000), 0);
@@ -225,10 +225,10 @@ export class ScriptedStore implements Actor {
   /** Next answers to writes; null accepts. */
   errors: RawWriteResponse['error'][] = [];
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     ctx.setTimer(100_000, { kind: 'store.resolve' });
   }
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const ask = message as TikvMessage;
     if (ask.kind === 'cdc.register') {
       this.subscribers.push({ process: from, register: ask });
@@ -256,7 +256,7 @@ export class ScriptedStore implements Actor {
       ctx.send(from, answer);
     }
   }
-  timer(_timer: Timer, ctx: Context): void {
+  timer(_timer: Timer, ctx: ActorContext): void {
     ctx.setTimer(100_000, { kind: 'store.resolve' });
     const ts = composeTs(1 + Math.floor(ctx.monotonicUs() / 1_000), 0);
     for (const { process, register } of this.subscribers) {
@@ -283,7 +283,7 @@ export class ScriptedStore implements Actor {
     return this;
   }
 
-  private commit(row: CdcRow, ctx: Context): void {
+  private commit(row: CdcRow, ctx: ActorContext): void {
     this.rows.push(row);
     for (const { process, register } of this.subscribers) {
       if (inRange(row.key, register)) this.sendRows(process, register, [row], false, ctx);
@@ -295,7 +295,7 @@ export class ScriptedStore implements Actor {
     register: CdcRegister,
     rows: CdcRow[],
     initialized: boolean,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const { region, requestId } = register;
     const events: TikvMessage = {

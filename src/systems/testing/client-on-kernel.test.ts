@@ -5,7 +5,7 @@ import type { Peer, Region } from '../../model/region.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Actor, Context, Message } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message } from '../../sim/actor.ts';
 import { World } from '../../sim/world.ts';
 import { PdActor } from '../pd/index.ts';
 import type { RawGet, RawWrite, RegionError } from '../tikv/msg.ts';
@@ -57,7 +57,7 @@ class PlainStore implements Actor {
     this.store = store;
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     ctx.send('pd-1', {
       kind: 'pd.register-store',
       bytes: 64,
@@ -65,7 +65,7 @@ class PlainStore implements Actor {
     });
   }
 
-  receive(from: string, message: Message, ctx: Context): void {
+  receive(from: string, message: Message, ctx: ActorContext): void {
     if (message.kind === 'kv.health') {
       ctx.send(from, { kind: 'kv.health-response', bytes: 1 });
       return;

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { World } from '../../sim/world.ts';
 import { EtcdMember } from '../etcd/member.ts';
 import { EtcdMembers } from '../etcd/msg.ts';
@@ -17,20 +17,20 @@ export const ELECTION_US = 300_000;
 /** A process with nothing but a member in it. */
 class MemberHost implements Actor {
   constructor(readonly member: EtcdMember) {}
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.member.start(ctx);
   }
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     this.member.receive(from, message, ctx);
   }
-  timer(_timer: Timer, ctx: Context): void {
+  timer(_timer: Timer, ctx: ActorContext): void {
     this.member.timer(ctx);
   }
-  written(work: QueuedWork, ctx: Context): void {
+  written(work: QueuedWork, ctx: ActorContext): void {
     this.member.written(work, ctx);
   }
   worked(): void {}
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.member.disconnected(peer, ctx);
   }
   clone(): MemberHost {
@@ -88,12 +88,12 @@ export class EtcdUser implements Actor {
     this.rng = Rng.fromSeed(seed).fork(process);
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.connect(ctx);
     ctx.setTimer(THINK_US, { kind: 'user.next' });
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     if (from !== this.members.current) return;
     const response = message as EtcdResponse;
     if (response.kind === 'etcd.failed') {
@@ -114,7 +114,7 @@ export class EtcdUser implements Actor {
     }
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     if (timer.kind === 'user.connect') {
       this.connect(ctx);
       return;
@@ -123,7 +123,7 @@ export class EtcdUser implements Actor {
     if (this.open === null && this.asks) this.ask(this.next(), ctx);
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     if (peer === this.members.current) this.onLost(ctx);
   }
 
@@ -154,7 +154,7 @@ export class EtcdUser implements Actor {
     return { kind: 'etcd.txn', bytes: 64, id, compares, success: [put, look], failure: [look] };
   }
 
-  private ask(request: EtcdRequest, ctx: Context): void {
+  private ask(request: EtcdRequest, ctx: ActorContext): void {
     this.open = { id: this.id, request, askedAt: this.now() };
     ctx.send(this.members.current, request);
   }
@@ -163,7 +163,7 @@ export class EtcdUser implements Actor {
     for (const { key, modRevision } of kvs) this.known.set(key, modRevision);
   }
 
-  private onLost(ctx: Context): void {
+  private onLost(ctx: ActorContext): void {
     this.lost++;
     if (this.open !== null) this.waited(this.open.askedAt);
     this.open = null;
@@ -172,7 +172,7 @@ export class EtcdUser implements Actor {
     ctx.setTimer(RETRY_US, { kind: 'user.connect' });
   }
 
-  private connect(ctx: Context): void {
+  private connect(ctx: ActorContext): void {
     this.watch = ++this.id;
     const startRevision = this.revision + 1;
     ctx.send(this.members.current, {

@@ -3,13 +3,13 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { RequestEvent } from '../../model/request.ts';
 import { type LimitId, serverLimitValue, type LoweredLimits } from '../../model/server-limits.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
-import type { Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 
 /**
- * A {@link Context} for tests of one actor without a world: it records every effect, and time stands still
+ * A {@link ActorContext} for tests of one actor without a world: it records every effect, and time stands still
  * until the test moves it. Tests only.
  */
-export class FakeContext implements Context {
+export class FakeContext implements ActorContext {
   readonly self: ProcessId;
   nowUs = 0;
   /** Wall clock minus monotonic time, ms. */

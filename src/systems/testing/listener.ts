@@ -2,7 +2,7 @@ import { createChecks } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Actor, Context, Message } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcRegister, CdcResolved, CdcRow } from '../tikv/msg.ts';
 import { MiniCluster } from './mini-cluster.ts';
 import type { MiniOptions } from './mini-cluster.ts';
@@ -12,7 +12,7 @@ export class Listener implements Actor {
   readonly heard: (CdcEventBatch | CdcResolved)[] = [];
 
   start(): void {}
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     if (message.kind === 'test.subscribe') {
       const { store, register } = message as Message & { store: ProcessId; register: CdcRegister };
       ctx.send(store, register);

@@ -1,8 +1,8 @@
 import { hash32 } from '../../base/hash.ts';
-import type { RawKvDelays, RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawKvCdcDelaySources, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { Table } from '../../model/table-row.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 
 /** What does not change while a capture keeps its identity. Frozen. */
 export interface Env {
@@ -19,14 +19,14 @@ export interface Env {
   readonly config: SystemConfig;
   readonly rules: RuleSet;
   /** Absent: for all spans. */
-  readonly safeIntervalFor?: RawKvDelays['safeIntervalFor'] | undefined;
+  readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
   /** The tables that the run began with; absent where schemas never change. */
   readonly tables?: readonly Table[] | undefined;
 }
 
 /** Everything a part of a capture may use during one call. */
 export interface CaptureContext {
-  readonly ctx: Context;
+  readonly ctx: ActorContext;
   readonly env: Env;
   readonly ids: IdSource;
   /** Which table a CDC request id belongs to. Events of unknown ids are dropped (R-REQID). */

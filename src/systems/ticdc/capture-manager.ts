@@ -1,6 +1,6 @@
 import { extraRuleOn } from '../../model/config.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import { R_FENCE } from './sinks/tikv/sink-host.ts';
 import type { CaptureRecord } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
@@ -84,7 +84,7 @@ export class CaptureManager {
   }
 
   /** Why nobody knows what a capture does; null while it answers. */
-  whyUnheard(capture: CaptureId, nowUs: number): HoldReason | null {
+  whyUnheard(capture: CaptureId, nowUs: number): ResolvedTsHoldReason | null {
     if (this.lost.has(capture)) return ['held.capture-gone', capture];
     const silentUs = nowUs - (this.known.get(capture)?.heardAtUs ?? nowUs);
     return silentUs > SILENT_US ? ['held.capture-silent', capture, silentUs] : null;

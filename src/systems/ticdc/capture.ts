@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { EtcdMembers } from '../etcd/msg.ts';
 import type { EtcdResponse, EtcdWatchEvents } from '../etcd/msg.ts';
 import { PdMembers } from '../pd/msg.ts';
@@ -72,12 +72,12 @@ export class CaptureActor implements Actor {
     this.env = this.envOf(0);
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     if (this.incarnation === 0) this.creation = Creation.fromConfigured(this.options.changefeeds);
     this.becomeFresh(ctx);
   }
 
-  receive(from: ProcessId, message: Message, ctx: Context): void {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const context = this.context(ctx);
     const known = message as EtcdResponse | PdMessage | TikvMessage | TicdcMessage;
     switch (known.kind) {
@@ -128,7 +128,7 @@ export class CaptureActor implements Actor {
     }
   }
 
-  timer(timer: Timer, ctx: Context): void {
+  timer(timer: Timer, ctx: ActorContext): void {
     const { kind, incarnation, table, id, due } = timer as CaptureTimer;
     if (incarnation !== this.incarnation) return;
     const context = this.context(ctx);
@@ -175,11 +175,11 @@ export class CaptureActor implements Actor {
     }
   }
 
-  written(_work: QueuedWork, _ctx: Context): void {}
+  written(_work: QueuedWork, _ctx: ActorContext): void {}
 
-  worked(_lane: string, _work: QueuedWork, _ctx: Context): void {}
+  worked(_lane: string, _work: QueuedWork, _ctx: ActorContext): void {}
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     const context = this.context(ctx);
     if (peer === this.env.etcd) this.onEtcdLost(context);
     this.intake.reset(peer);
@@ -324,7 +324,7 @@ export class CaptureActor implements Actor {
 
   /* ---- identity and session ------------------------------------------------------------------------- */
 
-  private becomeFresh(ctx: Context): void {
+  private becomeFresh(ctx: ActorContext): void {
     this.incarnation++;
     this.ids = IdSource.forIncarnation(this.incarnation, this.options.process);
     this.env = this.envOf(this.incarnation);
@@ -543,7 +543,7 @@ export class CaptureActor implements Actor {
 
   /* ---- small ------------------------------------------------------------------------------------------------- */
 
-  private context(ctx: Context): CaptureContext {
+  private context(ctx: ActorContext): CaptureContext {
     const leaseDoubtful = this.session.doubtful(ctx.monotonicUs());
     return {
       ctx,

@@ -3,7 +3,7 @@ import type { ChangefeedRow } from '../../model/frame.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { LimitId } from '../../model/server-limits.ts';
 import { TS_MAX, type Ts } from '../../model/ts.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { ChangefeedStateReason, SinkError } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import { R_EPOCH_FILTER } from './agent.ts';
@@ -148,14 +148,14 @@ export class Coordinator {
   }
 
   /** What holds the checkpoint, outermost first. */
-  blame(): readonly HoldReason[] {
+  blame(): readonly ResolvedTsHoldReason[] {
     if (this.ddl?.tables === null) return this.ddl.blame(this.tickedAtUs);
     if (!this.initialized) return [['held.captures-have-not-reported']];
     const slowest = this.replication.slowest();
     if (this.ddl !== null && (slowest?.checkpoint ?? TS_MAX) >= this.ddl.checkpointMax)
       return this.ddl.blame(this.tickedAtUs);
     if (slowest === null) return [['held.no-span']];
-    const span: HoldReason = ['held.span', slowest.span.id];
+    const span: ResolvedTsHoldReason = ['held.span', slowest.span.id];
     const holder = slowest.primary ?? slowest.secondary;
     if (holder === null) return [span, ['held.on-no-capture']];
     const unheard = this.captures.whyUnheard(holder, this.tickedAtUs);

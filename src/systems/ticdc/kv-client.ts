@@ -1,12 +1,12 @@
 import { unreachable } from '../../base/assert.ts';
-import type { AwaitedRange } from '../../model/awaited.ts';
+import type { RangeAwaitingResolvedTs } from '../../model/awaited.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { SubscriptionGap } from '../../model/frame.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../../model/ids.ts';
 import { encodeRawKey, isTableKey } from '../../model/key.ts';
 import { rangeContains, rangesOverlap, type KeyRange } from '../../model/region.ts';
 import { LOGICAL_PER_TICK, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { SinkError } from '../../model/words/servers.ts';
 import type { ScanRegions, ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcDeregister, CdcError, CdcEventBatch, CdcRegister } from '../tikv/msg.ts';
@@ -199,7 +199,7 @@ export class KvClient {
   }
 
   /** What holds the frontier: the slowest piece and why it does not move. */
-  heldBy(nowUs: number): readonly HoldReason[] {
+  heldBy(nowUs: number): readonly ResolvedTsHoldReason[] {
     const slowest = this.spanFrontier.slowest;
     for (const subscription of this.byRequest.values()) {
       if (!rangesOverlap(subscription.lock, slowest)) continue;
@@ -214,7 +214,7 @@ export class KvClient {
     return [['held.subscribes-again']];
   }
 
-  get awaited(): AwaitedRange[] {
+  get awaited(): RangeAwaitingResolvedTs[] {
     const retried = [...this.retries.values()].map(({ retry }) =>
       retry.type === 'range' ? retry : retry.task,
     );

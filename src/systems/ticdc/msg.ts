@@ -1,7 +1,7 @@
 import type { CaptureId, ChangefeedId } from '../../model/ids.ts';
 import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { SinkError } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 
@@ -50,7 +50,7 @@ export interface TableStatus {
   readonly checkpoint: Ts;
   readonly resolved: Ts;
   /** What holds the checkpoint on this capture, outermost first, each a few words. */
-  readonly heldBy: readonly HoldReason[];
+  readonly heldBy: readonly ResolvedTsHoldReason[];
   /** What its sink has failed with. */
   readonly error?: SinkError;
   /** Why its sink is being rebuilt. */

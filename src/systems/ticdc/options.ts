@@ -1,4 +1,4 @@
-import type { RawKvDelays, RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RawKvCdcDelaySources, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureRow, ChangefeedRow } from '../../model/frame.ts';
 import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { DisasterRecoverySpec } from '../../model/recovery.ts';
@@ -11,7 +11,7 @@ export interface CaptureOptions {
   readonly config: SystemConfig;
   readonly rules: RuleSet;
   /** Absent: for all spans. */
-  readonly safeIntervalFor?: RawKvDelays['safeIntervalFor'] | undefined;
+  readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
   readonly etcd: ProcessId;
   /** Where etcd has several: whom to ask, the first one first. */
   readonly etcdMembers?: readonly ProcessId[];

@@ -3,7 +3,7 @@ import type { ChangefeedRow } from '../../model/frame.ts';
 import type { CaptureId } from '../../model/ids.ts';
 import type { Table } from '../../model/table-row.ts';
 import { maxTs, minTs, TS_MAX, type Ts } from '../../model/ts.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { CaptureManager } from './capture-manager.ts';
 import type { DdlManager } from './ddl/ddl-manager.ts';
@@ -31,7 +31,7 @@ export class ReplicationManager {
   /** The tables that `spans` was made for. */
   private tables: readonly Table[] = [];
   private sets = new Map<string, ReplicationSet>();
-  private heldBy = new Map<string, readonly HoldReason[]>();
+  private heldBy = new Map<string, readonly ResolvedTsHoldReason[]>();
   /** By span, why its sink is being rebuilt. */
   private warnings = new Map<string, ChangefeedStateReason>();
   /** The resolved ts that each span reported last; kept only without R-REDO-MONOTONE. */
@@ -77,7 +77,7 @@ export class ReplicationManager {
   }
 
   /** What holds a span back, as its capture last said. */
-  blame(span: string): readonly HoldReason[] {
+  blame(span: string): readonly ResolvedTsHoldReason[] {
     return this.heldBy.get(span) ?? [];
   }
 

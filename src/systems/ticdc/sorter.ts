@@ -1,5 +1,5 @@
 import { TimedHeap } from '../../base/heap.ts';
-import { EMPTY } from '../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../base/lists.ts';
 import { ruleOn, type RuleSet } from '../../model/config.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CdcRow } from '../tikv/msg.ts';
@@ -21,7 +21,7 @@ export class Sorter {
   private kept = 0;
   private gate = TS_ZERO;
   /** Only without R-SORT-GATE: rows that have left, and are still above the gate. The page marks them. */
-  early: readonly CdcRow[] = EMPTY;
+  early: readonly CdcRow[] = SHARED_EMPTY_LIST;
 
   get depth(): number {
     return this.heap.size;

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { EtcdKeyValue, EtcdTap } from '../etcd/msg.ts';
 import { changefeedOfInfo, changefeedOfStatus, decodeInfo, decodeStatus } from './keys.ts';
 
@@ -7,7 +7,7 @@ import { changefeedOfInfo, changefeedOfStatus, decodeInfo, decodeStatus } from '
 export class StatusTap implements EtcdTap {
   constructor(private readonly hasTables = false) {}
 
-  onPut(from: ProcessId, { key, value, createRevision, modRevision }: EtcdKeyValue, ctx: Context): void {
+  onPut(from: ProcessId, { key, value, createRevision, modRevision }: EtcdKeyValue, ctx: ActorContext): void {
     const described = changefeedOfInfo(key);
     if (described !== null) {
       const { sink, startKey, endKey, filter } = decodeInfo(value);

@@ -1,7 +1,7 @@
 import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { KeyRange, Region } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { Matcher } from './matcher.ts';
 import type { LockedRange } from './range-lock.ts';
 
@@ -33,14 +33,14 @@ export interface Subscription {
 export function blameOf(
   { task, process, initialized, sinceUs, risenUs, published, matcher }: Subscription,
   nowUs: number,
-): readonly HoldReason[] {
+): readonly ResolvedTsHoldReason[] {
   const { id } = task.region;
   if (!initialized)
     return [
       ['held.region-not-initialized', id, process],
       ['held.subscribed', nowUs - sinceUs],
     ];
-  const region: HoldReason = ['held.oldest-region', id, process];
+  const region: ResolvedTsHoldReason = ['held.oldest-region', id, process];
   const lock = matcher.oldest();
   // The store publishes nothing above a lock's start ts; below it, something else holds.
   if (lock === null || lock.startTs > published) return [region];

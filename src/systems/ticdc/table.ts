@@ -1,4 +1,4 @@
-import { ACCOUNTS_ONLY_HISTORY } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY_CATALOGUE } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
@@ -6,7 +6,7 @@ import { writesToTikv } from '../../model/sink-uri.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
 import type { TableFilter } from '../../model/table-filter.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcRow } from '../tikv/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
@@ -40,7 +40,7 @@ export interface Schemas {
   readonly barrier: Ts;
 }
 
-const UNCHANGING: Schemas = { catalogue: ACCOUNTS_ONLY_HISTORY, resolved: TS_MAX, barrier: TS_MAX };
+const UNCHANGING: Schemas = { catalogue: ACCOUNTS_ONLY_CATALOGUE, resolved: TS_MAX, barrier: TS_MAX };
 
 /**
  * One span's pipeline on one capture:
@@ -343,7 +343,7 @@ export class Table {
     return this.logged ?? this.sorter;
   }
 
-  private heldBy(nowUs: number): readonly HoldReason[] {
+  private heldBy(nowUs: number): readonly ResolvedTsHoldReason[] {
     if (this.stateNow === 'Preparing') return [['held.table-preparing'], ...this.kv.heldBy(nowUs)];
     if (this.stateNow === 'Prepared') return [['held.table-prepared']];
     if (this.sink === null) return [['held.table-without-sink', this.stateNow]];

@@ -1,10 +1,10 @@
 import type { SystemConfig } from '../../model/config.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { CaptureContext } from './capture-context.ts';
 import { IdSource } from './capture-context.ts';
 
 /** What a part of capture A has at hand, under its first identity. Tests only. */
-export function kitOf(ctx: Context, config: SystemConfig, off: readonly string[] = []): CaptureContext {
+export function kitOf(ctx: ActorContext, config: SystemConfig, off: readonly string[] = []): CaptureContext {
   return {
     ctx,
     env: {

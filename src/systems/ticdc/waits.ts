@@ -1,4 +1,4 @@
-import type { AwaitedRange, AwaitedReply } from '../../model/awaited.ts';
+import type { RangeAwaitingResolvedTs, AwaitedReply } from '../../model/awaited.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -13,7 +13,7 @@ export interface CaptureWaits {
   readonly pd: ProcessId;
   readonly spans: readonly SpanWaits[];
   /** Of the table of DDL jobs. */
-  readonly jobs: readonly AwaitedRange[];
+  readonly jobs: readonly RangeAwaitingResolvedTs[];
   readonly redo: readonly AwaitedReply[];
   /** Null unless it is the owner and runs the changefeed. */
   readonly owner: OwnerWaits | null;
@@ -30,7 +30,7 @@ export interface SpanWaits {
   readonly barrier: 'ddl' | 'syncpoint' | 'redo' | null;
   readonly hasRows: boolean;
   readonly sink: readonly AwaitedReply[];
-  readonly ranges: readonly AwaitedRange[];
+  readonly ranges: readonly RangeAwaitingResolvedTs[];
 }
 
 export interface OwnerWaits {

@@ -3,7 +3,7 @@ import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { Answer, Call } from './call.ts';
 import type { ClientTimer } from './client.ts';
 import type { Target } from './routes.ts';
@@ -35,21 +35,21 @@ export interface ClientHost {
   callerOf(index: number): Caller;
   /** True when a second attempt would be another operation. */
   onceOnly(caller: Caller): boolean;
-  onAnswered(call: Call, answer: Answer, ctx: Context): void;
-  onGaveUp(call: Call, error: ClientFailure, ctx: Context): void;
+  onAnswered(call: Call, answer: Answer, ctx: ActorContext): void;
+  onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void;
   /** The keys of the call are not in one Region: it ended without being sent. `range` is that of its first key. */
-  onScattered(call: Call, range: KeyRange, ctx: Context): void;
-  onTs(caller: number, ts: Ts, ctx: Context): void;
+  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void;
+  onTs(caller: number, ts: Ts, ctx: ActorContext): void;
   /** PD had no timestamp before the caller's deadline. */
-  onNoTs(caller: number, ctx: Context): void;
+  onNoTs(caller: number, ctx: ActorContext): void;
   /** An attempt failed and another follows. */
-  onRetry(call: Call, error: ClientFailure, ctx: Context): void;
+  onRetry(call: Call, error: ClientFailure, ctx: ActorContext): void;
   /** Hands `timer` back to the client after `us`. */
-  wake(us: number, timer: ClientTimer, ctx: Context): void;
+  wake(us: number, timer: ClientTimer, ctx: ActorContext): void;
   /** Where the next attempt goes, and with which `fields` in its message; null when no replica is left to try. Absent: to `leader`. */
-  choose?(call: Call, leader: Target, ctx: Context): Choice | null;
+  choose?(call: Call, leader: Target, ctx: ActorContext): Choice | null;
   /** An attempt left for a store. */
-  onSent?(call: Call, ctx: Context): void;
+  onSent?(call: Call, ctx: ActorContext): void;
   /** True when the call must not be sent now though its route is known: it waits and tries again. */
   holdsBack?(call: Call): boolean;
 }

@@ -4,7 +4,7 @@ import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { RegionError } from '../tikv/msg.ts';
 import { backoffUs } from './backoff.ts';
@@ -63,7 +63,7 @@ export class Calls {
     ]);
   }
 
-  begin(caller: Caller, spec: CallSpec, host: ClientHost, ctx: Context): void {
+  begin(caller: Caller, spec: CallSpec, host: ClientHost, ctx: ActorContext): void {
     const call = new Call(host.nextId(), caller.index, spec);
     this.open.set(call.id, call);
     caller.calls.push(call.id);
@@ -77,7 +77,7 @@ export class Calls {
   }
 
   /** What was sent is still waited for; what fails from now on is given up instead of tried again. */
-  finish(caller: Caller, host: ClientHost, ctx: Context): void {
+  finish(caller: Caller, host: ClientHost, ctx: ActorContext): void {
     for (const id of caller.calls) {
       const call = this.open.get(id);
       if (call === undefined) continue;
@@ -92,7 +92,7 @@ export class Calls {
     response: Answer,
     error: RegionError | null,
     host: ClientHost,
-    ctx: Context,
+    ctx: ActorContext,
   ): boolean {
     const call = this.open.get(callOfNumber(response.call));
     // The answer to an attempt that was given up: its call was cancelled.
@@ -115,12 +115,12 @@ export class Calls {
     return true;
   }
 
-  onWake({ call: id, wake }: WakeTimer, host: ClientHost, ctx: Context): void {
+  onWake({ call: id, wake }: WakeTimer, host: ClientHost, ctx: ActorContext): void {
     const call = this.open.get(id);
     if (call?.state === 'backoff' && call.wake === wake) this.attempt(call, host, ctx);
   }
 
-  onDisconnected(peer: ProcessId, host: ClientHost, ctx: Context): void {
+  onDisconnected(peer: ProcessId, host: ClientHost, ctx: ActorContext): void {
     this.each((call) => {
       if (call.state === 'sent' && call.process === peer)
         this.onFailedRpc(call, ['failure.connection-lost'], host, ctx);
@@ -128,7 +128,7 @@ export class Calls {
   }
 
   /** Finds what has waited too long. */
-  onSweep(host: ClientHost, ctx: Context): void {
+  onSweep(host: ClientHost, ctx: ActorContext): void {
     const now = ctx.monotonicUs();
     this.each((call) => {
       if (call.state === 'sent' && now - call.sentAtUs >= host.client.rpcTimeoutUs)
@@ -148,7 +148,7 @@ export class Calls {
     return first;
   }
 
-  onRoutes(response: ScanRegionsResponse, startKey: string, host: ClientHost, ctx: Context): void {
+  onRoutes(response: ScanRegionsResponse, startKey: string, host: ClientHost, ctx: ActorContext): void {
     this.routes.learn(response);
     const last = response.routes.at(-1);
     const complete =
@@ -184,7 +184,7 @@ export class Calls {
     for (const call of [...this.open.values()]) if (this.open.get(call.id) !== undefined) look(call);
   }
 
-  private attempt(call: Call, host: ClientHost, ctx: Context): void {
+  private attempt(call: Call, host: ClientHost, ctx: ActorContext): void {
     const target = this.routes.use(call.encodedKey, host.client, ctx);
     if (target === null) {
       call.state = 'routing';
@@ -230,7 +230,7 @@ export class Calls {
   }
 
   /** Null when no replica is left to try. */
-  private choose(call: Call, target: Target, host: ClientHost, ctx: Context): Choice | null {
+  private choose(call: Call, target: Target, host: ClientHost, ctx: ActorContext): Choice | null {
     const { pinned } = call.spec;
     const choice = host.choose ? host.choose(call, target, ctx) : { store: pinned || target.store };
     if (choice === null || pinned !== 0 || this.stores.isReachable(choice.store)) return choice;
@@ -238,7 +238,7 @@ export class Calls {
     return store === null ? null : { ...choice, store };
   }
 
-  private onFailedRpc(call: Call, error: ClientFailure, host: ClientHost, ctx: Context): void {
+  private onFailedRpc(call: Call, error: ClientFailure, host: ClientHost, ctx: ActorContext): void {
     refundWait(call, host, ctx);
     this.stores.onSilent(call.store, error[0] === 'failure.timed-out' ? host.client.rpcTimeoutUs : 0, ctx);
     this.onUndetermined(call, error, onRpcFailed(call, this.routes), host, ctx);
@@ -250,7 +250,7 @@ export class Calls {
     error: ClientFailure,
     backoff: Backoff | null,
     host: ClientHost,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const caller = host.callerOf(call.caller);
     if (!call.spec.readOnly) {
@@ -268,7 +268,7 @@ export class Calls {
     error: ClientFailure,
     backoff: Backoff | null,
     host: ClientHost,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     call.attempts++;
     host.onRetry(call, error, ctx);
@@ -290,7 +290,7 @@ export class Calls {
     host.wake(waitUs, timer, ctx);
   }
 
-  private giveUp(call: Call, error: ClientFailure, host: ClientHost, ctx: Context): void {
+  private giveUp(call: Call, error: ClientFailure, host: ClientHost, ctx: ActorContext): void {
     this.close(call, host);
     host.onGaveUp(call, error, ctx);
   }
@@ -307,7 +307,7 @@ export class Calls {
  * Only sleep uses up the budget of retries, not the wait for an answer (client-go: config/retry/backoff.go). So when an attempt ends,
  * its caller has as much time left as when it was sent. Calls that waited side by side are refunded once.
  */
-function refundWait({ caller: index, leftUs }: Call, host: ClientHost, ctx: Context): void {
+function refundWait({ caller: index, leftUs }: Call, host: ClientHost, ctx: ActorContext): void {
   const caller = host.callerOf(index);
   caller.deadlineUs = Math.max(caller.deadlineUs, ctx.monotonicUs() + leftUs);
 }

@@ -2,7 +2,7 @@ import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Context, Message } from '../../sim/actor.ts';
+import type { ActorContext, Message } from '../../sim/actor.ts';
 import type {
   GetMembersResponse,
   PdNotLeader,
@@ -71,7 +71,7 @@ export class TikvClient {
     return [...this.calls.awaited(caller?.calls, pd), ...(this.tsQueue.has(caller?.index) ? [pd] : [])];
   }
 
-  call(caller: Caller, spec: CallSpec, host: ClientHost, ctx: Context): void {
+  call(caller: Caller, spec: CallSpec, host: ClientHost, ctx: ActorContext): void {
     this.calls.begin(caller, spec, host, ctx);
     this.askPd(host, ctx);
   }
@@ -82,45 +82,45 @@ export class TikvClient {
   }
 
   /** No call of the caller is tried again. What was sent is waited for. */
-  finish(caller: Caller, host: ClientHost, ctx: Context): void {
+  finish(caller: Caller, host: ClientHost, ctx: ActorContext): void {
     this.calls.finish(caller, host, ctx);
   }
 
   /** `onTs` follows with a timestamp for this caller alone. */
-  askTs(caller: number, host: ClientHost, ctx: Context): void {
+  askTs(caller: number, host: ClientHost, ctx: ActorContext): void {
     this.tsQueue.push(caller);
     this.askPd(host, ctx);
   }
 
   /** Asks PD to keep what a transaction that began at `startTs` reads, for `ttlUs`. Nobody waits for an answer. */
-  holdGc(startTs: Ts, ttlUs: number, ctx: Context): void {
+  holdGc(startTs: Ts, ttlUs: number, ctx: ActorContext): void {
     const ts = (startTs - 1) as Ts;
     const hold: UpdateSafePoint = { kind: 'pd.update-safe-point', bytes: 48, service: ctx.self, ts, ttlUs };
     ctx.send(this.pdLink.member, hold);
   }
 
   /** False when the message is no answer to this client, or is news for the other clients of the process too. */
-  receive(from: ProcessId, message: Message, host: ClientHost, ctx: Context): boolean {
+  receive(from: ProcessId, message: Message, host: ClientHost, ctx: ActorContext): boolean {
     const mine = this.take(from, message, host, ctx);
     if (mine) this.askPd(host, ctx);
     return mine;
   }
 
-  timer(timer: ClientTimer, host: ClientHost, ctx: Context): void {
+  timer(timer: ClientTimer, host: ClientHost, ctx: ActorContext): void {
     if (timer.kind === 'client.wake') this.calls.onWake(timer, host, ctx);
     else if (timer.kind === 'client.pd-timeout') this.checkPd(host, ctx);
     else this.pdLink.onTimer(timer, host, ctx);
     this.askPd(host, ctx);
   }
 
-  disconnected(peer: ProcessId, host: ClientHost, ctx: Context): void {
+  disconnected(peer: ProcessId, host: ClientHost, ctx: ActorContext): void {
     if (peer === this.pdLink.member) this.onPdFailed('', host, ctx);
     else this.calls.onDisconnected(peer, host, ctx);
     this.askPd(host, ctx);
   }
 
   /** Finds what has waited too long. One sweep now and then replaces a timer per request. */
-  sweep(host: ClientHost, ctx: Context): void {
+  sweep(host: ClientHost, ctx: ActorContext): void {
     const now = ctx.monotonicUs();
     this.checkPd(host, ctx);
     this.calls.onSweep(host, ctx);
@@ -129,12 +129,12 @@ export class TikvClient {
     this.askPd(host, ctx);
   }
 
-  private checkPd(host: ClientHost, ctx: Context): void {
+  private checkPd(host: ClientHost, ctx: ActorContext): void {
     if (this.pdLink.checkOverdue(host, ctx)) this.onPdFailed('', host, ctx);
   }
 
   /** Sends whatever is wanted from PD and not under way. */
-  private askPd(host: ClientHost, ctx: Context): void {
+  private askPd(host: ClientHost, ctx: ActorContext): void {
     if (this.pdLink.canAskTs && this.tsQueue.waits) this.pdLink.sendTso(this.tsQueue.send(), host, ctx);
     if (!this.pdLink.canScan) return;
     const first = this.calls.firstUnrouted();
@@ -149,7 +149,7 @@ export class TikvClient {
     return copy;
   }
 
-  private take(from: ProcessId, message: Message, host: ClientHost, ctx: Context): boolean {
+  private take(from: ProcessId, message: Message, host: ClientHost, ctx: ActorContext): boolean {
     const incoming = message as
       | ScanRegionsResponse
       | TsoResponse
@@ -183,7 +183,7 @@ export class TikvClient {
   }
 
   /** Each caller gets a timestamp of its own, in the order they asked. */
-  private onTso(response: TsoResponse, host: ClientHost, ctx: Context): boolean {
+  private onTso(response: TsoResponse, host: ClientHost, ctx: ActorContext): boolean {
     if (!this.pdLink.endTso(response.id)) return false;
     if (response.error !== null) {
       this.tsQueue.failed();
@@ -196,7 +196,7 @@ export class TikvClient {
   }
 
   /** Nothing under way will be answered; what was asked for is asked for again. */
-  private onPdFailed(leader: ProcessId, host: ClientHost, ctx: Context): void {
+  private onPdFailed(leader: ProcessId, host: ClientHost, ctx: ActorContext): void {
     this.tsQueue.failed();
     this.pdLink.onFailed(leader, host, ctx);
   }

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { GetMembers } from '../pd/msg.ts';
 import type { ClientHost } from './caller.ts';
 
@@ -27,7 +27,7 @@ export class PdDiscovery {
     this.leader = members[0] ?? '';
   }
 
-  onFailed(host: ClientHost, ctx: Context): void {
+  onFailed(host: ClientHost, ctx: ActorContext): void {
     this.isInDoubt = true;
     if (this.timerId !== 0 || this.members.length < 2) return;
     this.asked = 0;
@@ -48,7 +48,7 @@ export class PdDiscovery {
   }
 
   /** While no request waits, each member is asked only once. */
-  onTimer({ id }: DiscoveryTimer, isAwaited: boolean, host: ClientHost, ctx: Context): void {
+  onTimer({ id }: DiscoveryTimer, isAwaited: boolean, host: ClientHost, ctx: ActorContext): void {
     if (id !== this.timerId) return;
     this.timerId = 0;
     if (isAwaited || this.asked < this.members.length - 1) this.ask(host, ctx);
@@ -58,7 +58,7 @@ export class PdDiscovery {
     return Object.assign(new PdDiscovery(this.members), this);
   }
 
-  private ask(host: ClientHost, ctx: Context): void {
+  private ask(host: ClientHost, ctx: ActorContext): void {
     const others = this.members.filter((member) => member !== this.leader);
     ctx.send(must(others[this.asked % others.length], 'another member'), GET_MEMBERS);
     const pauseMs = must(PAUSES_MS[Math.min(this.asked++, PAUSES_MS.length - 1)], 'pause');

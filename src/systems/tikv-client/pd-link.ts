@@ -2,7 +2,7 @@ import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ClientConfig } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { ScanRegions, TsoRequest } from '../pd/msg.ts';
 import { backoffUs } from './backoff.ts';
 import type { ClientHost } from './caller.ts';
@@ -68,7 +68,7 @@ export class PdLink {
     };
   }
 
-  sendScan(startKey: string, host: ClientHost, ctx: Context): void {
+  sendScan(startKey: string, host: ClientHost, ctx: ActorContext): void {
     this.scan = { id: host.nextId(), sentAtUs: ctx.monotonicUs(), startKey };
     const message: ScanRegions = {
       kind: 'pd.scan-regions',
@@ -82,7 +82,7 @@ export class PdLink {
   }
 
   /** `count` consecutive timestamps in one answer. */
-  sendTso(count: number, host: ClientHost, ctx: Context): void {
+  sendTso(count: number, host: ClientHost, ctx: ActorContext): void {
     this.tso = { id: host.nextId(), sentAtUs: ctx.monotonicUs(), startKey: '' };
     const message: TsoRequest = { kind: 'pd.tso-request', bytes: REQUEST_BYTES, id: this.tso.id, count };
     ctx.send(this.pd.leader, message);
@@ -110,7 +110,7 @@ export class PdLink {
   }
 
   /** Nothing under way will be answered. `leader` is who leads instead, if the member has said so. */
-  onFailed(leader: ProcessId, host: ClientHost, ctx: Context): void {
+  onFailed(leader: ProcessId, host: ClientHost, ctx: ActorContext): void {
     if (!this.pd.follow(leader)) this.pd.onFailed(host, ctx);
     // Two members that each name the other would otherwise be asked in turn without a pause.
     else if (!this.isRedirected) this.startOver();
@@ -118,7 +118,7 @@ export class PdLink {
   }
 
   /** PD answered that it cannot. */
-  onRefused(host: ClientHost, ctx: Context): void {
+  onRefused(host: ClientHost, ctx: ActorContext): void {
     this.pd.onFailed(host, ctx);
     this.rest(host, ctx);
   }
@@ -130,13 +130,13 @@ export class PdLink {
     return turns;
   }
 
-  onTimer(timer: PdTimer, host: ClientHost, ctx: Context): void {
+  onTimer(timer: PdTimer, host: ClientHost, ctx: ActorContext): void {
     if (timer.kind === 'client.pd-discover') this.pd.onTimer(timer, this.resting || !this.idle, host, ctx);
     else if (timer.kind === 'client.pd-retry' && timer.id === this.retryId) this.retryId = 0;
   }
 
   /** Sweeps are too far apart for this timeout, so a call that has used up half of it gets a timer. */
-  checkOverdue(host: ClientHost, ctx: Context): boolean {
+  checkOverdue(host: ClientHost, ctx: ActorContext): boolean {
     const timeoutUs = pdTimeoutUs(this.config);
     const dueUs = Math.min(this.scan?.sentAtUs ?? Infinity, this.tso?.sentAtUs ?? Infinity) + timeoutUs;
     const leftUs = dueUs - ctx.monotonicUs();
@@ -178,7 +178,7 @@ export class PdLink {
     this.isRedirected = true;
   }
 
-  private rest(host: ClientHost, ctx: Context): void {
+  private rest(host: ClientHost, ctx: ActorContext): void {
     this.scan = null;
     this.tso = null;
     this.isRedirected = false;

@@ -4,7 +4,7 @@ import type { Region, RegionEpoch } from '../../model/region.ts';
 import { isVoter, peerOnStore, sameEpoch } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { RegionRoute, ScanRegionsResponse } from '../pd/msg.ts';
 import { KnownStores } from './stores.ts';
 
@@ -42,7 +42,7 @@ export class Routes {
    * The same for an attempt that is about to leave. A route with an unreachable store expires even while it is in use: the other replicas
    * answer, so no error would ever tell the client that PD has replaced that one (client-go#879).
    */
-  use(encodedKey: string, config: ClientConfig, ctx: Context): Target | null {
+  use(encodedKey: string, config: ClientConfig, ctx: ActorContext): Target | null {
     const row = this.table.find(encodedKey);
     if (row === null) return null;
     const nowUs = ctx.monotonicUs();

@@ -6,7 +6,7 @@ import type { Labels } from '../../model/placement/labels.ts';
 import { isVoter } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { KvHealth } from '../tikv/msg.ts';
 import type { Candidate } from './replicas.ts';
@@ -68,7 +68,7 @@ export class KnownStores {
   }
 
   /** A call got no answer. The store is left out until it answers a probe, and after that counts as slow for the rest of `slowUs`. */
-  onSilent(store: StoreId, slowUs: number, ctx: Context): void {
+  onSilent(store: StoreId, slowUs: number, ctx: ActorContext): void {
     const known = this.stores.get(store);
     if (known === undefined || !this.isReachable(store)) return;
     this.stores.set(store, { ...known, slowUntilUs: ctx.monotonicUs() + slowUs });
@@ -76,7 +76,7 @@ export class KnownStores {
   }
 
   /** Probes go along with calls to the Region, so they end when no route in use has the store any more. */
-  probeDue({ peers }: Region, { backoffRate }: ClientConfig, ctx: Context): void {
+  probeDue({ peers }: Region, { backoffRate }: ClientConfig, ctx: ActorContext): void {
     const dueUs = ctx.monotonicUs() - PROBE_US / backoffRate;
     for (const { storeId } of peers)
       if ((this.unreachable.get(storeId) ?? Infinity) <= dueUs) this.probe(storeId, ctx);
@@ -94,7 +94,7 @@ export class KnownStores {
     return copy;
   }
 
-  private probe(store: StoreId, ctx: Context): void {
+  private probe(store: StoreId, ctx: ActorContext): void {
     this.unreachable.set(store, ctx.monotonicUs());
     ctx.send(must(this.processOf(store), 'address of a store'), PROBE);
   }

@@ -1,5 +1,5 @@
 import { simulatedSizeOf } from '../../model/value.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
@@ -16,7 +16,7 @@ export function epochNotMatch(peer: Peer): RegionError {
   return { type: 'EpochNotMatch', regions: [peer.region] };
 }
 
-export function answerWrite(to: Caller, ts: Ts, error: RegionError | null, ctx: Context): void {
+export function answerWrite(to: Caller, ts: Ts, error: RegionError | null, ctx: ActorContext): void {
   const { request, call } = to;
   const response: RawWriteResponse = { kind: 'raw.write-response', bytes: 32, request, call, ts, error };
   ctx.send(to.from, response);
@@ -26,7 +26,7 @@ export function answerGet(
   to: Caller,
   found: { readonly value: string | null; readonly ts: Ts } | null,
   error: RegionError | null,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const value = found?.value ?? null;
   const response: RawGetResponse = {
@@ -49,7 +49,7 @@ export function answerNever(
   kind: 'raw.write-response' | 'raw.get-response' | 'raw.cas-response',
   to: Caller,
   never: ClientFailure,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const { request, call } = to;
   const answer = { bytes: 32 + NEVER_BYTES, request, call, error: null, never };

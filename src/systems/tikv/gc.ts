@@ -10,7 +10,7 @@ import type { KeyRange } from '../../model/region.ts';
 import { minTs, TS_MAX } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { simulatedSizeOf } from '../../model/value.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { GetGcSafePoint } from '../pd/msg.ts';
 import type { KvEngine } from './engine.ts';
 import type { Peer } from './raftstore/peer.ts';
@@ -29,7 +29,7 @@ interface Garbage {
 }
 
 /** Asks PD for the safe point, and says which lock here is the oldest (TiKV, GcManager). */
-export function pollSafePoint(s: Store, ctx: Context): void {
+export function pollSafePoint(s: Store, ctx: ActorContext): void {
   const { storeId, engine } = s;
   let oldestLock = TS_MAX;
   engine.scanCf('lock', { startKey: '', endKey: '' }, (_, bytes) => {
@@ -43,7 +43,7 @@ export function pollSafePoint(s: Store, ctx: Context): void {
 }
 
 /** Each store collects for itself, also where it does not lead (TiKV, the compaction filters). */
-export function onGcSafePoint(s: Store, safePoint: Ts, ctx: Context): void {
+export function onGcSafePoint(s: Store, safePoint: Ts, ctx: ActorContext): void {
   if (safePoint <= s.gcSafePoint) return;
   s.gcSafePoint = safePoint;
   const garbage = [...s.peers.values()].flatMap((peer) => collect(s.engine, peer, safePoint, ctx.wallMs()));

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import type { Context, MisdirectedMessage } from '../../sim/actor.ts';
+import type { ActorContext, MisdirectedMessage } from '../../sim/actor.ts';
 import type { CdcEventBatch, RegionError, TikvMessage } from './msg.ts';
 import type { Store } from './raftstore/state.ts';
 
@@ -11,7 +11,7 @@ export function onMisdirected(
   s: Store,
   from: ProcessId,
   { meantFor, message }: MisdirectedMessage,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const m = message as TikvMessage;
   if (m.kind !== 'cdc.register' && !('call' in m && 'region' in m)) return;

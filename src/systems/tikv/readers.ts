@@ -1,4 +1,4 @@
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { CdcEndpoint } from './cdc/endpoint.ts';
 import type { RegionError } from './msg.ts';
 import type { Peer, ReadContinuation } from './raftstore/peer.ts';
@@ -18,14 +18,14 @@ export class Readers implements ReadServer {
     this.cdc = cdc;
   }
 
-  onReadReady(peer: Peer, then: ReadContinuation, ctx: Context): void {
+  onReadReady(peer: Peer, then: ReadContinuation, ctx: ActorContext): void {
     if (then.type === 'capture') this.cdc.onCaptureReady(peer, then, ctx);
     else if (then.type === 'txn') this.txn.onReadReady(peer, then.task, ctx);
     else if (then.type === 'txn-read') this.txn.reads.onReady(peer, then.from, then.message, ctx);
     else this.raw.onReadReady(peer, then, ctx);
   }
 
-  onReadFailed(then: ReadContinuation, error: RegionError, ctx: Context): void {
+  onReadFailed(then: ReadContinuation, error: RegionError, ctx: ActorContext): void {
     if (then.type === 'capture') this.cdc.onCaptureFailed(then, error, ctx);
     else if (then.type === 'txn') this.txn.onTaskDone(then.task, error, ctx);
     else if (then.type === 'txn-read') this.txn.reads.onFailed(then.from, then.message, error, ctx);

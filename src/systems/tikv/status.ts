@@ -7,7 +7,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
-import type { HoldReason } from '../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { Status } from '../../raft/index.ts';
 import { blame } from './cdc/blame.ts';
 import type { CdcEndpoint } from './cdc/endpoint.ts';
@@ -35,7 +35,7 @@ export interface LedRegion {
   readonly subscribed: boolean;
   /** Last resolved ts published to any subscriber, TS_ZERO without one. */
   readonly resolvedTs: Ts;
-  readonly heldBy: HoldReason | null;
+  readonly heldBy: ResolvedTsHoldReason | null;
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
   readonly keys: number;

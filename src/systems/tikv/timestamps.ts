@@ -4,7 +4,7 @@ import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { BusyReason } from '../../model/words/clients.ts';
-import type { Context } from '../../sim/actor.ts';
+import type { ActorContext } from '../../sim/actor.ts';
 import type { PdMembers, TsoRequest, TsoResponse } from '../pd/msg.ts';
 import type { RenewOutcome, TsoCall } from '../timestamps/index.ts';
 import { BatchTsoProvider, HybridClock } from '../timestamps/index.ts';
@@ -82,17 +82,17 @@ export class StoreTimestamps {
     return this.provider.caches;
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.provider.mergeMax = ctx.limit('ts.renew-batch');
     if (this.caches) this.onRenewTimer(ctx);
   }
 
   /** A round of resolved ts renews an empty cache as a write does (tikv: components/cdc/src/endpoint.rs, async_get_ts). */
-  requestForRound(ctx: Context): void {
+  requestForRound(ctx: ActorContext): void {
     this.request(!this.caches, { type: 'round' }, ctx);
   }
 
-  onRenewTimer(ctx: Context): void {
+  onRenewTimer(ctx: ActorContext): void {
     const { renewUs, hlcRefreshUs } = this.config.causalTs;
     if (this.clock === null) this.send(this.provider.requestRenew(!this.ready), ctx);
     else this.refresh(hlcRefreshUs, ctx);
@@ -100,7 +100,7 @@ export class StoreTimestamps {
   }
 
   /** A clock needs no answer: it counts on. Only a member that stays silent is given up, and the next one gets as long. */
-  private refresh(everyUs: number, ctx: Context): void {
+  private refresh(everyUs: number, ctx: ActorContext): void {
     const patience = Math.max(2, Math.floor(PD_TIMEOUT_US / everyUs) + 1);
     if (++this.unanswered % patience === 0) this.pd.tryNext();
     this.call({ id: ++this.lastRefresh, count: 1 }, ctx);
@@ -112,7 +112,7 @@ export class StoreTimestamps {
   }
 
   /** A timestamp that PD granted to a later call than the first `refreshes`; null while there is none. It makes that call if need be. */
-  grantedAfter(refreshes: number, ctx: Context): Ts | null {
+  grantedAfter(refreshes: number, ctx: ActorContext): Ts | null {
     if (this.lastRefresh === refreshes) this.call({ id: ++this.lastRefresh, count: 1 }, ctx);
     return this.lastAnswered > refreshes ? this.lastTso : null;
   }
@@ -144,16 +144,16 @@ export class StoreTimestamps {
     this.clock.advance((ts + 1) as Ts);
   }
 
-  requestFlush(region: RegionId, term: number, version: number, ctx: Context): void {
+  requestFlush(region: RegionId, term: number, version: number, ctx: ActorContext): void {
     this.request(true, { type: 'flush', region, term, version }, ctx);
   }
 
-  flushForBackup(from: ProcessId, message: RawScan, ctx: Context): void {
+  flushForBackup(from: ProcessId, message: RawScan, ctx: ActorContext): void {
     this.request(true, { type: 'backup', from, message }, ctx);
   }
 
   /** False when the write has waited often enough (TsoBatchUsedUp). */
-  waitForBatch(write: WaitingWrite, attempts: number, ctx: Context): boolean {
+  waitForBatch(write: WaitingWrite, attempts: number, ctx: ActorContext): boolean {
     if (ctx.reaches('ts.write-tries', attempts)) return false;
     ctx.sometimes('ts.write-waits-for-batch');
     this.needCache(ctx);
@@ -162,7 +162,7 @@ export class StoreTimestamps {
     return true;
   }
 
-  onResponse(response: TsoResponse, storeId: StoreId, ctx: Context): readonly TsReady[] {
+  onResponse(response: TsoResponse, storeId: StoreId, ctx: ActorContext): readonly TsReady[] {
     if (this.clock !== null) {
       this.unanswered = 0;
       if (response.error !== null) return [];
@@ -184,26 +184,26 @@ export class StoreTimestamps {
   }
 
   /** The line to PD broke, or a call took too long. */
-  onLost(storeId: StoreId, ctx: Context): readonly TsReady[] {
+  onLost(storeId: StoreId, ctx: ActorContext): readonly TsReady[] {
     const call = this.provider.outstanding;
     if (call === null) return [];
     return this.finish(this.provider.onRenewFailed(call.id), storeId, ctx);
   }
 
   /** A raw write in a cluster of tables, such as one typed by hand, makes the store begin to cache. */
-  private needCache(ctx: Context): void {
+  private needCache(ctx: ActorContext): void {
     if (this.caches || !this.config.causalTs.cache) return;
     this.provider.caches = true;
     this.onRenewTimer(ctx);
   }
 
-  private request(flush: boolean, waiter: TsWaiter, ctx: Context, count = 1): void {
+  private request(flush: boolean, waiter: TsWaiter, ctx: ActorContext, count = 1): void {
     const id = this.nextWaiter++;
     this.waiters.set(id, waiter);
     this.send(this.provider.requestRenew(flush, id, count), ctx);
   }
 
-  private finish(outcome: RenewOutcome, store: StoreId, ctx: Context): readonly TsReady[] {
+  private finish(outcome: RenewOutcome, store: StoreId, ctx: ActorContext): readonly TsReady[] {
     if (outcome.error === null) this.ready = true;
     if (this.caches) traceFlush(outcome, store, ctx);
     ctx.sometimes('limit.ts.renew-batch', outcome.next !== null && this.provider.queued > 0);
@@ -219,14 +219,14 @@ export class StoreTimestamps {
     return done;
   }
 
-  private send(call: TsoCall | null, ctx: Context): void {
+  private send(call: TsoCall | null, ctx: ActorContext): void {
     if (call === null) return;
     this.call(call, ctx);
     const timer: TsTimeout = { kind: 'ts.timeout', id: call.id };
     ctx.setTimer(PD_TIMEOUT_US, timer);
   }
 
-  private call({ id, count }: Pick<TsoCall, 'id' | 'count'>, ctx: Context): void {
+  private call({ id, count }: Pick<TsoCall, 'id' | 'count'>, ctx: ActorContext): void {
     const request: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id, count };
     ctx.send(this.pd.current, request);
   }
@@ -248,7 +248,7 @@ export class StoreTimestamps {
   }
 }
 
-function traceFlush({ flush, firstTs, error }: RenewOutcome, store: StoreId, ctx: Context): void {
+function traceFlush({ flush, firstTs, error }: RenewOutcome, store: StoreId, ctx: ActorContext): void {
   if (flush === 'flushed') ctx.trace({ kind: 'ts.flushed', store, ts: firstTs });
   else if (flush === 'failed' && error !== null) ctx.trace({ kind: 'ts.flush-failed', store, reason: error });
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { StringPool } from '../../base/string-pool.ts';
 import { VersionedTree } from './versioned-tree.ts';
-import { NORMALISE } from '../../base/normalise.ts';
+import { NORMALISE_LAYOUT_METHOD } from '../../base/normalise.ts';
 
 type Model = Map<string, string>;
 
@@ -99,7 +99,7 @@ test('a copy that writes the same again ends like the first, and shares everythi
 test('a tree that was never cloned stays as it was in a keyframe', () => {
   const tree = VersionedTree.over(new StringPool());
   tree.set('a', 'before');
-  tree[NORMALISE]();
+  tree[NORMALISE_LAYOUT_METHOD]();
   // A keyframe has its fields, and refers to what is shared.
   const kept = Object.assign(VersionedTree.over(new StringPool()), tree);
   tree.set('a', 'after');

@@ -1,5 +1,5 @@
 import SortedBTree from 'sorted-btree';
-import { NORMALISE } from '../../base/normalise.ts';
+import { NORMALISE_LAYOUT_METHOD } from '../../base/normalise.ts';
 import { SharedAcrossCopies } from '../../base/shared.ts';
 import type { StringPool } from '../../base/string-pool.ts';
 import { NEVER, Writes } from './writes.ts';
@@ -108,12 +108,12 @@ export class VersionedTree {
   }
 
   /** A keyframe is a copy too, and the first one of a store that joined during the run. */
-  [NORMALISE](): void {
+  [NORMALISE_LAYOUT_METHOD](): void {
     if (this.written.writes === null) this.countWrites();
   }
 
   clone(): VersionedTree {
-    this[NORMALISE]();
+    this[NORMALISE_LAYOUT_METHOD]();
     return new VersionedTree(this.written, this.place, this.count);
   }
 

@@ -2,9 +2,9 @@ import { useState } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { isZoneRef, messageOfRef } from '../base/refs.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
-import { isButtonDisabled, nameOfVerb } from '../narration/verbs.ts';
-import type { Verb } from '../narration/verbs.ts';
-import { offersFor } from '../offers/offers.ts';
+import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
+import type { ActionButtonVerb } from '../narration/verbs.ts';
+import { offeredActionsFor } from '../offers/offers.ts';
 import { isRedundantAction } from '../offers/redundant.ts';
 import { describeEntity } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
@@ -15,9 +15,9 @@ import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { GroupedOfferMenuItems } from './offer-groups.tsx';
-import { OfferMenuItems } from './offer-items.tsx';
-import { clientMenuVerbs, runVerbButtonAction } from './take-verb.ts';
+import { GroupedActionMenuItems } from './offer-groups.tsx';
+import { ActionMenuItems } from './offer-items.tsx';
+import { clientActionVerbs, runActionButtonVerb } from './take-verb.ts';
 
 const GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
 /** A narrower window may have no room for the menu on either side of the pointer. */
@@ -28,7 +28,7 @@ const LISTED_MAX = 7;
 interface Props {
   readonly target: EntityRef;
   /** Actions to list at the top of the menu, before the target's own actions. */
-  readonly verbs?: readonly Verb[] | undefined;
+  readonly verbs?: readonly ActionButtonVerb[] | undefined;
   readonly at: Point;
   readonly byKeyboard: boolean;
   readonly side?: 'right' | 'top';
@@ -41,10 +41,10 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
   // Freeze the menu's target entity and the simulation frame when the menu opens, since the run plays on.
   const [target] = useState(wanted);
   const [frame] = useState(() => frameWithMessage(store.getState(), target));
-  const verbs = given ?? (target === CLIENT_REF ? clientMenuVerbs(store.getState()) : []);
+  const verbs = given ?? (target === CLIENT_REF ? clientActionVerbs(store.getState()) : []);
   const named = useRealIds();
   if (frame === null) return null;
-  const offers = offersFor(frame, target).toSorted(
+  const offers = offeredActionsFor(frame, target).toSorted(
     (a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group),
   );
   const name = named(describeEntity(frame, target)?.name ?? '');
@@ -67,9 +67,9 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
           data-action={JSON.stringify(verb.action)}
           title={verb.action === null ? verb.why : undefined}
           disabled={isButtonDisabled(verb)}
-          onSelect={() => void runVerbButtonAction(controller, verb.id)}
+          onSelect={() => void runActionButtonVerb(controller, verb.id)}
         >
-          {nameOfVerb(verb)}
+          {actionButtonLabel(verb)}
           <small className="text-2xs text-ink-3">{verb.action === null ? verb.why : verb.target}</small>
         </MenuItem>
       ))}
@@ -107,9 +107,9 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
       )}
       {offers.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
       {isGrouped ? (
-        <GroupedOfferMenuItems offers={offers} frame={frame} />
+        <GroupedActionMenuItems offers={offers} frame={frame} />
       ) : (
-        <OfferMenuItems offers={offers} />
+        <ActionMenuItems offers={offers} />
       )}
     </Menu>
   );

@@ -2,16 +2,16 @@ import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
 import { localizedStorySearch } from '../base/story-search.ts';
 import { say } from '../strings/index.ts';
-import { type PaletteChoice, searchTextOf } from './choices.ts';
+import { type CommandPaletteRow, searchTextOfPaletteRow } from './choices.ts';
 import { parseTypedAction } from './form/entries.ts';
-import { useCheckedOffers } from './check-offers.ts';
+import { useCheckedOfferedActions } from './check-offers.ts';
 import { paletteMatchScore } from './palette-rank.ts';
 
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
 
 interface Props {
-  readonly choices: readonly PaletteChoice[];
+  readonly choices: readonly CommandPaletteRow[];
   readonly placeholder: string;
   readonly onTyped: (text: string) => void;
   readonly onClose: () => void;
@@ -21,7 +21,7 @@ interface Props {
  * A dialog that filters its choices by search text, and also accepts any action typed as text. Malformed text stays in the input, to be
  * corrected.
  */
-export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
+export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: Props) {
   const [text, setText] = useState('');
   // Freeze the choices at opening: a list that keeps changing cannot be read.
   const [entries] = useState(choices);
@@ -31,7 +31,7 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
   const filter = useFilter(entries, text);
   // List stories last, so that Enter runs a command with the typed name rather than a story whose description contains that word.
-  const groups = (Object.keys(say.palette.groups) as PaletteChoice['group'][]).toSorted(
+  const groups = (Object.keys(say.palette.groups) as CommandPaletteRow['group'][]).toSorted(
     (a, b) => Number(a === 'stories') - Number(b === 'stories'),
   );
 
@@ -69,8 +69,8 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
             <Command.Group key={group} heading={say.palette.groups[group]} className="palette-group">
               {own.map((action) => (
                 <Command.Item
-                  key={searchTextOf(action)}
-                  value={searchTextOf(action)}
+                  key={searchTextOfPaletteRow(action)}
+                  value={searchTextOfPaletteRow(action)}
                   disabled={action.impossible !== ''}
                   onSelect={action.run}
                   className="menu-item offer-item"
@@ -95,14 +95,16 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
 }
 
 /** Returns the command palette's rows, with the engine's reason filled in for each action that it would refuse. */
-function useVerdicts(choices: readonly PaletteChoice[]): readonly PaletteChoice[] {
+function useVerdicts(choices: readonly CommandPaletteRow[]): readonly CommandPaletteRow[] {
   const offers = useMemo(() => choices.flatMap(({ offer }) => offer ?? []), [choices]);
-  const reasons = new Map(useCheckedOffers(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
+  const reasons = new Map(
+    useCheckedOfferedActions(offers)?.map(({ impossible }, i) => [offers[i], impossible]),
+  );
   return choices.map((choice) => ({ ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible }));
 }
 
 /** Returns the palette's ranking function: stories are ranked by the library's search, and other rows by their text. */
-function useFilter(choices: readonly PaletteChoice[], text: string): typeof paletteMatchScore {
+function useFilter(choices: readonly CommandPaletteRow[], text: string): typeof paletteMatchScore {
   const [search] = useState(localizedStorySearch);
   return useMemo(() => {
     // Offer only stories that match the whole search text. Otherwise Enter on a mistyped action would open a story that contains one of its
@@ -110,7 +112,9 @@ function useFilter(choices: readonly PaletteChoice[], text: string): typeof pale
     const found = search(text).filter(({ isPartial }) => !isPartial);
     const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
     const stories = choices.filter(({ group }) => group === 'stories');
-    const ofStory = new Map(stories.map((story) => [searchTextOf(story), scores.get(story.hint) ?? 0]));
+    const ofStory = new Map(
+      stories.map((story) => [searchTextOfPaletteRow(story), scores.get(story.hint) ?? 0]),
+    );
     return (value, sought) =>
       value === TYPED ? 1 : (ofStory.get(value) ?? paletteMatchScore(value, sought));
   }, [choices, search, text]);

@@ -1,7 +1,11 @@
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { legacyMenuLabel } from '../offers/former-label.ts';
-import { isOneClickAction, type Offer, offer as readyOffer } from '../offers/offer.ts';
+import {
+  isOneClickAction,
+  type OfferedMenuAction,
+  offerOneClickAction as readyOffer,
+} from '../offers/offer.ts';
 import { formEn } from '../strings/en/form.ts';
 import type { Strings } from '../strings/index.ts';
 import {
@@ -12,23 +16,26 @@ import {
 } from './form/fields.ts';
 
 /** A row of the command palette. */
-export interface PaletteChoice {
+export interface CommandPaletteRow {
   readonly words: string;
   readonly hint: string;
   /** Extra search terms that match this row. */
   readonly searchWords?: string;
   readonly impossible: string;
   readonly group: keyof Strings['palette']['groups'];
-  readonly offer?: Offer;
+  readonly offer?: OfferedMenuAction;
   readonly run: () => void;
 }
 
 /** Returns the text of a palette row that the search matches against. It is unique to the row. */
-export function searchTextOf({ group, words, hint, searchWords = '' }: PaletteChoice): string {
+export function searchTextOfPaletteRow({ group, words, hint, searchWords = '' }: CommandPaletteRow): string {
   return `${words}\t${hint}\t${searchWords}\t${group}`;
 }
 
-export function paletteChoiceForOffer(offer: Offer, take: (offer: Offer) => void): PaletteChoice {
+export function paletteRowForAction(
+  offer: OfferedMenuAction,
+  take: (offer: OfferedMenuAction) => void,
+): CommandPaletteRow {
   const { words, impossible, group, action } = offer;
   const hint = isOneClickAction(offer) ? formatAction(action) : actionOrFaultKind(action);
   return {
@@ -43,10 +50,10 @@ export function paletteChoiceForOffer(offer: Offer, take: (offer: Offer) => void
 }
 
 /** Returns a palette row for every kind of action and fault. A row whose action has parameters opens a form for them. */
-export function choicesForAllActionKinds(
-  take: (offer: Offer) => void,
+export function paletteRowsForActionKinds(
+  take: (offer: OfferedMenuAction) => void,
   ask: (draft: DraftAction) => void,
-): readonly PaletteChoice[] {
+): readonly CommandPaletteRow[] {
   return EMPTY_ACTION_DRAFTS.map((draft) => {
     const [title, , also = ''] = actionKindStrings(draft);
     const [english, , alsoEnglish = ''] = actionKindStrings(draft, formEn);
@@ -57,7 +64,7 @@ export function choicesForAllActionKinds(
     } as const;
     const whole = formFieldsForAction(draft).length === 0 ? parseAction(draft.do) : null;
     return whole?.ok === true
-      ? { ...paletteChoiceForOffer(readyOffer('processes', whole.value, title, []), take), ...row }
+      ? { ...paletteRowForAction(readyOffer('processes', whole.value, title, []), take), ...row }
       : { ...row, words: `${title} …`, impossible: '', run: () => ask(draft) };
   });
 }

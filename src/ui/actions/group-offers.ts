@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { isOneClickAction, type Offer } from '../offers/offer.ts';
+import { isOneClickAction, type OfferedMenuAction } from '../offers/offer.ts';
 import { processDisplayName } from '../offers/process-offers.ts';
 import { menu as inEnglish } from '../strings/en/menu.ts';
 import { lazyStrings, say } from '../strings/index.ts';
@@ -20,7 +20,7 @@ export interface ActionMenuGroup<Row> {
  * Groups a menu's actions by target entity, and within a group into lines by kind of action, in order of first appearance. An item's name
  * omits what the title and label already say.
  */
-export function groupOffersByTarget<Row extends { readonly offer: Offer }>(
+export function groupMenuActionsByTarget<Row extends { readonly offer: OfferedMenuAction }>(
   rows: readonly Row[],
   frame: Frame,
 ): readonly ActionMenuGroup<Row>[] {
@@ -41,7 +41,7 @@ export function groupOffersByTarget<Row extends { readonly offer: Offer }>(
   }));
 }
 
-function thingOf(offer: Offer, frame: Frame): string | null {
+function thingOf(offer: OfferedMenuAction, frame: Frame): string | null {
   const action = isOneClickAction(offer) ? offer.action : offer.example;
   const { region, store, process, changefeed, reader }: Readonly<Record<string, unknown>> =
     action.do === 'fault' ? action.with : { ...action };
@@ -54,7 +54,7 @@ function thingOf(offer: Offer, frame: Frame): string | null {
 }
 
 /** Returns an action's line label and short name for the grouped menu; null if the action keeps its full text. */
-function shortWordsOf(offer: Offer): readonly [label: string, name: string] | null {
+function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: string] | null {
   const { lines, names, moveReplica, moveSpan } = menuStrings();
   const { labels } = say.offers;
   const store = say.map.storeName;

@@ -1,17 +1,23 @@
 import { useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import type { Offer } from '../offers/offer.ts';
+import type { OfferedMenuAction } from '../offers/offer.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { groupOffersByTarget, menuStrings } from './group-offers.ts';
-import { OfferMenuItem, useOfferMenuRows } from './offer-items.tsx';
+import { groupMenuActionsByTarget, menuStrings } from './group-offers.ts';
+import { ActionMenuItem, useActionMenuRows } from './offer-items.tsx';
 import './offer-groups.css';
 
 /**
  * The actions of a long menu, as titled groups of short names. A footer shows the focused action's full text, and the reason if it is
  * refused.
  */
-export function GroupedOfferMenuItems({ offers, frame }: { offers: readonly Offer[]; frame: Frame }) {
-  const rows = useOfferMenuRows(offers);
+export function GroupedActionMenuItems({
+  offers,
+  frame,
+}: {
+  offers: readonly OfferedMenuAction[];
+  frame: Frame;
+}) {
+  const rows = useActionMenuRows(offers);
   const named = useRealIds();
   const [focused, setFocused] = useState<string | null>(null);
   const offer = rows.find(({ key }) => key === focused)?.offer;
@@ -19,7 +25,7 @@ export function GroupedOfferMenuItems({ offers, frame }: { offers: readonly Offe
   return (
     <>
       <div className="offer-groups" onBlur={() => setFocused(null)}>
-        {groupOffersByTarget(rows, frame).map(({ title, lines }) => (
+        {groupMenuActionsByTarget(rows, frame).map(({ title, lines }) => (
           <div key={title} className="offer-group">
             <b aria-hidden="true">{named(title)}</b>
             {lines.map(({ label, items }) => (
@@ -27,7 +33,7 @@ export function GroupedOfferMenuItems({ offers, frame }: { offers: readonly Offe
                 {label !== '' && <small aria-hidden="true">{named(label)}</small>}
                 <div>
                   {items.map(({ name, row }) => (
-                    <OfferMenuItem
+                    <ActionMenuItem
                       key={row.key}
                       row={row}
                       shortName={name}

@@ -1,25 +1,25 @@
 import { Fragment, useState } from 'react';
 import { legacyMenuLabel } from '../offers/former-label.ts';
-import { isOneClickAction, type Offer } from '../offers/offer.ts';
+import { isOneClickAction, type OfferedMenuAction } from '../offers/offer.ts';
 import { isRedundantAction } from '../offers/redundant.ts';
 import { usePage } from '../state/context.ts';
 import { MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { useCheckedOffers } from './check-offers.ts';
-import { takeOffer } from './take-offer.ts';
+import { useCheckedOfferedActions } from './check-offers.ts';
+import { runActionOrOpenForm } from './take-offer.ts';
 
-export interface OfferMenuRow {
+export interface ActionMenuRow {
   readonly key: string;
-  readonly offer: Offer;
+  readonly offer: OfferedMenuAction;
   readonly isOmitted: boolean;
   readonly isJudged: boolean;
 }
 
 /** Returns the menu's rows, frozen when the menu opened; only the engine's refusals are updated. */
-export function useOfferMenuRows(given: readonly Offer[]): readonly OfferMenuRow[] {
+export function useActionMenuRows(given: readonly OfferedMenuAction[]): readonly ActionMenuRow[] {
   const { store } = usePage();
   const [offers] = useState(given);
-  const judged = useCheckedOffers(offers);
+  const judged = useCheckedOfferedActions(offers);
   const [{ frame }] = useState(() => store.getState());
   return offers.map((offer, i) => ({
     key: JSON.stringify(offer.action) + offer.words,
@@ -30,8 +30,8 @@ export function useOfferMenuRows(given: readonly Offer[]): readonly OfferMenuRow
 }
 
 /** The actions of a short menu as a plain list, with a separator between groups. */
-export function OfferMenuItems({ offers }: { offers: readonly Offer[] }) {
-  const rows = useOfferMenuRows(offers);
+export function ActionMenuItems({ offers }: { offers: readonly OfferedMenuAction[] }) {
+  const rows = useActionMenuRows(offers);
   return rows.map((row, i) => {
     const above = rows.findLast(({ isOmitted }, place) => place < i && !isOmitted) ?? row;
     return (
@@ -39,7 +39,7 @@ export function OfferMenuItems({ offers }: { offers: readonly Offer[] }) {
         {!row.isOmitted && above.offer.group !== row.offer.group && (
           <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
         )}
-        <OfferMenuItem row={row} />
+        <ActionMenuItem row={row} />
       </Fragment>
     );
   });
@@ -49,12 +49,12 @@ export function OfferMenuItems({ offers }: { offers: readonly Offer[] }) {
  * One action in a menu. With a `shortName`, only that name is visible and the menu shows the rest for the focused item, so a refused item
  * can still take the focus. The demo driver reads the text from the first child, and the reason from the only `span`.
  */
-export function OfferMenuItem({
+export function ActionMenuItem({
   row: { offer, isOmitted, isJudged },
   shortName,
   onFocus,
 }: {
-  row: OfferMenuRow;
+  row: ActionMenuRow;
   shortName?: string;
   onFocus?: () => void;
 }) {
@@ -92,7 +92,7 @@ export function OfferMenuItem({
       disabled={isRefused && !isShort}
       title={named(offer.impossible)}
       onFocus={onFocus}
-      onSelect={(event) => (isRefused ? event.preventDefault() : takeOffer(page, offer))}
+      onSelect={(event) => (isRefused ? event.preventDefault() : runActionOrOpenForm(page, offer))}
     >
       {isShort ? <div className="sr-only">{words}</div> : words}
       {isShort && <div aria-hidden="true">{named(shortName)}</div>}

@@ -1,27 +1,27 @@
 import { useState } from 'react';
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
-import { TOOLS } from '../../scenario/link/viewpoint.ts';
+import { TOOL_PANEL_IDS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
-import { isButtonDisabled, nameOfVerb } from '../narration/verbs.ts';
-import { allOffers, offersFor } from '../offers/offers.ts';
-import type { Offer } from '../offers/offer.ts';
+import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
+import { allOfferedActions, offeredActionsFor } from '../offers/offers.ts';
+import type { OfferedMenuAction } from '../offers/offer.ts';
 import { isRedundantAction } from '../offers/redundant.ts';
 import { refTo } from '../base/refs.ts';
-import { TOOL_KEYS } from '../base/tool-keys.ts';
+import { TOOL_SHORTCUT_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
 import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
-import { huntHere, openBuilder, openHunt } from '../state/navigate.ts';
-import { DRAWN_HUNT } from '../state/screen.ts';
+import { huntFailuresInOpenScenario, openBuilder, openFailureHunt } from '../state/navigate.ts';
+import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
 import { usePage } from '../state/context.ts';
 import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
-import { ChoiceList } from './choice-list.tsx';
-import { type PaletteChoice, paletteChoiceForOffer, choicesForAllActionKinds } from './choices.ts';
-import { takeOffer } from './take-offer.ts';
-import { allButtonAndMenuVerbs, runVerbButtonAction } from './take-verb.ts';
+import { PaletteSearchDialog } from './choice-list.tsx';
+import { type CommandPaletteRow, paletteRowForAction, paletteRowsForActionKinds } from './choices.ts';
+import { runActionOrOpenForm } from './take-offer.ts';
+import { allActionButtonVerbs, runActionButtonVerb } from './take-verb.ts';
 
 /** The command palette: a searchable list of the actions and page commands at the moment it opens. It also accepts any action typed as text. */
 export function CommandPalette() {
@@ -32,7 +32,14 @@ export function CommandPalette() {
     close();
     void page.controller.actText(text);
   };
-  return <ChoiceList choices={choices} placeholder={say.palette.placeholder} onTyped={run} onClose={close} />;
+  return (
+    <PaletteSearchDialog
+      choices={choices}
+      placeholder={say.palette.placeholder}
+      onTyped={run}
+      onClose={close}
+    />
+  );
 }
 
 /**
@@ -49,20 +56,20 @@ function questionsOf({ store, controller }: Page): (readonly [words: string, run
 }
 
 /** Returns all rows of the palette, with the actions on the selected entity first. */
-function makeEntries(page: Page, close: () => void): readonly PaletteChoice[] {
+function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[] {
   const { store, controller } = page;
   const { frame, selection } = store.getState();
-  const take = (offer: Offer) => {
+  const take = (offer: OfferedMenuAction) => {
     close();
-    takeOffer(page, offer);
+    runActionOrOpenForm(page, offer);
   };
   const ask = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
   const plain = (
-    group: PaletteChoice['group'],
+    group: CommandPaletteRow['group'],
     words: string,
     hint: string,
     run: () => void,
-  ): PaletteChoice => ({
+  ): CommandPaletteRow => ({
     words,
     hint,
     impossible: '',
@@ -72,20 +79,20 @@ function makeEntries(page: Page, close: () => void): readonly PaletteChoice[] {
       run();
     },
   });
-  const matters = (offer: Offer) => frame !== null && !isRedundantAction(offer, frame);
-  const all = frame === null ? [] : allOffers(frame);
-  const own = frame === null || selection === null ? [] : offersFor(frame, selection, all);
+  const matters = (offer: OfferedMenuAction) => frame !== null && !isRedundantAction(offer, frame);
+  const all = frame === null ? [] : allOfferedActions(frame);
+  const own = frame === null || selection === null ? [] : offeredActionsFor(frame, selection, all);
   const others = all.filter((offer) => !own.includes(offer));
   return [
     ...own
       .filter(matters)
-      .map((offer): PaletteChoice => ({ ...paletteChoiceForOffer(offer, take), group: 'selection' })),
-    ...allButtonAndMenuVerbs(store.getState()).map((verb) => ({
+      .map((offer): CommandPaletteRow => ({ ...paletteRowForAction(offer, take), group: 'selection' })),
+    ...allActionButtonVerbs(store.getState()).map((verb) => ({
       ...plain(
         'verbs',
-        nameOfVerb(verb),
+        actionButtonLabel(verb),
         verb.action === null ? '' : formatAction(verb.action),
-        () => void runVerbButtonAction(controller, verb.id),
+        () => void runActionButtonVerb(controller, verb.id),
       ),
       impossible: verb.action === null && isButtonDisabled(verb) ? verb.why : '',
     })),
@@ -99,10 +106,12 @@ function makeEntries(page: Page, close: () => void): readonly PaletteChoice[] {
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...questionsOf(page).map(([words, run]) => plain('go', words, '', run)),
-    ...others.filter(matters).map((offer) => paletteChoiceForOffer(offer, take)),
-    ...(frame === null ? [] : choicesForAllActionKinds(take, ask)),
-    ...TOOLS.map((id) =>
-      plain('go', say.palette.show(say.dock.tools[id]), TOOL_KEYS[id] ?? '', () => showTool(controller, id)),
+    ...others.filter(matters).map((offer) => paletteRowForAction(offer, take)),
+    ...(frame === null ? [] : paletteRowsForActionKinds(take, ask)),
+    ...TOOL_PANEL_IDS.map((id) =>
+      plain('go', say.palette.show(say.dock.tools[id]), TOOL_SHORTCUT_KEYS[id] ?? '', () =>
+        showTool(controller, id),
+      ),
     ),
     ...(frame === null
       ? []
@@ -136,8 +145,8 @@ function makeEntries(page: Page, close: () => void): readonly PaletteChoice[] {
     plain('page', say.author.title, 'E', () => showTool(controller, 'script')),
     plain('page', say.compare.open, 'V', () => showTool(controller, 'variant')),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
-    plain('page', say.header.huntHere, say.header.hunt, () => void huntHere(page)),
-    plain('page', say.hunt.huntDrawn, say.header.hunt, () => openHunt(store, DRAWN_HUNT)),
+    plain('page', say.header.huntHere, say.header.hunt, () => void huntFailuresInOpenScenario(page)),
+    plain('page', say.hunt.huntDrawn, say.header.hunt, () => openFailureHunt(store, RANDOM_SCENARIO_HUNT)),
     plain('page', say.fidelity.open, '', () => store.setState({ dialog: 'fidelity' })),
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),
     plain('page', say.help.title, '?', () => store.setState({ dialog: 'help' })),

@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react';
-import type { MoreVerbId, VerbId } from '../narration/verbs.ts';
+import type { MoreMenuActionVerbId, ActionButtonVerbId } from '../narration/verbs.ts';
 
 /** The SVG icons of the action buttons: an outline of what is acted on, with the action itself in the accent colour. */
-export const VERB_BUTTON_ICONS: Readonly<
-  Record<Exclude<VerbId, MoreVerbId>, ReactNode> & Partial<Record<VerbId, ReactNode>>
+export const ACTION_BUTTON_ICONS: Readonly<
+  Record<Exclude<ActionButtonVerbId, MoreMenuActionVerbId>, ReactNode> &
+    Partial<Record<ActionButtonVerbId, ReactNode>>
 > = {
   split: (
     <>

@@ -5,10 +5,10 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { runVerbButtonAction } from './take-verb.ts';
-import { VERB_BUTTON_ICONS } from './verb-icons.tsx';
-import { isButtonDisabled, nameOfVerb, VERBS } from '../narration/verbs.ts';
-import type { Verb, VerbId } from '../narration/verbs.ts';
+import { runActionButtonVerb } from './take-verb.ts';
+import { ACTION_BUTTON_ICONS } from './verb-icons.tsx';
+import { isButtonDisabled, actionButtonLabel, DEFAULT_ACTION_VERB_IDS } from '../narration/verbs.ts';
+import type { ActionButtonVerb, ActionButtonVerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
@@ -18,23 +18,23 @@ const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.t
  * The four main action buttons (verbs), in fixed positions, and a More menu with the actions on the selected entity or the chosen Region's
  * leader. The verbs in `more` come first in that menu.
  */
-export function VerbButtonBar({
+export function ActionButtonBar({
   verbs,
   more,
   chosen,
   onPreview,
 }: {
-  verbs: readonly Verb[];
-  more: readonly Verb[];
+  verbs: readonly ActionButtonVerb[];
+  more: readonly ActionButtonVerb[];
   chosen: RegionRow | undefined;
-  onPreview: (verb: VerbId | null) => void;
+  onPreview: (verb: ActionButtonVerbId | null) => void;
 }) {
   const { controller, store } = usePage();
   // Clicks are queued, so that each sees the effect of the previous one.
   const clicks = useRef(Promise.resolve());
-  const take = ({ id }: Verb) => {
+  const take = ({ id }: ActionButtonVerb) => {
     onPreview(null);
-    clicks.current = clicks.current.then(() => runVerbButtonAction(controller, id));
+    clicks.current = clicks.current.then(() => runActionButtonVerb(controller, id));
   };
   const { selection } = store.getState();
   const leader =
@@ -46,7 +46,7 @@ export function VerbButtonBar({
   return (
     <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
       {verbs.length === 0 &&
-        VERBS.map((id) => (
+        DEFAULT_ACTION_VERB_IDS.map((id) => (
           <button key={id} type="button" className="story-verb" aria-disabled="true">
             <b>{say.story.verbs.names[id]}</b>
           </button>
@@ -67,26 +67,26 @@ export function VerbButtonBar({
           onBlur={() => onPreview(null)}
         >
           <svg viewBox="0 0 24 18" aria-hidden="true">
-            {VERB_BUTTON_ICONS[verb.id]}
+            {ACTION_BUTTON_ICONS[verb.id]}
           </svg>
-          <b>{nameOfVerb(verb)}</b>{' '}
+          <b>{actionButtonLabel(verb)}</b>{' '}
           <small className="truncate" title={verb.action === null ? undefined : verb.target}>
             {verb.action === null ? verb.why : verb.target}
           </small>
         </button>
       ))}
-      <MoreVerbs target={target} verbs={more.length === 0 ? undefined : more} />
+      <MoreActionsMenu target={target} verbs={more.length === 0 ? undefined : more} />
     </fieldset>
   );
 }
 
 /** The menu of everything that can be done to `target`. */
-export const MoreVerbs = memo(function MoreVerbs({
+export const MoreActionsMenu = memo(function MoreActionsMenu({
   target,
   verbs,
 }: {
   target: EntityRef | null;
-  verbs?: readonly Verb[] | undefined;
+  verbs?: readonly ActionButtonVerb[] | undefined;
 }) {
   const [menu, setMenu] = useState<{ readonly at: Point; readonly byKeyboard: boolean } | null>(null);
   return (

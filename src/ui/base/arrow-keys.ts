@@ -1,6 +1,6 @@
 const SIDEWAYS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowLeft: -1 };
 
 /** 1 for the right arrow, -1 for the left one, 0 for any other key. */
-export function sidewaysStep(key: string): 1 | -1 | 0 {
+export function horizontalArrowKeyStep(key: string): 1 | -1 | 0 {
   return SIDEWAYS[key] ?? 0;
 }

@@ -10,7 +10,7 @@ export function roundRect(ctx: CanvasContext, box: Rect, radius: number): void {
 }
 
 /** Strokes a rounded rectangle inside `box`, so that a 1 px stroke falls on whole pixels. */
-export function strokeRound(ctx: CanvasContext, box: Rect, radius: number, width = 1): void {
+export function strokeRoundRect(ctx: CanvasContext, box: Rect, radius: number, width = 1): void {
   const inset = width / 2;
   ctx.lineWidth = width;
   roundRect(ctx, { x: box.x + inset, y: box.y + inset, w: box.w - width, h: box.h - width }, radius - inset);
@@ -18,7 +18,7 @@ export function strokeRound(ctx: CanvasContext, box: Rect, radius: number, width
 }
 
 /** Draws diagonal lines over a box, so that a server that is down can be recognised without colour. */
-export function hatch(ctx: CanvasContext, box: Rect, radius: number, colour: string, gap = 6): void {
+export function drawHatching(ctx: CanvasContext, box: Rect, radius: number, colour: string, gap = 6): void {
   ctx.save();
   roundRect(ctx, box, radius);
   ctx.clip();

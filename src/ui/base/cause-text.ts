@@ -36,7 +36,7 @@ export function replaceNodeIds(words: string): string {
  * Returns why a materialized view is late: the links of the cause's chain within the view's own cluster, then the root cause. After such
  * links, a root cause that is itself a view is left out, since it would repeat the last link.
  */
-export function viewDelayChain({ chain, says }: Cause): readonly (WaitChainLink | CauseStatement)[] {
+export function causeChainOfLateView({ chain, says }: Cause): readonly (WaitChainLink | CauseStatement)[] {
   const own = chain.filter(([kind]) => kind.startsWith('late.'));
   return own.length > 0 && says[0].startsWith('cause.view-') ? own : [...own, says];
 }

@@ -2,7 +2,7 @@
  * Gives the focus to a control that has replaced the focused one. Does nothing before the user has interacted, so that an embed does not
  * take its host page's focus.
  */
-export function keepFocus(control: HTMLElement | null): void {
+export function focusIfFocusWasLost(control: HTMLElement | null): void {
   if (
     document.activeElement === document.body &&
     document.hasFocus() &&

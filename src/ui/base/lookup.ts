@@ -92,13 +92,13 @@ export function missingOrLostLabel({ way }: RecoveryReport): 'missing' | 'lost' 
 }
 
 /** The chosen changefeed if it still exists, else the first. */
-export function chosenChangefeed({ changefeeds }: Frame, chosen: string | null) {
+export function chosenOrFirstChangefeed({ changefeeds }: Frame, chosen: string | null) {
   return changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0];
 }
 
 /** Returns the id of the changefeed to show. Until the first changefeed is created, the id comes from the scenario. */
-export function shownChangefeed(frame: Frame, scenario: ScenarioDoc, chosen: string | null): string | null {
-  return (chosenChangefeed(frame, chosen) ?? scenario.cluster.changefeeds[0])?.id ?? null;
+export function shownChangefeedId(frame: Frame, scenario: ScenarioDoc, chosen: string | null): string | null {
+  return (chosenOrFirstChangefeed(frame, chosen) ?? scenario.cluster.changefeeds[0])?.id ?? null;
 }
 
 /** The Regions whose leader has prepared a merge, and so refuses writes. */

@@ -2,7 +2,7 @@ import type { TimeAxisMark } from '../../model/series.ts';
 import type { Palette } from '../theme/palette.ts';
 
 /** Returns the colour of a kind of timeline mark: a violation, trouble, a return to health, or anything else. */
-export function markColour(kind: TimeAxisMark['kind'], colours: Palette): string {
+export function timelineMarkColour(kind: TimeAxisMark['kind'], colours: Palette): string {
   switch (kind) {
     case 'violation':
       return colours.bad;

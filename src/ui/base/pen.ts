@@ -6,7 +6,7 @@ import { cssFont, fitTextToWidth, textWidth } from './text-width.ts';
 import type { Font } from './text-width.ts';
 
 /** The canvas context, colours and scale with which the cluster diagram, the resolved-ts view and the chart are painted. */
-export interface Pen {
+export interface CanvasPen {
   readonly ctx: CanvasContext;
   readonly colours: Palette;
   /** The scale factor of text: 1 on a page of 1440 × 900. */
@@ -30,26 +30,26 @@ export interface TextStyle {
   readonly halo?: string;
 }
 
-function fontOf({ unit }: Pen, { size = 13, weight = 400, mono = false }: TextStyle): Font {
+function fontOf({ unit }: CanvasPen, { size = 13, weight = 400, mono = false }: TextStyle): Font {
   return { px: Math.max(11, Math.round(size * unit * 2) / 2), weight, mono };
 }
 
-export function penTextWidth(pen: Pen, words: string, lettering: TextStyle): number {
+export function penTextWidth(pen: CanvasPen, words: string, lettering: TextStyle): number {
   return textWidth(words, fontOf(pen, lettering));
 }
 
 /** Returns the height of the glyphs, without line spacing. The height is that of Chinese glyphs, which are the tallest. */
-export function penTextHeight(pen: Pen, lettering: TextStyle): number {
+export function penTextHeight(pen: CanvasPen, lettering: TextStyle): number {
   return 0.9 * fontOf(pen, lettering).px;
 }
 
 /** As much of `words` as fits into `width`, with an ellipsis. */
-export function truncateToWidth(pen: Pen, words: string, width: number, lettering: TextStyle): string {
+export function truncateToWidth(pen: CanvasPen, words: string, width: number, lettering: TextStyle): string {
   return fitTextToWidth(words, fontOf(pen, lettering), width);
 }
 
 /** Draws one line of text, vertically centred on `y`. */
-export function drawText(pen: Pen, words: string, x: number, y: number, lettering: TextStyle): void {
+export function drawText(pen: CanvasPen, words: string, x: number, y: number, lettering: TextStyle): void {
   const { ctx } = pen;
   ctx.font = cssFont(fontOf(pen, lettering));
   ctx.textAlign = lettering.align ?? 'left';
@@ -65,7 +65,7 @@ export function drawText(pen: Pen, words: string, x: number, y: number, letterin
 }
 
 /** Draws text on a filled pill whose right edge is at `right`. */
-export function drawPill(pen: Pen, words: string, right: number, y: number): void {
+export function drawPill(pen: CanvasPen, words: string, right: number, y: number): void {
   const { ctx, colours, unit } = pen;
   const lettering = { colour: colours.onInk, weight: 600, align: 'right' } as const;
   const h = Math.max(17, 22 * unit);
@@ -76,12 +76,16 @@ export function drawPill(pen: Pen, words: string, right: number, y: number): voi
   drawText(pen, words, right - h / 2, y, lettering);
 }
 
-export function tracePath({ ctx }: Pen, points: readonly Point[]): void {
+export function tracePath({ ctx }: CanvasPen, points: readonly Point[]): void {
   ctx.beginPath();
   for (const { x, y } of points) ctx.lineTo(x, y);
 }
 
-export function stroke(pen: Pen, points: readonly Point[], { colour, width = 1, dashes = [] }: Stroke): void {
+export function stroke(
+  pen: CanvasPen,
+  points: readonly Point[],
+  { colour, width = 1, dashes = [] }: Stroke,
+): void {
   const { ctx } = pen;
   tracePath(pen, points);
   ctx.setLineDash([...dashes]);
@@ -92,7 +96,7 @@ export function stroke(pen: Pen, points: readonly Point[], { colour, width = 1, 
   ctx.setLineDash([]);
 }
 
-export function horizontalLine(pen: Pen, from: number, to: number, y: number, style: Stroke): void {
+export function horizontalLine(pen: CanvasPen, from: number, to: number, y: number, style: Stroke): void {
   stroke(
     pen,
     [from, to].map((x) => ({ x, y })),
@@ -100,7 +104,7 @@ export function horizontalLine(pen: Pen, from: number, to: number, y: number, st
   );
 }
 
-export function verticalLine(pen: Pen, x: number, from: number, to: number, style: Stroke): void {
+export function verticalLine(pen: CanvasPen, x: number, from: number, to: number, style: Stroke): void {
   stroke(
     pen,
     [from, to].map((y) => ({ x, y })),
@@ -109,7 +113,7 @@ export function verticalLine(pen: Pen, x: number, from: number, to: number, styl
 }
 
 export function drawDot(
-  { ctx }: Pen,
+  { ctx }: CanvasPen,
   { x, y }: Point,
   radius: number,
   fill: string | null,
@@ -128,7 +132,7 @@ export function drawDot(
 }
 
 /** Calls `paint` with the canvas's opacity multiplied by `opacity`. */
-export function withOpacity({ ctx }: Pen, opacity: number, paint: () => void): void {
+export function withOpacity({ ctx }: CanvasPen, opacity: number, paint: () => void): void {
   const before = ctx.globalAlpha;
   ctx.globalAlpha = before * opacity;
   paint();

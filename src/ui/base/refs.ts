@@ -25,7 +25,7 @@ export const refTo = {
 };
 
 /** Returns the references under which the page may draw an entity. A changefeed is drawn as its target, and a link as its zones. */
-export function drawnRefs(ref: EntityRef, frame: Pick<Frame, 'targets'> | null): EntityRef[] {
+export function refsDrawnForEntity(ref: EntityRef, frame: Pick<Frame, 'targets'> | null): EntityRef[] {
   if (ref.startsWith('link:')) return ref.slice('link:'.length).split('/').map(refTo.zone);
   const targets = frame?.targets.filter(({ changefeed }) => refTo.changefeed(changefeed) === ref) ?? [];
   return [
@@ -69,18 +69,18 @@ export function writeOfRef(ref: EntityRef | null): WriteId | null {
   return match && { request: Number(match[1]), at: Number(match[2]) };
 }
 
-export function lagOfRef(ref: EntityRef | null): LagSampleRef | null {
+export function lagSampleOfRef(ref: EntityRef | null): LagSampleRef | null {
   const match = /^lag:(.+)@(\d+)$/.exec(ref ?? '');
   return match && { id: match[1] ?? '', at: Number(match[2]) };
 }
 
 /** True if the reference names a write or a lag, for which the inspector shows a waterfall chart instead of a description. */
 export function hasWaterfallChart(ref: EntityRef | null): boolean {
-  return (writeOfRef(ref) ?? lagOfRef(ref)) !== null;
+  return (writeOfRef(ref) ?? lagSampleOfRef(ref)) !== null;
 }
 
 /** The materialized view that a reference names, with its cluster; null for other things, and for a view that is gone. */
-export function viewOfRef(ref: EntityRef | null, { streams }: Pick<Frame, 'streams'>) {
+export function materializedViewOfRef(ref: EntityRef | null, { streams }: Pick<Frame, 'streams'>) {
   const all = streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
   return all.find(({ stream, view }) => refTo.view(stream.id, view.name) === ref) ?? null;
 }

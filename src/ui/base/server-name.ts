@@ -4,11 +4,11 @@ import { sentenceCase } from '../strings/format.ts';
 
 /** Returns a process's display name for the start of a line: "Store 3", "Capture A". An id without a display name is returned unchanged. */
 export function serverName(process: ProcessId): string {
-  return withDisplayNames(process) === process ? process : asDisplayLine(process);
+  return withDisplayNames(process) === process ? process : capitaliseWithServerNames(process);
 }
 
 /** Formats text as a line of its own: with display names for servers, and capitalised unless it begins with an id such as `client-1`. */
-export function asDisplayLine(words: string): string {
+export function capitaliseWithServerNames(words: string): string {
   const named = withDisplayNames(words);
   return /^[a-z]+[-.]\w/.test(named) ? named : sentenceCase(named);
 }

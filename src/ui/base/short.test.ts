@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { excerpt } from '../../model/excerpt.ts';
-import { shortenToBalance, shortValue } from './short.ts';
+import { balanceOfBankRow, shortValue } from './short.ts';
 
 test.each([
   ['vd-t003k0000=12........…', '#12'],
@@ -30,6 +30,6 @@ test('two different values never look the same, also after a violation has cut t
 });
 
 test('a row is told by its balance, unless it is compared with another row of that balance', () => {
-  expect(shortenToBalance('balance=97 note=a', ['balance=98 note=b'])).toBe('97');
-  expect(shortenToBalance('balance=97 note=a', ['balance=97 note=b'])).toBeNull();
+  expect(balanceOfBankRow('balance=97 note=a', ['balance=98 note=b'])).toBe('97');
+  expect(balanceOfBankRow('balance=97 note=a', ['balance=97 note=b'])).toBeNull();
 });

@@ -1,10 +1,10 @@
-import { textsDiffer, excerpt, isInnerExcerpt } from '../../model/excerpt.ts';
+import { textsDiffer, excerpt, isMidTextExcerptOf } from '../../model/excerpt.ts';
 import { valueWithoutPadding } from '../strings/format.ts';
 
 /** Shortens a value to at most 17 characters, chosen to distinguish it from the `others` that are shown with it. */
 export function shortValue(value: string, others: readonly (string | null)[] = []): string {
   // A violation may quote an excerpt from the middle of this value. Then the value is shown as that excerpt everywhere.
-  const parts = others.flatMap((other) => (other !== null && isInnerExcerpt(other, value) ? other : []));
+  const parts = others.flatMap((other) => (other !== null && isMidTextExcerptOf(other, value) ? other : []));
   const [part = value] = value.startsWith('…') ? [] : parts.sort((a, b) => b.length - a.length);
   const text = valueWithoutPadding(part, others);
   return text.length > 16 ? excerpt(text, 15, others) : text;
@@ -14,7 +14,7 @@ export function shortValue(value: string, others: readonly (string | null)[] = [
  * Returns the balance in a row of the bank workload, as a short form of the row. Null for any other value, and if one of the `others` is a
  * different row with the same balance.
  */
-export function shortenToBalance(value: string, others: readonly string[]): string | null {
+export function balanceOfBankRow(value: string, others: readonly string[]): string | null {
   const read = (text: string) => /^(?:balance|amount)=(-?\d+)(?: |$)/.exec(text)?.[1] ?? null;
   return others.some((other) => textsDiffer(other, value) && read(other) === read(value))
     ? null

@@ -1,4 +1,4 @@
-import { designOfStory } from '../../scenario/library/designs.ts';
+import { publishedDesignOfStory } from '../../scenario/library/designs.ts';
 import { storySearch } from '../../scenario/library/search.ts';
 import { keywordTranslations, say, translateRule, translateStory } from '../strings/index.ts';
 
@@ -9,7 +9,7 @@ export function localizedStorySearch(): ReturnType<typeof storySearch> {
     rule: translateRule,
     keyword: keywordTranslations,
     headings({ id, group }) {
-      const design = designOfStory(id);
+      const design = publishedDesignOfStory(id);
       return [say.stories.groups[group], ...(design === undefined ? [] : [say.stories.designs[design].name])];
     },
   });

@@ -175,7 +175,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
 }
 
 /** A test fixture: an in-flight message from store 1 to store 2, about Region 1. */
-export function flightRow(change: Partial<InFlightMessageRow> = {}): InFlightMessageRow {
+export function testInFlightMessage(change: Partial<InFlightMessageRow> = {}): InFlightMessageRow {
   return {
     id: 7,
     from: 'store-1',

@@ -19,6 +19,6 @@ export function pdNowMs(frame: Frame, cursor: SimTime): number {
   return Math.max(wall, granted);
 }
 
-export function isRealTs(ts: Ts): boolean {
+export function isNonSentinelTs(ts: Ts): boolean {
   return ts > TS_ZERO && ts < TS_MAX;
 }

@@ -1,7 +1,7 @@
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 
 /** The keyboard shortcuts of the tools that have one, as the command palette and the reference show them. */
-export const TOOL_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
+export const TOOL_SHORTCUT_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
   inspector: 'I',
   log: 'L',
   checks: 'C',

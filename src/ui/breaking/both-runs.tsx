@@ -2,9 +2,9 @@ import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { RunIllustration, RuleComparisonSides } from './run-both.ts';
 import { say } from '../strings/index.ts';
-import { SubjectPicture } from '../pictures/subject-picture.tsx';
+import { StoryDiagram } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
-import { ReceiptView } from '../causes/receipt-mark.tsx';
+import { ExpectedVersusFoundView } from '../causes/receipt-mark.tsx';
 import { WaitChainPicture } from './wait-chain-picture.tsx';
 import './breaking.css';
 
@@ -50,7 +50,7 @@ function Side({
           <OutcomeBadge run={judged} inHeader />
         </span>
       </div>
-      {receipt !== null && <ReceiptView receipt={receipt} />}
+      {receipt !== null && <ExpectedVersusFoundView receipt={receipt} />}
       <CauseMark {...{ cause, share }} isBroken={!isSafe} />
     </section>
   );
@@ -68,7 +68,7 @@ function CauseMark({
   switch (cause.is) {
     case 'picture': {
       const picture = cause.pictures[Math.floor(share * (cause.pictures.length - 1))];
-      return picture !== undefined && <SubjectPicture picture={picture} />;
+      return picture !== undefined && <StoryDiagram picture={picture} />;
     }
     case 'line':
       return <WaitChainPicture legs={cause.legs} isStuck={isBroken} />;

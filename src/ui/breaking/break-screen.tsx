@@ -2,19 +2,19 @@ import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { openHunt, showBrokenRule } from '../state/navigate.ts';
+import { openFailureHunt, showBrokenRule } from '../state/navigate.ts';
 import { bugShownBy } from '../state/real-bugs.ts';
 import { ruleById } from '../state/rules.ts';
-import { viewChoicesKeptFor } from '../state/viewpoint.ts';
+import { displayChoicesToCarryOver } from '../state/viewpoint.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { HeadlineSentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
 import type { BrokenRuleResult, RuleComparisonSides } from './run-both.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
-import { unitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
+import { cssScaleUnitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
 import './breaking.css';
-import { PAGE_HOST } from '../state/page-host.ts';
+import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-host.ts';
 import { RunsWithAndWithoutRule } from './both-runs.tsx';
 import { LeaveButton, NextButton } from './foot-buttons.tsx';
 import {
@@ -24,7 +24,7 @@ import {
   type BrokenRuleLoadState,
 } from './use-break-result.ts';
 import { PAUSED } from '../state/playback.ts';
-import type { Fork } from '../../model/fork.ts';
+import type { ForkExplanation } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import { FailureForkView } from './fork/fork-view.tsx';
 import { forkStrings } from './fork/describe-fork.ts';
@@ -70,7 +70,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
       showBrokenRule(page.store, null);
       return page.controller.seek(at ?? damage.at);
     }
-    const kept = viewChoicesKeptFor(scenario, page.store.getState());
+    const kept = displayChoicesToCarryOver(scenario, page.store.getState());
     await page.openDocument(scenario, { ...kept, at: at ?? damage.at, selection: null });
     if (page.store.getState().scenario === scenario) page.store.setState({ ruleLeft: id });
   };
@@ -80,7 +80,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
       {header ?? <Header story={story} rule={id} />}
       <main
         className="story breaking"
-        style={unitStyle(venue)}
+        style={cssScaleUnitStyle(venue)}
         data-view="breaking"
         aria-label={say.breaking.screen}
       >
@@ -115,7 +115,8 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
                   className="btn"
                   disabled={both === null}
                   onClick={() =>
-                    both !== null && openHunt(page.store, { scenario: both.scenario, brokenRule: rule?.id })
+                    both !== null &&
+                    openFailureHunt(page.store, { scenario: both.scenario, brokenRule: rule?.id })
                   }
                 >
                   {say.hunt.shrinkThis}
@@ -139,7 +140,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
 }
 
 type ExplanationProps = Omit<ComponentProps<typeof FailureForkView>, 'fork'> & {
-  search: Fork | number;
+  search: ForkExplanation | number;
   share: number;
 };
 
@@ -174,7 +175,7 @@ function Header({ story, rule }: { story: ScenarioDoc | null; rule: string }) {
 function captionOf(
   state: BrokenRuleLoadState,
   story: ScenarioDoc | null,
-  fork: Fork | null,
+  fork: ForkExplanation | null,
   hasRule: boolean,
 ): string {
   const { failed, working, searching, held, unbroken } = say.breaking;
@@ -191,9 +192,9 @@ function usePlayed(halves: RuleComparisonSides | null): { share: number; again: 
   const [part, setPart] = useState(0);
   useEffect(() => {
     if (halves === null || reduced) return undefined;
-    const began = PAGE_HOST.now();
+    const began = BROWSER_PAGE_ENVIRONMENT.now();
     const timer = setInterval(() => {
-      const next = Math.min(1, (PAGE_HOST.now() - began) / PLAYS_MS);
+      const next = Math.min(1, (BROWSER_PAGE_ENVIRONMENT.now() - began) / PLAYS_MS);
       setPart(next);
       if (next === 1) clearInterval(timer);
     }, 50);

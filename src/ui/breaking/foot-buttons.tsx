@@ -8,7 +8,7 @@ import type { RealBug } from '../state/real-bugs.ts';
 import { nextBreakableRule } from '../state/rules.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { NextBugButton, PlayFixedButton } from '../widgets/real-bug.tsx';
+import { NextBugButton, PlayWithBugFixButton } from '../widgets/real-bug.tsx';
 
 /**
  * Returns the real bug that the "Now break it" screen is showing, or null. Other stories keep the Next rule button, which also passes
@@ -34,7 +34,7 @@ export function LeaveButton({ rule }: { rule: RuleSpec | null }) {
     bug !== null &&
     (ruleLeft === rule?.id || isDeepEqual({ ...scenario, commands }, libraryDoc(bug.story)))
   )
-    return <PlayFixedButton bug={bug} />;
+    return <PlayWithBugFixButton bug={bug} />;
   return (
     <button type="button" className="btn" onClick={() => showBrokenRule(store, null)} title="Esc">
       {rule === null ? say.breaking.backToRun : say.breaking.back}

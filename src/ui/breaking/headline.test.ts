@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ms } from '../../model/fork-testing.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { equalityReceipt } from '../causes/receipt-data.ts';
+import { valueEqualityEvidence } from '../causes/receipt-data.ts';
 import { stripMarkup } from '../narration/markup.ts';
 import { failureHeadline } from './headline.ts';
 import { makeTestBrokenRuleResult, makeTestFork } from './testing.ts';
@@ -22,7 +22,7 @@ test('it counts the wrong rows, and gives a wrong sum beside the right one', () 
     headline({ receipt: { form: 'rows', claim: 'at-rest', differing: 3, rows: [], holds: false } }),
   ).toContain('3 keys are wrong');
   const sums = (value: number) =>
-    equalityReceipt({ label: 'upstreamSum', at: 0, value: 100 }, { label: 'copiedSum', at: 0, value });
+    valueEqualityEvidence({ label: 'upstreamSum', at: 0, value: 100 }, { label: 'copiedSum', at: 0, value });
   expect(headline({ receipt: sums(90) })).toContain('90 where there are 100');
   expect(headline({ receipt: sums(100) })).toBe(headline());
 });

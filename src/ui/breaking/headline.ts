@@ -1,4 +1,4 @@
-import type { Fork, TimedViolation } from '../../model/fork.ts';
+import type { ForkExplanation, TimedViolation } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { say, translateCheck } from '../strings/index.ts';
 import { KeyValueFormatter, stripQuoteMarks } from './fork/quotes.ts';
@@ -8,7 +8,7 @@ import type { BrokenRuleResult } from './run-both.ts';
  * Returns one sentence that says what went wrong in a run. `fork`, the explanation of the failure, is computed later, and may show that the
  * run fails with the safety rule on too.
  */
-export function failureHeadline(both: BrokenRuleResult, fork: Fork | null): string {
+export function failureHeadline(both: BrokenRuleResult, fork: ForkExplanation | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
   const damage = damageWords(both, new KeyValueFormatter(both, fork));
   if (both.rule === null) return inSpite(damage);

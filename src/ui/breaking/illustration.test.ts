@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { ms, testViolation } from '../../model/fork-testing.ts';
-import type { ReceiptQuery } from '../causes/receipt.ts';
-import type { Subject } from '../subjects/subject.ts';
+import type { EvidenceQuery } from '../causes/receipt.ts';
+import type { StoryDiagramSubject } from '../subjects/subject.ts';
 import { chooseIllustration } from './illustration.ts';
 
 const VIOLATION = testViolation(20, 'causality.earlier');
-const CLOCKS: Subject = { is: 'clocks', key: 'first' };
-const HISTORIES = { is: 'histories' } as Subject;
-const question = (is: ReceiptQuery['is']) => ({ is, key: 'asked' }) as ReceiptQuery;
+const CLOCKS: StoryDiagramSubject = { is: 'clocks', key: 'first' };
+const HISTORIES = { is: 'histories' } as StoryDiagramSubject;
+const question = (is: EvidenceQuery['is']) => ({ is, key: 'asked' }) as EvidenceQuery;
 const picture = (subject: object, time = 20) => ({ is: 'picture', subject, at: ms(time) });
 
 test("a violation is illustrated by the story's own picture, if that can show one", () => {

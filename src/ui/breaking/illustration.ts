@@ -1,16 +1,16 @@
 import type { TimedViolation } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isProgressViolation } from '../causes/receipt-promises.ts';
-import type { ReceiptQuery } from '../causes/receipt.ts';
+import type { EvidenceQuery } from '../causes/receipt.ts';
 import { pictureHasTrait } from '../subjects/for-story.ts';
-import type { Subject } from '../subjects/subject.ts';
+import type { StoryDiagramSubject } from '../subjects/subject.ts';
 
 /**
  * What is drawn to illustrate a violation: a picture of `subject` up to the time `at` of that violation or of an earlier divergence of Raft
  * logs, or the chain of a changefeed's waits.
  */
 export type ViolationIllustration =
-  | { readonly is: 'picture'; readonly subject: Subject; readonly at: SimTime }
+  | { readonly is: 'picture'; readonly subject: StoryDiagramSubject; readonly at: SimTime }
   | { readonly is: 'line' };
 
 /** Violations in which the wrong store leads. The explanation's diagram of the race shows these better than a picture of the cluster. */
@@ -32,9 +32,9 @@ const UNPICTURED = [
 
 /** Chooses the illustration for the violation `damage`; null if no picture explains it. `before` has the violations up to that one. */
 export function chooseIllustration(
-  story: Subject,
+  story: StoryDiagramSubject,
   damage: TimedViolation,
-  question: ReceiptQuery,
+  question: EvidenceQuery,
   before: readonly TimedViolation[],
   rule = '',
 ): ViolationIllustration | null {
@@ -42,7 +42,11 @@ export function chooseIllustration(
   for (const { at, says } of before)
     if (says[0] === 'state-machine-safety.other-command')
       return { is: 'picture', subject: { is: 'log', region: says[1], line: says[3] }, at };
-  const picture = (subject: Subject): ViolationIllustration => ({ is: 'picture', subject, at: damage.at });
+  const picture = (subject: StoryDiagramSubject): ViolationIllustration => ({
+    is: 'picture',
+    subject,
+    at: damage.at,
+  });
   // If a syncpoint is already wrong when it is written, the picture of commit histories shows that as rows that cross the syncpoint's line.
   if (story.is === 'histories' && rule === 'R-SYNCPOINT-KEEP') return picture(story);
   if (question.is === 'rows') return null;

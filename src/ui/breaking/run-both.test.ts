@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { ms, parseTestTrace, testViolation } from '../../model/fork-testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { advanceTo, findViolation, traceKindsNeeded } from './run-both.ts';
+import { advanceRunTo, findViolation, traceKindsToShowViolation } from './run-both.ts';
 
 const STORY = must(libraryDoc('h1-transfer-without-flush'), 'the story');
 
@@ -26,9 +26,9 @@ function scripted(violations: string[] = [], end = Infinity) {
 
 test('an advance reports its progress, and whether the run ended first', async () => {
   const shares: number[] = [];
-  expect(await advanceTo(scripted().engine, ms(1000), (share) => shares.push(share))).toBe(false);
+  expect(await advanceRunTo(scripted().engine, ms(1000), (share) => shares.push(share))).toBe(false);
   expect(shares).toEqual([0.25, 0.5, 0.75, 1]);
-  expect(await advanceTo(scripted([], 600).engine, ms(1000))).toBe(true);
+  expect(await advanceRunTo(scripted([], 600).engine, ms(1000))).toBe(true);
 });
 
 describe('the search for a violation', () => {
@@ -74,8 +74,8 @@ describe('the search for a violation', () => {
 
 test("a log's records are kept only where no workload would flood them", () => {
   const busy = must(libraryDoc('first-light'), 'the story');
-  expect(traceKindsNeeded({ ...busy, workload: [] })).toEqual(
-    expect.arrayContaining([...traceKindsNeeded(busy), 'raft.appended']),
+  expect(traceKindsToShowViolation({ ...busy, workload: [] })).toEqual(
+    expect.arrayContaining([...traceKindsToShowViolation(busy), 'raft.appended']),
   );
-  expect(traceKindsNeeded(busy)).not.toContain('raft.appended');
+  expect(traceKindsToShowViolation(busy)).not.toContain('raft.appended');
 });

@@ -1,9 +1,9 @@
 import { must } from '../../base/assert.ts';
 import { ms, testViolation } from '../../model/fork-testing.ts';
-import type { EventCard, Fork } from '../../model/fork.ts';
+import type { ExplanationCard, ForkExplanation } from '../../model/fork.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { CHECKED_RULES } from '../../scenario/rules/index.ts';
+import { RULES_GUARDED_BY_CHECKS } from '../../scenario/rules/index.ts';
 import type { LabelledBar, LabelledRaceHistory, LabelledMark } from './fork/history/labels.ts';
 import type { BrokenRuleResult } from './run-both.ts';
 
@@ -11,7 +11,10 @@ import type { BrokenRuleResult } from './run-both.ts';
 
 const STALE_READ = testViolation(1000, 'linearizability.read', 'a', 'client-1', 'old', 0);
 
-export function makeTestFork(cards: readonly EventCard[], more: Partial<Fork> = {}): Fork {
+export function makeTestFork(
+  cards: readonly ExplanationCard[],
+  more: Partial<ForkExplanation> = {},
+): ForkExplanation {
   const needs = { all: [], commands: [], isProved: true };
   return {
     cards,
@@ -32,7 +35,7 @@ export function makeTestBrokenRuleResult(
   return {
     scenario: { ...must(libraryDoc('one-write'), 'the story'), commands },
     rule: must(
-      CHECKED_RULES.find(({ id }) => id === 'R-FLUSH-LEADER'),
+      RULES_GUARDED_BY_CHECKS.find(({ id }) => id === 'R-FLUSH-LEADER'),
       'the rule',
     ),
     searched: { tried: [], untried: 0 },

@@ -3,7 +3,7 @@ import { ms, parseTestTrace, testViolation } from '../../model/fork-testing.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import {
   violationToShow,
-  timeOfFullViolation,
+  timeWhenViolationFullyShown,
   isPreventedByRule,
   canStopViolationSearch,
   lostWritesIn,
@@ -48,7 +48,7 @@ describe('the violation that the screen shows', () => {
 });
 
 test('the search for a violation ends at a wrong read, 3 s after a torn transaction, and otherwise goes on', () => {
-  expect([timeOfFullViolation(READ), timeOfFullViolation(TORN)]).toEqual([ms(10), ms(3010)]);
+  expect([timeWhenViolationFullyShown(READ), timeWhenViolationFullyShown(TORN)]).toEqual([ms(10), ms(3010)]);
   expect([canStopViolationSearch(READ, ms(10)), canStopViolationSearch(TORN, ms(3010))]).toEqual([
     true,
     true,

@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { isOrderViolation } from '../causes/receipt-promises.ts';
-import { receiptTypeForViolation } from '../causes/receipt.ts';
+import { evidenceKindForViolation } from '../causes/receipt.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { TimedViolation } from '../../model/fork.ts';
 
@@ -38,7 +38,7 @@ const SEEN = [
 const TORN_US = 3_000_000;
 
 function rankOf(says: ViolationStatement): number {
-  const topic = receiptTypeForViolation(says);
+  const topic = evidenceKindForViolation(says);
   if (says[0] === 'checkpoint-soundness.lacks') return RANK.rows;
   if (topic === 'copied-sum') return RANK.torn;
   if (topic !== 'promise' || says[0] === 'target-contents.differs') return RANK.harm;
@@ -47,7 +47,7 @@ function rankOf(says: ViolationStatement): number {
 }
 
 /** Returns the time that a run must reach to show a violation's full extent. */
-export function timeOfFullViolation({ at, says }: TimedViolation): SimTime {
+export function timeWhenViolationFullyShown({ at, says }: TimedViolation): SimTime {
   return rankOf(says) === RANK.torn ? at + TORN_US : at;
 }
 
@@ -55,7 +55,7 @@ export function timeOfFullViolation({ at, says }: TimedViolation): SimTime {
 export function canStopViolationSearch(found: TimedViolation | null, now: SimTime): boolean {
   if (found === null) return false;
   const rank = rankOf(found.says);
-  return rank === RANK.harm || (rank === RANK.torn && now >= timeOfFullViolation(found));
+  return rank === RANK.harm || (rank === RANK.torn && now >= timeWhenViolationFullyShown(found));
 }
 
 export function violationsInTrace(records: readonly TraceRecord[]): TimedViolation[] {

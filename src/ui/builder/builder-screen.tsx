@@ -6,21 +6,21 @@ import { newScenario, presetScenario, PRESETS } from '../../scenario/builder/pre
 import { isPreset } from '../../scenario/layouts/presets.ts';
 import { CATALOGUE, STORY_TOPICS } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { scenarioSentence } from './sentence.ts';
+import { scenarioSummarySentence } from './sentence.ts';
 import { BuilderSession } from './session.ts';
 import { nextStepFrom, RUN_LENGTHS_US } from './steps.ts';
 import { widthInLetters, seconds } from '../strings/format.ts';
 import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { huntHere, showBrokenRule, compareLayoutsWithOpenRun } from '../state/navigate.ts';
+import { huntFailuresInOpenScenario, showBrokenRule, compareLayoutsWithOpenRun } from '../state/navigate.ts';
 import { runHasFindings } from '../state/rules.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
-import type { BuilderStart } from '../state/screen.ts';
+import type { BuilderStartingPoint } from '../state/screen.ts';
 import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
-import { unitStyle, useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
+import { cssScaleUnitStyle, useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
 import { BuilderContext, useBuilder } from './context.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
 import { WorkloadCard } from './workload-card.tsx';
@@ -36,7 +36,7 @@ const PUNCTUATION = /^[,;.；。]/;
 const LAYOUT_MOMENT_US = 60 * US_PER_S;
 
 /** The screen that edits a scenario with form controls, starting from a new scenario or from the open run. */
-export function BuilderScreen({ from }: { from: BuilderStart }) {
+export function BuilderScreen({ from }: { from: BuilderStartingPoint }) {
   const page = usePage();
   const [session] = useState(() => {
     const { scenario, commands } = page.store.getState();
@@ -190,12 +190,12 @@ function Header() {
 
 function Body() {
   const { scenario, isRunning } = useBuilder();
-  const sentence = scenarioSentence(scenario);
+  const sentence = scenarioSummarySentence(scenario);
   const pieces = parseMarkup(sentence);
   return (
     <main
       className="story builder"
-      style={unitStyle(useDisplayMode())}
+      style={cssScaleUnitStyle(useDisplayMode())}
       data-view="builder"
       data-running={isRunning}
       aria-label={say.header.newScenario}
@@ -270,7 +270,7 @@ function Footer() {
       </span>
       <RunBadge />
       <span className="story-offers">
-        <button type="button" className="btn" onClick={whenRun(() => huntHere(page))}>
+        <button type="button" className="btn" onClick={whenRun(() => huntFailuresInOpenScenario(page))}>
           {say.header.hunt}
         </button>
         <button

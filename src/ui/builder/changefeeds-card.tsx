@@ -1,6 +1,6 @@
 import { initialTables } from '../../model/catalogue.ts';
 import { filterAccepts } from '../../model/table-filter.ts';
-import { sinkKindOf, TARGETS } from '../../scenario/builder/changefeeds.ts';
+import { sinkKindOf, CHANGEFEED_TARGETS } from '../../scenario/builder/changefeeds.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
 import { ROUND_TRIP_STEPS_US } from './steps.ts';
@@ -56,7 +56,7 @@ function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
         <RemoveButton edit={{ do: 'removeChangefeed', changefeed }} name={changefeed} />
       </h2>
       <div className="builder-choices builder-targets">
-        {TARGETS.map((target) => (
+        {CHANGEFEED_TARGETS.map((target) => (
           <EditButton
             key={target}
             edit={{ do: 'target', changefeed, target }}

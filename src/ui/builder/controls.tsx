@@ -1,12 +1,12 @@
 import { Minus, Plus, X } from 'lucide-react';
 import { type ComponentProps, useEffect, useRef, useState } from 'react';
-import { type Edit, editRefusalOf } from '../../scenario/builder/edits.ts';
+import { type ScenarioEdit, editRefusalOf } from '../../scenario/builder/edits.ts';
 import { say } from '../strings/index.ts';
 import { nextStepFrom, nearestStepIndex } from './steps.ts';
 import { useBuilder } from './context.ts';
 
 /** A button that makes one edit of the scenario. If the edit is impossible, the button stays visible and gives the reason on hover or click. */
-export function EditButton({ edit, children, ...rest }: { edit: Edit } & ComponentProps<'button'>) {
+export function EditButton({ edit, children, ...rest }: { edit: ScenarioEdit } & ComponentProps<'button'>) {
   const { scenario, session } = useBuilder();
   const isChosen = rest['aria-pressed'] === true;
   const refusal = isChosen ? null : editRefusalOf(scenario, edit);
@@ -23,7 +23,7 @@ export function EditButton({ edit, children, ...rest }: { edit: Edit } & Compone
   );
 }
 
-export function RemoveButton({ edit, name }: { edit: Edit; name: string }) {
+export function RemoveButton({ edit, name }: { edit: ScenarioEdit; name: string }) {
   return (
     <EditButton edit={edit} className="builder-remove" aria-label={say.builder.remove(name)}>
       <X aria-hidden="true" />
@@ -31,7 +31,7 @@ export function RemoveButton({ edit, name }: { edit: Edit; name: string }) {
   );
 }
 
-export function Toggle({ name, isOn, edit }: { name: string; isOn: boolean; edit: Edit }) {
+export function Toggle({ name, isOn, edit }: { name: string; isOn: boolean; edit: ScenarioEdit }) {
   return (
     <EditButton edit={edit} role="switch" aria-checked={isOn} className="builder-row builder-toggle">
       {name}
@@ -52,9 +52,9 @@ export function Stepper({
   label?: string;
   value: number;
   steps?: readonly number[];
-  edit: (value: number) => Edit;
+  edit: (value: number) => ScenarioEdit;
 }) {
-  const next = (way: 1 | -1): Edit =>
+  const next = (way: 1 | -1): ScenarioEdit =>
     edit((steps === undefined ? undefined : nextStepFrom(steps, value, way)) ?? value + way);
   return (
     <div className="builder-row">
@@ -77,7 +77,7 @@ export function Stepper({
 interface Sliding {
   readonly steps: readonly number[];
   readonly value: number;
-  readonly edit: (value: number) => Edit;
+  readonly edit: (value: number) => ScenarioEdit;
   readonly words: (value: number) => string;
 }
 

@@ -3,10 +3,10 @@ import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import { citiesOfZones } from '../../scenario/builder/cities.ts';
 import { shownZones } from '../../scenario/builder/distances.ts';
-import type { Edit } from '../../scenario/builder/edits.ts';
+import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isOneClickAction, type ReadyOffer } from '../offers/offer.ts';
-import { allOffers } from '../offers/offers.ts';
+import { isOneClickAction, type OfferedOneClickAction } from '../offers/offer.ts';
+import { allOfferedActions } from '../offers/offers.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
@@ -23,8 +23,8 @@ const CHIPS = {
   more: [],
 } as const satisfies Record<string, readonly string[]>;
 
-export type FaultChip = keyof typeof CHIPS;
-export const FAULT_CHIP_IDS: readonly FaultChip[] = [
+export type FaultChipId = keyof typeof CHIPS;
+export const FAULT_CHIP_IDS: readonly FaultChipId[] = [
   'kill',
   'cut',
   'slow',
@@ -36,24 +36,24 @@ export const FAULT_CHIP_IDS: readonly FaultChip[] = [
 ];
 
 /** An item of the menu that opens when a fault chip is dropped on the timeline. */
-export interface ChipMenuItem {
+export interface FaultChipMenuItem {
   readonly words: string;
-  readonly edit: Edit;
+  readonly edit: ScenarioEdit;
 }
 
 /**
  * Returns the menu items for a fault chip dropped on the timeline at `at`; `frame` is the run's state at that time. Actions that `judged`
  * marks as refused are left out.
  */
-export function chipMenuItems(
-  chip: FaultChip,
-  judged: readonly ReadyOffer[],
+export function faultChipMenuItems(
+  chip: FaultChipId,
+  judged: readonly OfferedOneClickAction[],
   scenario: ScenarioDoc,
   frame: Frame,
   at: SimTime,
-): readonly ChipMenuItem[] {
+): readonly FaultChipMenuItem[] {
   if (frame.run !== 'running') return [];
-  const adding = (action: Action, words: string): ChipMenuItem => ({
+  const adding = (action: Action, words: string): FaultChipMenuItem => ({
     words,
     edit: { do: 'addCommand', command: { at, ...action } },
   });
@@ -65,7 +65,7 @@ export function chipMenuItems(
   ];
 }
 
-function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): readonly ChipMenuItem[] {
+function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): readonly FaultChipMenuItem[] {
   const running = processes.filter(({ kind, health }) => kind !== 'client' && health !== 'down');
   return citiesOfZones(scenario, shownZones(scenario))
     .filter(({ zones }) => running.some(({ az }) => zones.includes(az)))
@@ -104,15 +104,18 @@ function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: Si
   ];
 }
 
-export function offersForChip(chip: FaultChip, frame: Frame): readonly ReadyOffer[] {
-  const rank = ({ action }: ReadyOffer): number => kindsOf(chip).indexOf(kindOf(action));
-  return allOffers(frame)
+export function offeredActionsForFaultChip(
+  chip: FaultChipId,
+  frame: Frame,
+): readonly OfferedOneClickAction[] {
+  const rank = ({ action }: OfferedOneClickAction): number => kindsOf(chip).indexOf(kindOf(action));
+  return allOfferedActions(frame)
     .filter(isOneClickAction)
     .filter((offer) => rank(offer) >= 0)
     .sort((a, b) => rank(a) - rank(b));
 }
 
-function kindsOf(chip: FaultChip): readonly string[] {
+function kindsOf(chip: FaultChipId): readonly string[] {
   return CHIPS[chip];
 }
 

@@ -29,7 +29,7 @@ interface FlagProps extends CommandProps {
 }
 
 /** The flag that marks a command on the chart. The arrow keys move the command, and Delete removes it. */
-export function CommandFlag({ command, index, axis, place, draggedTo, handlers, onMove }: FlagProps) {
+export function TimelineCommandFlag({ command, index, axis, place, draggedTo, handlers, onMove }: FlagProps) {
   const { session } = useBuilder();
   const refusal = useRefusal(index);
   const at = draggedTo ?? command.at;

@@ -1,5 +1,5 @@
-import { endsBeforeChangeShows } from '../../scenario/document/divergence.ts';
-import { describeDifference } from '../narration/describe-difference.ts';
+import { endsTooSoonAfterDivergence } from '../../scenario/document/divergence.ts';
+import { describeRunDifference } from '../narration/describe-difference.ts';
 import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 import { METRIC_FORMATTERS, hasCommandsOrOutages } from './figures.ts';
@@ -39,7 +39,7 @@ export function LastEditSummary() {
   const isTooSoon =
     drawn !== null &&
     former !== null &&
-    endsBeforeChangeShows(former.scenario, drawn.scenario, drawn.outcome);
+    endsTooSoonAfterDivergence(former.scenario, drawn.scenario, drawn.outcome);
   const isKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">
@@ -47,7 +47,7 @@ export function LastEditSummary() {
       <output className="builder-also">{sideEffect !== null && say.builder.also[sideEffect]}</output>
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
-        {isKnown && describeDifference(effects, 'edit', isTooSoon)}
+        {isKnown && describeRunDifference(effects, 'edit', isTooSoon)}
       </span>
     </p>
   );

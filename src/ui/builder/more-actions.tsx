@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
-import { ChoiceList } from '../actions/choice-list.tsx';
-import { paletteChoiceForOffer, choicesForAllActionKinds } from '../actions/choices.ts';
+import { PaletteSearchDialog } from '../actions/choice-list.tsx';
+import { paletteRowForAction, paletteRowsForActionKinds } from '../actions/choices.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
 import { parseTypedAction } from '../actions/form/entries.ts';
 import { formStrings } from '../actions/form/fields.ts';
 import { fetchActionRefusals } from '../actions/check-offers.ts';
-import { isOneClickAction, type Offer, type FormRequest } from '../offers/offer.ts';
-import { balanceOffers } from '../offers/store-offers.ts';
-import { tableOffers } from '../offers/table-offers.ts';
+import { isOneClickAction, type OfferedMenuAction, type ActionFormRequest } from '../offers/offer.ts';
+import { offeredPdBalancingActions } from '../offers/store-offers.ts';
+import { offeredTableActions } from '../offers/table-offers.ts';
 import { usePage } from '../state/context.ts';
 import { useBuilder } from './context.ts';
 
@@ -17,7 +17,7 @@ import { useBuilder } from './context.ts';
 export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => void }) {
   const page = usePage();
   const { session } = useBuilder();
-  const [question, setQuestion] = useState<FormRequest | null>(null);
+  const [question, setQuestion] = useState<ActionFormRequest | null>(null);
   const add = (action: Action) => session.edit({ do: 'addCommand', command: { at, ...action } });
   const submit = async (action: Action) => {
     const [refusal = null] = await fetchActionRefusals(page, [action]);
@@ -26,19 +26,20 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
   };
   if (question !== null) return <ActionForm question={question} onSubmit={submit} onClose={onClose} />;
 
-  const take = (offer: Offer) => {
+  const take = (offer: OfferedMenuAction) => {
     if (!isOneClickAction(offer)) return setQuestion(offer);
     for (const action of [offer.action, ...(offer.also ?? [])]) add(action);
     onClose();
   };
   const { frame } = page.store.getState();
   // Ready-made actions for PD's balancing and for tables. Without them the user would have to fill in several forms, or invent names.
-  const shortcuts = frame === null ? [] : [...balanceOffers(frame), ...tableOffers(frame)];
+  const shortcuts =
+    frame === null ? [] : [...offeredPdBalancingActions(frame), ...offeredTableActions(frame)];
   return (
-    <ChoiceList
+    <PaletteSearchDialog
       choices={[
-        ...shortcuts.map((offer) => paletteChoiceForOffer(offer, take)),
-        ...choicesForAllActionKinds(take, (action) => setQuestion({ action })),
+        ...shortcuts.map((offer) => paletteRowForAction(offer, take)),
+        ...paletteRowsForActionKinds(take, (action) => setQuestion({ action })),
       ]}
       placeholder={formStrings().search}
       onTyped={(text) => {

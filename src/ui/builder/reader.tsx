@@ -3,14 +3,14 @@ import { type ReaderReport, type ReadPolicy, readClientProcess, REPLICA_READS } 
 import { US_PER_MS } from '../../model/time.ts';
 import { formatStaleness } from '../../model/words/amounts.ts';
 import { shownZones } from '../../scenario/builder/distances.ts';
-import type { Edit } from '../../scenario/builder/edits.ts';
+import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { briefDuration, bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { CardButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Slider, Toggle } from './controls.tsx';
@@ -29,7 +29,7 @@ export function ReadClientItem({ reader, isOpen, setOpen }: ReaderProps) {
   const name = say.builder.reader.name(reader.id);
   return (
     <li data-kind="reader" data-down={isDown || undefined}>
-      <CardButton
+      <PopoverButton
         data-card="readers"
         open={isOpen}
         setOpen={setOpen}
@@ -43,7 +43,7 @@ export function ReadClientItem({ reader, isOpen, setOpen }: ReaderProps) {
       >
         <BookOpen aria-hidden="true" />
         {name} {isDown ? <em>{say.map.down}</em> : <small>{wayOf(reader)}</small>}
-      </CardButton>
+      </PopoverButton>
       <RemoveButton edit={{ do: 'removeReader', reader: reader.id }} name={name} />
     </li>
   );
@@ -94,7 +94,7 @@ function Controls({ reader }: { reader: ReadsWorkload }) {
   const { scenario, session, moment } = useBuilder();
   const { id, replicaRead, stalenessUs, bounded, labels } = reader;
   const words = say.builder.reader;
-  const policy = (change: Partial<ReadPolicy>): Edit => ({ do: 'readPolicy', reader: id, change });
+  const policy = (change: Partial<ReadPolicy>): ScenarioEdit => ({ do: 'readPolicy', reader: id, change });
   const close = Object.entries(labels ?? {}).map((pair) => pair.join('='));
   return (
     <>

@@ -8,7 +8,7 @@ import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /** Describes the scenario in one sentence. Each marked part names the builder card that changes it: `[[zones|Three zones]]`. */
-export function scenarioSentence(scenario: ScenarioDoc): string {
+export function scenarioSummarySentence(scenario: ScenarioDoc): string {
   const { cluster } = scenario;
   const words = say.builder.sentence;
   const zones = upstreamZones(cluster).map(({ id }) => id);

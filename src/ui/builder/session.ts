@@ -1,25 +1,25 @@
 import { createStore } from 'zustand/vanilla';
 import { isDeepEqual } from '../../base/same.ts';
-import type { JournalWindow } from '../../model/journal.ts';
+import type { WriteAndLagWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import type { ReaderReport } from '../../model/reads.ts';
 import type { Report } from '../../model/report.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { TimerPreset } from '../../model/timers.ts';
-import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
+import { applyEdit, type ScenarioEdit } from '../../scenario/builder/edits.ts';
 import { editableCopy } from '../../scenario/builder/presets.ts';
-import { type SideEffect, sideEffectOf } from '../../scenario/builder/side-effects.ts';
+import { type EditSideEffect, sideEffectOfEdit } from '../../scenario/builder/side-effects.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { scaleTimeToTimers, withTimers } from '../../scenario/document/with-timers.ts';
-import { effectsBetween } from '../state/effects.ts';
+import { significantRunDifferences } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
 import { EMPTY_EDIT_HISTORY, UNDO_MAX } from '../state/edit-history.ts';
-import { viewChoicesKeptFor } from '../state/viewpoint.ts';
+import { displayChoicesToCarryOver } from '../state/viewpoint.ts';
 import type { Commands } from '../state/edit-history.ts';
 import { say } from '../strings/index.ts';
-import { withSubjectKept } from '../../scenario/library/subject-of.ts';
+import { withStoryDiagramKept } from '../../scenario/library/subject-of.ts';
 
 /** By default the builder runs a scenario at least this far, since a shorter run has little to compare. */
 const FIRST_MOMENT_US = 10 * US_PER_S;
@@ -27,7 +27,7 @@ const FIRST_MOMENT_US = 10 * US_PER_S;
 /** A finished run of the edited scenario, with the data that the builder draws. */
 export interface FinishedRun extends ComparedRun {
   readonly outcome: Outcome;
-  readonly journal: JournalWindow;
+  readonly journal: WriteAndLagWindow;
   readonly readers: readonly ReaderReport[];
   readonly links: Report['traffic']['byLink'];
   /** The simulated time up to which the run was asked to go. The run may have ended earlier. */
@@ -49,7 +49,7 @@ export interface BuilderState {
    * A further change that the last edit made to the scenario, to tell the user about. It is kept here because the next run would clear a
    * toast.
    */
-  readonly sideEffect: SideEffect | null;
+  readonly sideEffect: EditSideEffect | null;
   readonly isRunning: boolean;
 }
 
@@ -105,7 +105,7 @@ export class BuilderSession {
   }
 
   /** Applies an edit to the builder's scenario and records its side effect, or shows a toast with the reason if the edit is refused. */
-  edit(edit: Edit): void {
+  edit(edit: ScenarioEdit): void {
     const { scenario } = this.store.getState();
     const { controller } = this.page;
     const words = say.builder;
@@ -114,8 +114,8 @@ export class BuilderSession {
       controller.toast('info', 'line' in next.error ? next.error.line : words.why[next.error.refusal]);
       return;
     }
-    this.replace(withSubjectKept(scenario, next.value));
-    this.store.setState({ sideEffect: sideEffectOf(edit, scenario, next.value) });
+    this.replace(withStoryDiagramKept(scenario, next.value));
+    this.store.setState({ sideEffect: sideEffectOfEdit(edit, scenario, next.value) });
   }
 
   /** Replaces the whole scenario and runs it to `moment`, or to its end if that is earlier. Undo restores the previous scenario. */
@@ -211,7 +211,11 @@ export class BuilderSession {
       return !this.isClosed && !now.isRunning && now.drawn === drawn;
     };
     const sideOf = ({ scenario, checks, outcome }: FinishedRun) => ({ scenario, checks, outcome });
-    const effects = await effectsBetween(this.page.engine, [sideOf(former), sideOf(drawn)], isWanted);
+    const effects = await significantRunDifferences(
+      this.page.engine,
+      [sideOf(former), sideOf(drawn)],
+      isWanted,
+    );
     if (effects !== null) this.store.setState({ effects: effects.ok ? effects.value : null });
   }
 
@@ -223,7 +227,7 @@ export class BuilderSession {
     const loaded = await controller.load(scenario, {
       at: moment,
       selection: null,
-      ...viewChoicesKeptFor(scenario, this.page.store.getState()),
+      ...displayChoicesToCarryOver(scenario, this.page.store.getState()),
     });
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;

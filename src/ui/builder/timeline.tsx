@@ -1,13 +1,19 @@
 import { type ComponentProps, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
-import { checkOffers } from '../actions/check-offers.ts';
+import { checkOfferedActions } from '../actions/check-offers.ts';
 import { clamp } from '../base/geometry.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import { type FaultChip, FAULT_CHIP_IDS, type ChipMenuItem, chipMenuItems, offersForChip } from './faults.ts';
+import {
+  type FaultChipId,
+  FAULT_CHIP_IDS,
+  type FaultChipMenuItem,
+  faultChipMenuItems,
+  offeredActionsForFaultChip,
+} from './faults.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
 import { timeAtX, xOfTime } from '../chart/time-scale.ts';
 import { commandLabel } from '../state/command-labels.ts';
@@ -18,7 +24,7 @@ import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
 import { timeAxisFor, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
-import { CommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
+import { TimelineCommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
 import { LastEditSummary, Legend } from './legend.tsx';
 import { AddActionSearch } from './more-actions.tsx';
@@ -28,7 +34,7 @@ const OFFERS_SHOWN = 80;
 
 type Open =
   | { readonly is: 'more'; readonly at: SimTime }
-  | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly ChipMenuItem[] }
+  | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly FaultChipMenuItem[] }
   | { readonly is: 'command'; readonly at: SimTime; readonly index: number };
 
 /** The chart of the run, with its commands as flags, and the chips that are dropped on it to add one. */
@@ -51,13 +57,13 @@ export function Timeline() {
   const flags = layoutFlags(poles, size.w);
   const snapped = (at: SimTime): SimTime =>
     clamp(Math.round(at / SNAP_GRID_US) * SNAP_GRID_US, 0, Math.min(until, scenario.untilUs - 1));
-  const { dragged, draggable } = useTimeDrag<FaultChip | number>((clientX) => {
+  const { dragged, draggable } = useTimeDrag<FaultChipId | number>((clientX) => {
     const left = plot.current?.getBoundingClientRect().left ?? 0;
     return snapped(timeAtX(axis, clientX - left));
   });
 
   // The possible actions depend on the run's state at `at`, so the run seeks there and stays while the menu is open.
-  const offer = async (chip: FaultChip, at: SimTime) => {
+  const offer = async (chip: FaultChipId, at: SimTime) => {
     await session.settled();
     const offers = await choicesAt(page, chip, session.store.getState().scenario, at);
     setOpen(chip === 'more' ? { is: 'more', at } : { is: 'offers', at, offers });
@@ -91,7 +97,7 @@ export function Timeline() {
       <div ref={plot} className="builder-plot">
         <RunChart size={size} axis={axis} />
         {commands.map((command, index) => (
-          <CommandFlag
+          <TimelineCommandFlag
             key={keys[index]}
             command={command}
             index={index}
@@ -136,18 +142,24 @@ export function Timeline() {
 
 async function choicesAt(
   page: Page,
-  chip: FaultChip,
+  chip: FaultChipId,
   scenario: ScenarioDoc,
   at: SimTime,
-): Promise<readonly ChipMenuItem[]> {
+): Promise<readonly FaultChipMenuItem[]> {
   await page.controller.seek(at);
   const { frame } = page.store.getState();
   return frame === null
     ? []
-    : chipMenuItems(chip, await checkOffers(page, offersForChip(chip, frame)), scenario, frame, at);
+    : faultChipMenuItems(
+        chip,
+        await checkOfferedActions(page, offeredActionsForFaultChip(chip, frame)),
+        scenario,
+        frame,
+        at,
+      );
 }
 
-function Chips({ handlersOf }: { handlersOf: (chip: FaultChip) => ComponentProps<'button'> }) {
+function Chips({ handlersOf }: { handlersOf: (chip: FaultChipId) => ComponentProps<'button'> }) {
   const words = say.builder;
   return (
     <fieldset aria-label={words.drop}>
@@ -173,7 +185,7 @@ function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
   return texts.map((text, i) => `${text}${texts.slice(0, i).filter((other) => other === text).length}`);
 }
 
-function Offers({ at, offers }: { at: SimTime; offers: readonly ChipMenuItem[] }) {
+function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuItem[] }) {
   const { session } = useBuilder();
   const [shown, setShown] = useState(OFFERS_SHOWN);
   const words = say.builder;

@@ -1,6 +1,6 @@
 import { cityPlacementOf } from '../../scenario/builder/city-rules.ts';
 import { upstreamZones } from '../../scenario/builder/distances.ts';
-import { type Edit, editRefusalOf } from '../../scenario/builder/edits.ts';
+import { type ScenarioEdit, editRefusalOf } from '../../scenario/builder/edits.ts';
 import { workloadPresetOf, WORKLOAD_PRESETS, readPercentOf } from '../../scenario/builder/load.ts';
 import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { say } from '../strings/index.ts';
@@ -100,7 +100,7 @@ function Leaders() {
   const { cluster } = scenario;
   const words = say.builder;
   const plan = cityPlacementOf(scenario);
-  const choices: readonly { value: string; name: string; edit: Edit }[] = [
+  const choices: readonly { value: string; name: string; edit: ScenarioEdit }[] = [
     { value: '', name: words.anyZone, edit: { do: 'leaders', zone: null } },
     ...(plan?.replicas ?? []).map(
       ({ city }) =>

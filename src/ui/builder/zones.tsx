@@ -7,7 +7,7 @@ import { cityPlacementOf } from '../../scenario/builder/city-rules.ts';
 import { shownZones, upstreamZones } from '../../scenario/builder/distances.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
-import type { Edit } from '../../scenario/builder/edits.ts';
+import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import type { City } from '../../scenario/document/cities.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
@@ -100,7 +100,7 @@ export function ZonesEditor() {
 interface LineProps {
   readonly name: string;
   readonly zones: City['zones'];
-  readonly edit: (us: number) => Edit;
+  readonly edit: (us: number) => ScenarioEdit;
   readonly children: ReactNode;
 }
 

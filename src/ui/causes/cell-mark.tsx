@@ -19,7 +19,7 @@ export interface ReplicaCellMark {
 }
 
 /** Returns a cell mark's full text, for a tooltip and a screen reader. */
-export function describeMark({ names, detail }: ReplicaCellMark): string {
+export function describeReplicaCellMark({ names, detail }: ReplicaCellMark): string {
   return detail === '' ? (names[0] ?? '') : `${names[0]}: ${detail}`;
 }
 

@@ -2,7 +2,7 @@ import type { Frame, PeerRow } from '../../model/frame.ts';
 
 import { storesById } from '../base/lookup.ts';
 import type { ReplicaCellMark } from './cell-mark.tsx';
-import { voterAnswerMark, quorumCountMark } from './count.ts';
+import { voterAnswerCellMark, quorumTallyCellMark } from './count.ts';
 import { lineToRootCause } from './line.ts';
 import type { RootCauseLine } from './line.ts';
 import { timerCellMark } from './timer.ts';
@@ -41,7 +41,7 @@ export function markForReplicaCell(
   const answers = rounds.flatMap((round) => {
     const answer = round.asker === store ? undefined : round.answers.find((each) => each.store === store);
     const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
-    return answer !== undefined && isCurrent ? (voterAnswerMark(round, answer) ?? []) : [];
+    return answer !== undefined && isCurrent ? (voterAnswerCellMark(round, answer) ?? []) : [];
   });
   // A failed quorum round stays visible only if some voter refused. Without a refusal, it would look as if the store were still waiting for
   // answers.
@@ -61,7 +61,7 @@ export function markForReplicaCell(
   const count = asked ?? (peer.role === 'leader' || hasYielded ? undefined : lost);
   const lock = locks.find((each) => each.region === region && each.store === store)?.mark;
   const mark =
-    (count === undefined ? undefined : quorumCountMark(count, peer.term, role)) ?? answers[0] ?? lock;
+    (count === undefined ? undefined : quorumTallyCellMark(count, peer.term, role)) ?? answers[0] ?? lock;
   if (mark === undefined || timer?.bar === undefined) return mark ?? timer;
   return { ...mark, bar: timer.bar, detail: [mark.detail, timer.names[0]].filter(Boolean).join(' · ') };
 }

@@ -5,7 +5,7 @@ import type { VoteDot } from './dots.tsx';
 import type { ReplicaCellMark } from './cell-mark.tsx';
 
 /** Returns the quorum count shown at the store that asked for a quorum: a circle for each voter, in two groups for a joint configuration. */
-export function quorumCountMark(round: QuorumRoundRow, askerTerm: number, role: string): ReplicaCellMark {
+export function quorumTallyCellMark(round: QuorumRoundRow, askerTerm: number, role: string): ReplicaCellMark {
   const { what, term, voters, answers, ended } = round;
   const words = say.causes.count;
   const dotOf = (store: StoreId): VoteDot => {
@@ -27,7 +27,7 @@ export function quorumCountMark(round: QuorumRoundRow, askerTerm: number, role: 
 }
 
 /** Returns the mark for a voter's answer in a quorum round, with the reason for a refusal. Null for a yes outside an election. */
-export function voterAnswerMark(
+export function voterAnswerCellMark(
   { what, asker }: QuorumRoundRow,
   answer: VoterAnswer,
 ): ReplicaCellMark | null {

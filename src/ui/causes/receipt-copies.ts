@@ -1,17 +1,17 @@
 import type { ChangefeedId } from '../../model/ids.ts';
-import { balanceOf } from '../../model/short-sql.ts';
+import { parseAccountBalance } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { equalityReceipt } from './receipt-data.ts';
-import type { KeyComparisonRow, RowComparisonReceipt, ValueComparisonReceipt } from './receipt-data.ts';
+import { valueEqualityEvidence } from './receipt-data.ts';
+import type { KeyComparisonRow, RowComparisonEvidence, ValueComparisonEvidence } from './receipt-data.ts';
 
 /**
  * The grounds for claiming that the downstream cluster has upstream's data: replication has finished, a checkpoint, or a syncpoint or
  * recovery at `ts`.
  */
-export type ReplicationClaim =
+export type ClustersEqualClaim =
   | { readonly is: 'at-rest' }
   | { readonly is: 'checkpoint'; readonly changefeed: ChangefeedId }
   | { readonly is: 'point'; readonly ts: Ts };
@@ -50,7 +50,11 @@ function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): 
 }
 
 /** Returns the timestamps at which to read upstream and downstream in order to check the claim that they are equal. */
-function boundsOf(claim: ReplicationClaim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
+function boundsOf(
+  claim: ClustersEqualClaim,
+  records: readonly TraceRecord[],
+  now: SimTime,
+): readonly [Ts, Ts] {
   if (claim.is === 'at-rest') return [TS_MAX, TS_MAX];
   let bounds: readonly [Ts, Ts] = [TS_ZERO, TS_MAX];
   for (const { at, event } of records) {
@@ -70,7 +74,7 @@ function boundsOf(claim: ReplicationClaim, records: readonly TraceRecord[], now:
  * order.
  */
 export function compareReplicatedKeys(
-  claim: ReplicationClaim,
+  claim: ClustersEqualClaim,
   records: readonly TraceRecord[],
   now: SimTime,
 ): KeyComparisonRow[] {
@@ -92,11 +96,11 @@ export function compareReplicatedKeys(
   });
 }
 
-export function replicatedRowsReceipt(
-  claim: ReplicationClaim,
+export function replicatedRowsEvidence(
+  claim: ClustersEqualClaim,
   all: readonly KeyComparisonRow[],
   keys: readonly string[],
-): RowComparisonReceipt {
+): RowComparisonEvidence {
   const differing = all.filter(({ status }) => status !== 'equal').length;
   const rows = keys.map((key): KeyComparisonRow => {
     const row = all.find((each) => each.key === key);
@@ -109,10 +113,10 @@ export function replicatedRowsReceipt(
  * Compares the bank's correct total with the total furthest from it in any downstream snapshot of all accounts, leaving out the newest
  * snapshots.
  */
-export function downstreamSumReceipt(records: readonly TraceRecord[]): ValueComparisonReceipt {
-  const writes = writesOf(records, Infinity).filter(({ value }) => balanceOf(value) !== null);
+export function downstreamBankSumEvidence(records: readonly TraceRecord[]): ValueComparisonEvidence {
+  const writes = writesOf(records, Infinity).filter(({ value }) => parseAccountBalance(value) !== null);
   const sumOf = (accounts: Iterable<Write>) =>
-    [...accounts].reduce((sum, { value }) => sum + (balanceOf(value) ?? 0), 0);
+    [...accounts].reduce((sum, { value }) => sum + (parseAccountBalance(value) ?? 0), 0);
   const opened = new Map<string, Write>();
   for (const write of writes)
     if (write.cluster === 'upstream' && !opened.has(write.key)) opened.set(write.key, write);
@@ -129,7 +133,7 @@ export function downstreamSumReceipt(records: readonly TraceRecord[]): ValueComp
     const sum = sumOf(held.values());
     if (worst === null || Math.abs(sum - right) >= Math.abs(worst.sum - right)) worst = { at: write.at, sum };
   }
-  return equalityReceipt(
+  return valueEqualityEvidence(
     { label: 'upstreamSum', at: null, value: right },
     { label: 'copiedSum', at: worst?.at ?? null, value: worst?.sum ?? null },
   );

@@ -1,6 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 
-export type ReceiptSideLabel =
+export type EvidenceValueLabel =
   | 'acked'
   | 'unacked'
   | 'read'
@@ -29,8 +29,8 @@ export type ReceiptSideLabel =
   | 'copiedUpTo';
 
 /** One side of a comparison of what was promised with what was found (a receipt): the value, its label and its time. */
-export interface ReceiptSide {
-  readonly label: ReceiptSideLabel;
+export interface EvidenceValue {
+  readonly label: EvidenceValueLabel;
   /** The key or materialized view that the label refers to. */
   readonly of?: string;
   readonly at: SimTime | null;
@@ -41,10 +41,10 @@ export interface ReceiptSide {
 /** True if the guarantee held. Null if there is nothing to compare, for example because no answer came or nothing was copied. */
 type Holds = boolean | null;
 
-export interface ValueComparisonReceipt {
+export interface ValueComparisonEvidence {
   readonly form: 'value';
-  readonly told: ReceiptSide;
-  readonly found: ReceiptSide;
+  readonly told: EvidenceValue;
+  readonly found: EvidenceValue;
   /** The relation shown between the two values. Null if they cannot be compared, as when a write was never acknowledged. */
   readonly sign: '=' | '≠' | '<' | '>' | null;
   readonly holds: Holds;
@@ -60,7 +60,7 @@ export interface KeyComparisonRow {
   readonly status: 'equal' | 'missing' | 'stale' | 'extra';
 }
 
-export interface RowComparisonReceipt {
+export interface RowComparisonEvidence {
   readonly form: 'rows';
   /** The grounds on which the two clusters should be equal. */
   readonly claim: 'at-rest' | 'checkpoint' | 'point';
@@ -70,19 +70,19 @@ export interface RowComparisonReceipt {
 }
 
 /** Evidence for or against a guarantee: what was promised, beside what was actually found. */
-export type Receipt = ValueComparisonReceipt | RowComparisonReceipt;
+export type ExpectedVersusFound = ValueComparisonEvidence | RowComparisonEvidence;
 
 /**
  * Returns the comparison (receipt) of a promised and a found value that should be equal. It has no verdict if `found` has neither a time
  * nor a value.
  */
-export function equalityReceipt(told: ReceiptSide, found: ReceiptSide): ValueComparisonReceipt {
-  if (found.at === null && found.value === null) return undecidedReceipt(told, found);
+export function valueEqualityEvidence(told: EvidenceValue, found: EvidenceValue): ValueComparisonEvidence {
+  if (found.at === null && found.value === null) return inconclusiveEvidence(told, found);
   const holds = told.value === found.value;
   return { form: 'value', told, found, sign: holds ? '=' : '≠', holds };
 }
 
 /** Returns a comparison (receipt) without a verdict, for when no answer came: that is neither right nor wrong. */
-export function undecidedReceipt(told: ReceiptSide, found: ReceiptSide): ValueComparisonReceipt {
+export function inconclusiveEvidence(told: EvidenceValue, found: EvidenceValue): ValueComparisonEvidence {
   return { form: 'value', told, found, sign: null, holds: null };
 }

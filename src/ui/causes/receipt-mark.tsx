@@ -1,10 +1,15 @@
 import { say } from '../strings/index.ts';
-import { shortenToBalance, keyInSentence, shortValue } from '../base/short.ts';
-import type { Receipt, RowComparisonReceipt, ReceiptSide, ValueComparisonReceipt } from './receipt-data.ts';
+import { balanceOfBankRow, keyInSentence, shortValue } from '../base/short.ts';
+import type {
+  ExpectedVersusFound,
+  RowComparisonEvidence,
+  EvidenceValue,
+  ValueComparisonEvidence,
+} from './receipt-data.ts';
 import './receipt.css';
 
 /** Renders a receipt: what was promised, beside what was found. */
-export function ReceiptView({ receipt }: { receipt: Receipt }) {
+export function ExpectedVersusFoundView({ receipt }: { receipt: ExpectedVersusFound }) {
   return (
     <fieldset
       className="receipt"
@@ -18,7 +23,7 @@ export function ReceiptView({ receipt }: { receipt: Receipt }) {
   );
 }
 
-function verdictOf({ holds }: Receipt): keyof typeof SIGNS {
+function verdictOf({ holds }: ExpectedVersusFound): keyof typeof SIGNS {
   if (holds === null) return 'undecided';
   return holds ? 'right' : 'wrong';
 }
@@ -26,14 +31,14 @@ function verdictOf({ holds }: Receipt): keyof typeof SIGNS {
 const SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
 
 /** Formats one of two compared values, shortened so that it can still be distinguished from `other`. */
-function shown(value: ReceiptSide['value'], other: ReceiptSide['value']): string {
+function shown(value: EvidenceValue['value'], other: EvidenceValue['value']): string {
   if (value === null) return say.breaking.nothing;
   if (typeof value === 'number') return String(value);
   const others = typeof other === 'string' ? [other] : [];
-  return shortenToBalance(value, others) ?? shortValue(value, others);
+  return balanceOfBankRow(value, others) ?? shortValue(value, others);
 }
 
-function OneValue({ receipt }: { receipt: ValueComparisonReceipt }) {
+function OneValue({ receipt }: { receipt: ValueComparisonEvidence }) {
   const { told, found, sign, waitUs } = receipt;
   return (
     <div className="receipt-value">
@@ -45,7 +50,7 @@ function OneValue({ receipt }: { receipt: ValueComparisonReceipt }) {
 }
 
 /** Labels whose key is shown with the value (`a=4`) rather than before the label. */
-const WITH_KEY: ReadonlySet<ReceiptSide['label']> = new Set([
+const WITH_KEY: ReadonlySet<EvidenceValue['label']> = new Set([
   'acked',
   'unacked',
   'read',
@@ -59,8 +64,8 @@ function SlipCard({
   other,
   waitUs,
 }: {
-  slip: ReceiptSide;
-  other: ReceiptSide['value'];
+  slip: EvidenceValue;
+  other: EvidenceValue['value'];
   waitUs?: number | undefined;
 }) {
   const words = say.receipt;
@@ -81,7 +86,7 @@ function SlipCard({
   );
 }
 
-function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowComparisonReceipt }) {
+function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowComparisonEvidence }) {
   const words = say.receipt;
   return (
     <div className="receipt-rows">

@@ -5,15 +5,15 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { matchViolation, violationCase } from '../../model/words/violations/cases.ts';
-import type { ViolationCase } from '../../model/words/violations/cases.ts';
+import type { ViolationMatchCase } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { undecidedReceipt } from './receipt-data.ts';
-import type { ReceiptSide, ReceiptSideLabel, ValueComparisonReceipt } from './receipt-data.ts';
+import { inconclusiveEvidence } from './receipt-data.ts';
+import type { EvidenceValue, EvidenceValueLabel, ValueComparisonEvidence } from './receipt-data.ts';
 import { shortTs } from '../strings/format.ts';
 
 /** An ordering guarantee: a number is never below its bound or, with `isLimit`, never above it. */
 interface Order {
-  readonly labels: readonly [bound: ReceiptSideLabel, next: ReceiptSideLabel];
+  readonly labels: readonly [bound: EvidenceValueLabel, next: EvidenceValueLabel];
   /** The two numbers that the check reported: the bound, and the number that violates it. */
   readonly reported: readonly [bound: number, next: number];
   readonly kinds: readonly TraceKind[];
@@ -40,7 +40,7 @@ const belowResolved = (region: number, resolved: Ts, ts: Ts): Order => ({
     event.ts,
 });
 
-const ORDERS: readonly ViolationCase<Order | null>[] = [
+const ORDERS: readonly ViolationMatchCase<Order | null>[] = [
   violationCase(['tso-monotonic.granted-again'], ([_id, _pd, _to, from, _before, last]) => ({
     labels: ['granted', 'next'],
     reported: [last, from],
@@ -129,12 +129,12 @@ export const isProgressViolation = ([name]: ViolationStatement): boolean =>
  * Returns the evidence (receipt) for a violation with no wrong read, sum or row: how long a changefeed has waited, or the two numbers of an
  * ordering guarantee. Null if the violation has neither.
  */
-export function orderOrProgressReceipt(
+export function orderOrProgressEvidence(
   says: ViolationStatement,
   at: SimTime,
   frame: Frame,
   records: readonly TraceRecord[],
-): ValueComparisonReceipt | null {
+): ValueComparisonEvidence | null {
   const [check = ''] = says[0].split('.');
   const { violations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
   if (isProgressViolation(says))
@@ -147,9 +147,9 @@ export function orderOrProgressReceipt(
   if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const shown = (value: number | null) => (value === null || order.isPlain ? value : shortTs(value as Ts));
-  const told: ReceiptSide = { label: order.labels[0], at: null, value: shown(bound) };
-  const found: ReceiptSide = { label: order.labels[1], at: nextAt, value: shown(next) };
-  if (bound === null || next === null) return undecidedReceipt(told, found);
+  const told: EvidenceValue = { label: order.labels[0], at: null, value: shown(bound) };
+  const found: EvidenceValue = { label: order.labels[1], at: nextAt, value: shown(next) };
+  if (bound === null || next === null) return inconclusiveEvidence(told, found);
   const sign = signOf(bound, next);
   return { form: 'value', told, found, sign, holds: !isReported && sign !== (order.isLimit ? '<' : '>') };
 }
@@ -176,7 +176,7 @@ function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]
   return pair[1] === null ? ([bound, null, null] as const) : pair;
 }
 
-function waitOf({ at, outcome }: Frame): Pick<ValueComparisonReceipt, 'told' | 'found' | 'waitUs'> {
+function waitOf({ at, outcome }: Frame): Pick<ValueComparisonEvidence, 'told' | 'found' | 'waitUs'> {
   const { lagMs = null, overtaken } = mostLaggingDelivery(outcome.delivery, 'changefeed') ?? {};
   const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
   const copiedUpTo =

@@ -1,11 +1,11 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ClientOp, TraceRecord } from '../../model/trace.ts';
-import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';
-import type { ReceiptSide, ValueComparisonReceipt } from './receipt-data.ts';
+import { valueEqualityEvidence, inconclusiveEvidence } from './receipt-data.ts';
+import type { EvidenceValue, ValueComparisonEvidence } from './receipt-data.ts';
 
 /** Identifies a client's read of a key by its start time `since`. `written` is the last value acknowledged before that read. */
-export interface ReadQuery {
+export interface ReadEvidenceQuery {
   readonly key: string;
   readonly client: ProcessId;
   readonly since: SimTime;
@@ -61,12 +61,12 @@ function ackedBefore(operations: readonly ClientOperation[], moment: SimTime): C
     .at(-1);
 }
 
-export function readQueryFromTrace(
+export function readEvidenceQueryFromTrace(
   records: readonly TraceRecord[],
   key: string,
   client: ProcessId,
   at: SimTime,
-): ReadQuery {
+): ReadEvidenceQuery {
   const operations = clientOperationsOnKey(records, key);
   const since =
     operations.findLast((each) => each.op === 'get' && each.client === client && each.at <= at)?.since ?? at;
@@ -77,8 +77,8 @@ export function readQueryFromTrace(
  * Returns the client's read that began nearest to `since`. The match is not exact, because a workload's timing differs once two runs have
  * diverged.
  */
-export function nearestRead(
-  { client, since }: ReadQuery,
+export function readNearestInTime(
+  { client, since }: ReadEvidenceQuery,
   operations: readonly ClientOperation[],
 ): ClientOperation | undefined {
   return operations
@@ -86,24 +86,24 @@ export function nearestRead(
     .sort((a, b) => Math.abs(a.since - since) - Math.abs(b.since - since))[0];
 }
 
-export function readVersusWriteReceipt(
-  asked: ReadQuery,
+export function readVersusWriteEvidence(
+  asked: ReadEvidenceQuery,
   records: readonly TraceRecord[],
-): ValueComparisonReceipt {
+): ValueComparisonEvidence {
   const { key } = asked;
   const operations = clientOperationsOnKey(records, key);
-  const read = nearestRead(asked, operations);
-  const slipOf = (write: ClientOperation | undefined, by: SimTime): ReceiptSide =>
+  const read = readNearestInTime(asked, operations);
+  const slipOf = (write: ClientOperation | undefined, by: SimTime): EvidenceValue =>
     write === undefined || write.at > by
       ? { label: 'unacked', of: key, at: write?.since ?? null, value: write?.value ?? null }
       : { label: 'acked', of: key, at: write.at, value: write.value };
   const writes = operations.filter((each) => each.writes);
   const same = writes.findLast(({ value }) => value === asked.written);
   if (read === undefined || read.at === Infinity) {
-    const found: ReceiptSide = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
-    return undecidedReceipt(slipOf(same, Number.MAX_VALUE), found);
+    const found: EvidenceValue = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
+    return inconclusiveEvidence(slipOf(same, Number.MAX_VALUE), found);
   }
-  const found: ReceiptSide = { label: 'read', of: key, at: read.at, value: read.got };
+  const found: EvidenceValue = { label: 'read', of: key, at: read.at, value: read.got };
   const last = ackedBefore(operations, read.since);
   // A write that was under way may have taken effect, whether or not its client heard of it.
   const seen =
@@ -112,7 +112,7 @@ export function readVersusWriteReceipt(
       : (writes.findLast(
           ({ value, since, at }) => value === read.got && since <= read.at && at > (last?.since ?? 0),
         ) ?? last);
-  const receipt = equalityReceipt(slipOf(seen, read.at), found);
+  const receipt = valueEqualityEvidence(slipOf(seen, read.at), found);
   return receipt.holds === true &&
     same !== undefined &&
     same !== seen &&
@@ -126,17 +126,17 @@ export function readVersusWriteReceipt(
  * Compares the last compare-and-swap that succeeded by `at` with the write acknowledged before it: the swap must have found that write's
  * value.
  */
-export function compareAndSwapReceipt(
+export function compareAndSwapEvidence(
   key: string,
   at: SimTime,
   records: readonly TraceRecord[],
-): ValueComparisonReceipt {
+): ValueComparisonEvidence {
   const won = clientOperationsOnKey(records, key)
     .filter((each) => each.writes && each.at < Infinity)
     .sort((a, b) => a.at - b.at);
   const swap = won.findLast((each) => each.op === 'cas' && each.at <= at);
   const before = swap === undefined ? undefined : won[won.indexOf(swap) - 1];
-  return equalityReceipt(
+  return valueEqualityEvidence(
     { label: 'swapped', of: key, at: before?.at ?? null, value: before?.value ?? null },
     { label: 'swapFound', of: key, at: swap?.at ?? null, value: swap?.expected ?? null },
   );

@@ -2,32 +2,40 @@ import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { accountsPictureAt, balanceSumReadOf } from '../subjects/accounts.ts';
 import { CLIENT_TRACE_KINDS, traceKindsFor } from '../subjects/trace-kinds.ts';
-import { downstreamSumReceipt, compareReplicatedKeys, replicatedRowsReceipt } from './receipt-copies.ts';
-import type { ReplicationClaim } from './receipt-copies.ts';
-import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';
-import type { Receipt } from './receipt-data.ts';
+import {
+  downstreamBankSumEvidence,
+  compareReplicatedKeys,
+  replicatedRowsEvidence,
+} from './receipt-copies.ts';
+import type { ClustersEqualClaim } from './receipt-copies.ts';
+import { valueEqualityEvidence, inconclusiveEvidence } from './receipt-data.ts';
+import type { ExpectedVersusFound } from './receipt-data.ts';
 import {
   ORDER_CHECK_TRACE_KINDS,
   orderCheckTraceKindsFor,
-  orderOrProgressReceipt,
+  orderOrProgressEvidence,
 } from './receipt-promises.ts';
-import { readQueryFromTrace, readVersusWriteReceipt, compareAndSwapReceipt } from './receipt-reads.ts';
-import type { ReadQuery } from './receipt-reads.ts';
+import {
+  readEvidenceQueryFromTrace,
+  readVersusWriteEvidence,
+  compareAndSwapEvidence,
+} from './receipt-reads.ts';
+import type { ReadEvidenceQuery } from './receipt-reads.ts';
 
 /**
  * Which promised and found values to compare (a receipt). The query is derived from the run with the violation, and can be evaluated on any
  * run of the same story.
  */
-export type ReceiptQuery =
-  | ({ readonly is: 'read' } & ReadQuery)
+export type EvidenceQuery =
+  | ({ readonly is: 'read' } & ReadEvidenceQuery)
   | { readonly is: 'swap'; readonly key: string; readonly at: SimTime }
   | { readonly is: 'sum'; readonly at: SimTime }
   | { readonly is: 'copied-sum' }
   /** A comparison of upstream and downstream rows, of which `keys` are shown. */
-  | { readonly is: 'rows'; readonly claim: ReplicationClaim; readonly keys: readonly string[] }
+  | { readonly is: 'rows'; readonly claim: ClustersEqualClaim; readonly keys: readonly string[] }
   | { readonly is: 'view'; readonly stream: string; readonly view: string; readonly epoch: number }
   | { readonly is: 'promise'; readonly says: ViolationStatement; readonly at: SimTime };
 
@@ -47,7 +55,7 @@ const COPY_KINDS: readonly TraceKind[] = [
  * Every kind of trace record needed to show the evidence (receipt) of any violation. An engine must keep these records from the start of
  * the run.
  */
-export const RECEIPT_TRACE_KINDS: readonly TraceKind[] = [
+export const EVIDENCE_TRACE_KINDS: readonly TraceKind[] = [
   ...new Set<TraceKind>([
     ...CLIENT_TRACE_KINDS,
     ...ACCOUNT_KINDS,
@@ -57,7 +65,7 @@ export const RECEIPT_TRACE_KINDS: readonly TraceKind[] = [
   ]),
 ];
 
-export function receiptTypeForViolation([name]: ViolationStatement): ReceiptQuery['is'] {
+export function evidenceKindForViolation([name]: ViolationStatement): EvidenceQuery['is'] {
   switch (name) {
     case 'linearizability.read':
     case 'read-your-writes.older':
@@ -81,8 +89,8 @@ export function receiptTypeForViolation([name]: ViolationStatement): ReceiptQuer
 }
 
 /** Returns the kinds of trace record needed to show the evidence (receipt) of this violation. */
-export function receiptTraceKindsFor(says: ViolationStatement): readonly TraceKind[] {
-  switch (receiptTypeForViolation(says)) {
+export function evidenceTraceKindsFor(says: ViolationStatement): readonly TraceKind[] {
+  switch (evidenceKindForViolation(says)) {
     case 'read':
     case 'swap':
       return CLIENT_TRACE_KINDS;
@@ -99,12 +107,12 @@ export function receiptTraceKindsFor(says: ViolationStatement): readonly TraceKi
 }
 
 /** Returns which promised and found values show a violation. `records` are from the run in which the check reported the violation at `at`. */
-export function receiptQueryForViolation(
+export function evidenceQueryForViolation(
   says: ViolationStatement,
   at: SimTime,
   records: Records,
-): ReceiptQuery {
-  const rows = (claim: ReplicationClaim): ReceiptQuery => {
+): EvidenceQuery {
+  const rows = (claim: ClustersEqualClaim): EvidenceQuery => {
     const wrong = compareReplicatedKeys(claim, records, at).filter(({ status }) => status !== 'equal');
     // List one key of each status first: three missing keys would hide that others are stale.
     const firsts = wrong.filter((row) => wrong.find(({ status }) => status === row.status) === row);
@@ -115,7 +123,7 @@ export function receiptQueryForViolation(
     case 'linearizability.read':
     case 'read-your-writes.older':
     case 'read-your-writes.never-written':
-      return { is: 'read', ...readQueryFromTrace(records, says[1], says[2], at) };
+      return { is: 'read', ...readEvidenceQueryFromTrace(records, says[1], says[2], at) };
     case 'linearizability.swapped':
       return { is: 'swap', key: says[1], at };
     case 'bank-sum.other-sum':
@@ -139,12 +147,16 @@ export function receiptQueryForViolation(
  * Builds the receipt (what was promised, beside what was found) for a run whose `records` reach up to the frame. Null for a violation that
  * has no values to compare.
  */
-export function evaluateReceiptQuery(question: ReceiptQuery, frame: Frame, records: Records): Receipt | null {
+export function evaluateEvidenceQuery(
+  question: EvidenceQuery,
+  frame: Frame,
+  records: Records,
+): ExpectedVersusFound | null {
   switch (question.is) {
     case 'read':
-      return readVersusWriteReceipt(question, records);
+      return readVersusWriteEvidence(question, records);
     case 'swap':
-      return compareAndSwapReceipt(question.key, question.at, records);
+      return compareAndSwapEvidence(question.key, question.at, records);
     case 'sum': {
       const all = records.filter(({ at }) => at <= frame.at).flatMap(balanceSumReadOf);
       // Prefer reads of more than two accounts, since a transfer reads only two. The first total must come from the same bank as the last,
@@ -154,15 +166,15 @@ export function evaluateReceiptQuery(question: ReceiptQuery, frame: Frame, recor
         : all;
       const last = sums.find(({ at }) => at >= question.at) ?? sums.at(-1);
       const first = sums.find(({ balances }) => [...balances.keys()].every((key) => last?.balances.has(key)));
-      return equalityReceipt(
+      return valueEqualityEvidence(
         { label: 'firstSum', at: first?.at ?? null, value: first?.sum ?? null },
         { label: 'sum', at: last?.at ?? null, value: last?.sum ?? null },
       );
     }
     case 'copied-sum':
-      return downstreamSumReceipt(records);
+      return downstreamBankSumEvidence(records);
     case 'rows':
-      return replicatedRowsReceipt(
+      return replicatedRowsEvidence(
         question.claim,
         compareReplicatedKeys(question.claim, records, frame.at),
         question.keys,
@@ -170,7 +182,7 @@ export function evaluateReceiptQuery(question: ReceiptQuery, frame: Frame, recor
     case 'view':
       return viewReceipt(question, records);
     case 'promise':
-      return orderOrProgressReceipt(question.says, question.at, frame, records);
+      return orderOrProgressEvidence(question.says, question.at, frame, records);
   }
 }
 
@@ -179,9 +191,9 @@ export function evaluateReceiptQuery(question: ReceiptQuery, frame: Frame, recor
  * verdict decides whether they are right.
  */
 function viewReceipt(
-  { stream, view, epoch }: Extract<ReceiptQuery, { is: 'view' }>,
+  { stream, view, epoch }: Extract<EvidenceQuery, { is: 'view' }>,
   records: Records,
-): Receipt {
+): ExpectedVersusFound {
   let commit: { at: SimTime; epoch: number; rows: number } | null = null;
   const expected = new Map<number, number>();
   for (const { at, event } of records) {
@@ -192,7 +204,7 @@ function viewReceipt(
     }
   }
   if (commit === null)
-    return undecidedReceipt(
+    return inconclusiveEvidence(
       { label: 'defined', of: view, at: null, value: null },
       { label: 'published', of: view, at: null, value: null },
     );
@@ -202,7 +214,7 @@ function viewReceipt(
     form: 'value',
     told: { label: 'defined', of: view, at: null, value: right ?? rows },
     found: {
-      label: firstTrue({ otherRows: right === rows, overdrawn: rows < 0 }, 'published'),
+      label: firstTrueKey({ otherRows: right === rows, overdrawn: rows < 0 }, 'published'),
       of: view,
       at: commit.at,
       value: rows,
@@ -216,17 +228,17 @@ function viewReceipt(
  * Returns the comparison of totals (receipt) shown above a bank's accounts: the total after a disaster, or else the newest wrong total that
  * a client read. Null if there is neither.
  */
-export function bankReceiptAt(frame: Frame, records: Records): Receipt | null {
+export function bankTotalEvidenceAt(frame: Frame, records: Records): ExpectedVersusFound | null {
   const past = records.filter(({ at }) => at <= frame.at);
   const { cluster, reads, sum, accounts } = accountsPictureAt(past, frame.at);
   const [first] = reads;
   if (cluster === 'recovery' && first !== undefined && accounts.length > 0)
-    return equalityReceipt(
+    return valueEqualityEvidence(
       { label: 'firstSum', at: first.at, value: first.sum },
       { label: 'copiedSum', at: frame.at, value: sum },
     );
   for (const { at, event } of past.toReversed())
-    if (event.kind === 'check.violated' && receiptTypeForViolation(event.says) === 'sum')
-      return evaluateReceiptQuery(receiptQueryForViolation(event.says, at, past), frame, past);
+    if (event.kind === 'check.violated' && evidenceKindForViolation(event.says) === 'sum')
+      return evaluateEvidenceQuery(evidenceQueryForViolation(event.says, at, past), frame, past);
   return null;
 }

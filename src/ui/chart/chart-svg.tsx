@@ -2,7 +2,7 @@ import { useId } from 'react';
 import type { Point, Size } from '../base/geometry.ts';
 import type { Chart } from './chart.ts';
 import { layOutChart } from './layout.ts';
-import type { Panel, Shape } from './shapes.ts';
+import type { PanelShape, Shape } from './shapes.ts';
 import { useColours } from './use-colours.ts';
 
 /** The font size, in a chart's own units, that is rendered as 1 em: the size of the text around the chart. */
@@ -85,7 +85,7 @@ function Drawn({ shape }: { shape: Shape }) {
   }
 }
 
-function Clipped({ panel: { box, radius, colour, opacity, shapes } }: { panel: Panel }) {
+function Clipped({ panel: { box, radius, colour, opacity, shapes } }: { panel: PanelShape }) {
   const id = useId();
   return (
     <g opacity={opacity}>

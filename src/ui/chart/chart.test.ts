@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { WriteAndLagWindow, WriteRow } from '../../model/journal.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { rect } from '../base/geometry.ts';
@@ -14,8 +14,8 @@ import { layOutChart } from './layout.ts';
 import { LINE_BREAK_US, lineSegmentsOf, toStepLine } from './samples.ts';
 import { downwardLagScale, linearScale, logScale } from './scales.ts';
 import { decadeTicks, timeTicks } from './ticks.ts';
-import { ticksOn } from './time-axis.ts';
-import { fractionByColumns, timeAtX, xOfTime } from './time-scale.ts';
+import { ticksOnTimeAxis } from './time-axis.ts';
+import { fractionOnEqualColumnAxis, timeAtX, xOfTime } from './time-scale.ts';
 
 const S = 1_000_000;
 const AXIS: TimeAxis = { box: rect(100, 50, 400, 20), window: { from: 0, to: 4 * S } };
@@ -38,7 +38,7 @@ describe('ticks', () => {
 
   test('read the operator’s clock, and stand at the run’s moments', () => {
     const clock = { name: '', speedup: 1_500 };
-    expect(ticksOn({ ...AXIS, tickPx: 100, clock })).toEqual([
+    expect(ticksOnTimeAxis({ ...AXIS, tickPx: 100, clock })).toEqual([
       { x: 100, words: '0 s' },
       { x: 220, words: '30 min' },
       { x: 340, words: '1 h' },
@@ -47,7 +47,7 @@ describe('ticks', () => {
   });
 
   test('of a short window keep their digits', () => {
-    const ticks = ticksOn({ ...AXIS, window: { from: 0, to: 100_000 }, tickPx: 200 });
+    const ticks = ticksOnTimeAxis({ ...AXIS, window: { from: 0, to: 100_000 }, tickPx: 200 });
     expect(ticks.map(({ words }) => words)).toEqual(['0 s', '0.05 s', '0.1 s']);
   });
 
@@ -65,7 +65,7 @@ describe('scales', () => {
 
   test('of columns give moments a microsecond apart a column each', () => {
     const shares = [0, 499.5, 999, 1_000, 2_000, 9_000].map((at) =>
-      fractionByColumns([0, 999, 1_000, 2_000], at),
+      fractionOnEqualColumnAxis([0, 999, 1_000, 2_000], at),
     );
     expect(shares).toEqual([0, 0.125, 0.25, 0.5, 0.75, 0.75]);
   });
@@ -197,7 +197,7 @@ describe('the layers of latency', () => {
     until,
     outcome,
   });
-  const journal: JournalWindow = {
+  const journal: WriteAndLagWindow = {
     to: S,
     waitsUs: 50_000,
     isSample: false,

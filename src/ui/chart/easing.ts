@@ -1,5 +1,5 @@
 /** Returns a value that follows `target` smoothly. `name` identifies the value among those of one chart. */
-export type Ease = (name: string, target: number, halfLifeMs?: number) => number;
+export type EaseTowardsTarget = (name: string, target: number, halfLifeMs?: number) => number;
 
 /** Remembers eased values between animation frames, so that a scale does not jump. */
 export class Easing {
@@ -9,7 +9,7 @@ export class Easing {
    * Returns the easing function for the next animation frame. `elapsedMs` is the real time since the last frame; null jumps to every target
    * at once.
    */
-  after(elapsedMs: number | null): Ease {
+  after(elapsedMs: number | null): EaseTowardsTarget {
     return (name, target, halfLifeMs = 110) => {
       const before = this.values.get(name) ?? target;
       const share = elapsedMs === null ? 1 : 1 - 0.5 ** (elapsedMs / halfLifeMs);

@@ -41,7 +41,7 @@ function withDrops(samples: readonly Sample[]): Sample[] {
 }
 
 /** Returns the part of a curve after `from`, starting with a point interpolated at `from`. */
-export function samplesFrom(from: SimTime, samples: readonly Sample[]): Sample[] {
+export function samplesFromTime(from: SimTime, samples: readonly Sample[]): Sample[] {
   const rest = samples.filter(({ at }) => at > from);
   const [a, b] = [samples.findLast(({ at }) => at <= from), rest[0]];
   if (a === undefined || b === undefined) return rest;

@@ -1,6 +1,6 @@
 import type { WriteLatencyInBothRuns } from '../../model/experiment.ts';
 import { hasWriteFailed, latencyOf } from '../../model/journal.ts';
-import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { WriteAndLagWindow, WriteRow } from '../../model/journal.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
@@ -17,7 +17,7 @@ const CLIMB_STEPS = 16;
 const OUTCOMES = ['acked', 'failed', 'unknown', null] as const;
 
 export interface LatencyPlotInput {
-  readonly journal: JournalWindow;
+  readonly journal: WriteAndLagWindow;
   readonly outcome: Outcome;
   readonly now: SimTime;
   /** The median latency, at which a waiting write's rising curve starts; null if there are no writes. */
@@ -29,7 +29,7 @@ export interface LatencyPlotInput {
   readonly showsOutcomes?: boolean;
   /** The journal of the run to compare with, and the writes that were made in both runs; null if there is no comparison. */
   readonly twin: {
-    readonly journal: JournalWindow;
+    readonly journal: WriteAndLagWindow;
     readonly pairs: readonly WriteLatencyInBothRuns[];
   } | null;
 }
@@ -74,7 +74,7 @@ function dotLayers(
   { journal, now, dotRadius, dotColour, showsOutcomes = false }: LatencyPlotInput,
   colours: Palette,
 ): PlotLayer[] {
-  const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => writeEndSample(write, now));
+  const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => latencySampleOfWrite(write, now));
   const plain = { is: 'dots', radius: dotRadius, colour: dotColour ?? colours.ink2, opacity: 0.42 } as const;
   if (!showsOutcomes) {
     const ended = journal.writes.filter(({ until }) => until !== null && until <= now);
@@ -97,7 +97,7 @@ function dotLayers(
  * dot.
  */
 function twinLayers(
-  { slowest }: JournalWindow,
+  { slowest }: WriteAndLagWindow,
   pairs: readonly WriteLatencyInBothRuns[],
   colours: Palette,
 ): PlotLayer[] {
@@ -126,7 +126,7 @@ function climbLayers({ journal, now, medianUs }: LatencyPlotInput, colours: Pale
   const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
   const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
   return waited.slice(0, CLIMBS_MAX).flatMap((write): PlotLayer[] => {
-    const end = writeEndSample(write, now);
+    const end = latencySampleOfWrite(write, now);
     return [
       { is: 'curve', samples: climbTo(end, medianUs), colour: colours.accent, width: 1.3, opacity: 0.7 },
       { is: 'dots', samples: [end], radius: 3, colour: colours.accent },
@@ -154,7 +154,7 @@ function climbTo(end: Sample, medianUs: number | null): Sample[] {
 }
 
 /** Returns the position of a write's dot: its end time and its latency. */
-export function writeEndSample(write: WriteRow, now: SimTime): Sample {
+export function latencySampleOfWrite(write: WriteRow, now: SimTime): Sample {
   const value = latencyOf(write, now);
   return { at: write.at + value, value };
 }

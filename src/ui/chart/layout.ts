@@ -3,7 +3,7 @@ import type { Chart } from './chart.ts';
 import { plotShapes } from './plot.ts';
 import { verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
-import { knobShape, labelShapes, trackShapes } from './time-axis.ts';
+import { sliderKnobShape, tickLabelShapes, sliderTrackShapes } from './time-axis.ts';
 import { xOfTime } from './time-scale.ts';
 
 /** The gap between the cursor line and a box that it avoids, in pixels. */
@@ -15,7 +15,9 @@ export function layOutChart({ plots, axis, cursor }: Chart, colours: Palette): S
   const x = cursor === undefined ? -Infinity : xOfTime(axis, cursor.at);
   const shapes = [
     ...plots.flatMap((plot) => plotShapes(plot, axis, colours)),
-    ...(filledTo === undefined ? labelShapes(axis, colours) : trackShapes(axis, filledTo, x, colours)),
+    ...(filledTo === undefined
+      ? tickLabelShapes(axis, colours)
+      : sliderTrackShapes(axis, filledTo, x, colours)),
   ];
   if (cursor === undefined) return shapes;
 
@@ -25,7 +27,7 @@ export function layOutChart({ plots, axis, cursor }: Chart, colours: Palette): S
   return [
     ...shapes,
     ...cursorShapes(cursor, x, top, Math.max(bottom, box.y + box.h / 2)),
-    knobShape(axis, x, cursor.colour, colours),
+    sliderKnobShape(axis, x, cursor.colour, colours),
   ];
 }
 

@@ -1,17 +1,17 @@
 import { roundRect } from '../base/canvas.ts';
 import { drawDot, withOpacity, stroke, tracePath, drawText } from '../base/pen.ts';
-import type { Pen } from '../base/pen.ts';
+import type { CanvasPen } from '../base/pen.ts';
 import type { Shape } from './shapes.ts';
 
 /** Draws shapes on a canvas, for a chart that moves with every frame. */
-export function paintShapes(pen: Pen, shapes: readonly Shape[]): void {
+export function paintShapes(pen: CanvasPen, shapes: readonly Shape[]): void {
   for (const shape of shapes) {
     if (shape.opacity === undefined) paintShape(pen, shape);
     else withOpacity(pen, shape.opacity, () => paintShape(pen, shape));
   }
 }
 
-function paintShape(pen: Pen, shape: Shape): void {
+function paintShape(pen: CanvasPen, shape: Shape): void {
   const { ctx } = pen;
   switch (shape.is) {
     case 'polyline':

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { JournalWindow, LagCurve } from '../../model/journal.ts';
+import type { WriteAndLagWindow, LagCurve } from '../../model/journal.ts';
 import type { Gap } from '../../model/outcome.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
@@ -51,7 +51,7 @@ test('a shade has the height of its plot, and ends at the edges of the window', 
 });
 
 test('the oldest waiting write rises to the playhead, also where the journal has none', () => {
-  const journal: JournalWindow = {
+  const journal: WriteAndLagWindow = {
     ...{ to: 5 * S, waitsUs: 50_000, isSample: true, keptFrom: 0 },
     ...{
       writes: [],

@@ -2,7 +2,7 @@ import type { Point, Rect } from '../base/geometry.ts';
 import type { TextStyle, Stroke } from '../base/pen.ts';
 
 /** A drawing primitive in pixels. A chart is laid out as these, so they are all that a canvas or SVG renderer must draw. */
-export type Shape = Polyline | Polygon | Circles | Text | Panel;
+export type Shape = Polyline | Polygon | Circles | TextShape | PanelShape;
 
 export interface ShapeStyle {
   readonly colour: string;
@@ -30,13 +30,13 @@ interface Circles extends ShapeStyle {
 }
 
 /** One line of text, with `y` at its vertical middle. */
-export interface Text extends ShapeStyle, TextStyle, Point {
+export interface TextShape extends ShapeStyle, TextStyle, Point {
   readonly is: 'text';
   readonly words: string;
 }
 
 /** A filled box that clips its shapes. */
-export interface Panel extends ShapeStyle {
+export interface PanelShape extends ShapeStyle {
   readonly is: 'panel';
   readonly box: Rect;
   readonly radius: number;

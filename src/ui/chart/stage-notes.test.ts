@@ -1,17 +1,16 @@
 import { expect, test } from 'vitest';
 import { playheadValueShapes, eventMarkLayers, selectedRangeLayers } from './stage-notes.ts';
-import { AXIS, testPaintContext, layersOf, S } from './testing.ts';
+import { TEST_TIME_AXIS, testPaintContext, plotLayersOfKind, ONE_SECOND_IN_US } from './testing.ts';
 import type { DeepPartial } from './testing.ts';
 import type { UiState } from '../state/store.ts';
 
 const marksOf = (state: DeepPartial<UiState>) =>
-  layersOf({ layers: eventMarkLayers(testPaintContext({ state }), AXIS) }, 'mark').map(({ at, colour }) => [
-    at / S,
-    colour,
-  ]);
+  plotLayersOfKind({ layers: eventMarkLayers(testPaintContext({ state }), TEST_TIME_AXIS) }, 'mark').map(
+    ({ at, colour }) => [at / ONE_SECOND_IN_US, colour],
+  );
 
 test('each command in view that has happened has a mark, and those of the episode stand out', () => {
-  const commands = [0.5, 2, 3, 4.5].map((at) => ({ at: at * S, do: 'kill' as const }));
+  const commands = [0.5, 2, 3, 4.5].map((at) => ({ at: at * ONE_SECOND_IN_US, do: 'kill' as const }));
   const marks = commands.map(({ at }, command) => ({ at, command }));
   expect(marksOf({ commands, marks, episode: { spec: { commands: [2] } } })).toEqual([
     [2, 'ink3'],
@@ -20,13 +19,15 @@ test('each command in view that has happened has a mark, and those of the episod
 });
 
 test('continuing a run has no mark', () => {
-  expect(marksOf({ commands: [{ do: 'continueRun' }], marks: [{ at: 2 * S, command: 0 }] })).toEqual([]);
+  expect(
+    marksOf({ commands: [{ do: 'continueRun' }], marks: [{ at: 2 * ONE_SECOND_IN_US, command: 0 }] }),
+  ).toEqual([]);
 });
 
 test('each violation in view that has happened has a red mark', () => {
-  expect(marksOf({ marks: [0.5, 2, 4.5].map((at) => ({ at: at * S, kind: 'violation' })) })).toEqual([
-    [2, 'bad'],
-  ]);
+  expect(
+    marksOf({ marks: [0.5, 2, 4.5].map((at) => ({ at: at * ONE_SECOND_IN_US, kind: 'violation' })) }),
+  ).toEqual([[2, 'bad']]);
 });
 
 test('a range is a band between two marks, and one that is being dragged replaces the selected one', () => {
@@ -41,12 +42,22 @@ test('a range is a band between two marks, and one that is being dragged replace
 
 test('a figure stands right of the playhead above its meaning, and left of it near the edge', () => {
   const notesAt = (now: number, colour: string, isCompact = false) =>
-    playheadValueShapes(testPaintContext({ now, layout: { isCompact } }), AXIS, 100, '12', 'failed', colour);
+    playheadValueShapes(
+      testPaintContext({ now, layout: { isCompact } }),
+      TEST_TIME_AXIS,
+      100,
+      '12',
+      'failed',
+      colour,
+    );
   // The number is 23 px wide, and may extend 4 px beyond the axis.
-  expect(notesAt(4.72 * S, 'ink')).toMatchObject([
+  expect(notesAt(4.72 * ONE_SECOND_IN_US, 'ink')).toMatchObject([
     { words: '12', x: 480, y: 100, align: 'left', colour: 'ink' },
     { words: 'failed', x: 480, y: 118, colour: 'ink2' },
   ]);
-  expect(notesAt(4.75 * S, 'accent')).toMatchObject([{ x: 467, align: 'right' }, { colour: 'accent' }]);
-  expect(notesAt(4 * S, 'ink', true)).toHaveLength(1);
+  expect(notesAt(4.75 * ONE_SECOND_IN_US, 'accent')).toMatchObject([
+    { x: 467, align: 'right' },
+    { colour: 'accent' },
+  ]);
+  expect(notesAt(4 * ONE_SECOND_IN_US, 'ink', true)).toHaveLength(1);
 });

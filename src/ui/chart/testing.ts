@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { WriteAndLagWindow, WriteRow } from '../../model/journal.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -10,20 +10,23 @@ import type { PaintContext } from '../stage/scene.ts';
 import { INITIAL_UI_STATE } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from './chart.ts';
-import type { Ease } from './easing.ts';
-import type { Shape, Text } from './shapes.ts';
+import type { EaseTowardsTarget } from './easing.ts';
+import type { Shape, TextShape } from './shapes.ts';
 
-export const MS = 1_000;
-export const S = 1_000_000;
+export const ONE_MS_IN_US = 1_000;
+export const ONE_SECOND_IN_US = 1_000_000;
 
 /** The test time axis: a second is 100 px wide, and 2.5 s is at x = 250. */
-export const AXIS: TimeAxis = { box: rect(100, 260, 400, 20), window: { from: S, to: 5 * S } };
+export const TEST_TIME_AXIS: TimeAxis = {
+  box: rect(100, 260, 400, 20),
+  window: { from: ONE_SECOND_IN_US, to: 5 * ONE_SECOND_IN_US },
+};
 export const UPPER_PLOT_BOX = rect(100, 50, 400, 200);
 export const LOWER_PLOT_BOX = rect(100, 300, 400, 200);
 
 /** A test palette in which each colour's value is its own name. */
-export const COLOURS = new Proxy({} as Palette, { get: (_, name) => name });
-export const NO_EASING: Ease = (_, target) => target;
+export const TEST_PALETTE = new Proxy({} as Palette, { get: (_, name) => name });
+export const NO_EASING: EaseTowardsTarget = (_, target) => target;
 
 /** A deep partial of `T`, so that a test gives only the fields that matter. */
 export type DeepPartial<T> = T extends string | number | Float64Array | ReadonlySet<unknown>
@@ -48,13 +51,26 @@ export function testPaintContext({
   ...rest
 }: DeepPartial<PaintContext> = {}) {
   return fromPartial<PaintContext>({
-    ...{ colours: COLOURS, unit: 1, now: 4 * S, changefeed: 'cf-1', isMarked: true, parts: [] },
+    ...{
+      colours: TEST_PALETTE,
+      unit: 1,
+      now: 4 * ONE_SECOND_IN_US,
+      changefeed: 'cf-1',
+      isMarked: true,
+      parts: [],
+    },
     state: { ...(INITIAL_UI_STATE as object), ...state },
     frame: { ...testFrame(), ...frame },
     narrative: { compares: true, followed: null, ...narrative },
     layout: {
       ...{ unit: 1, isCompact: false, isStacked: false, showsReads: false, hasChart: true },
-      ...{ chart: 'latency', panels: [], latency: UPPER_PLOT_BOX, timeline: AXIS.box, lag: LOWER_PLOT_BOX },
+      ...{
+        chart: 'latency',
+        panels: [],
+        latency: UPPER_PLOT_BOX,
+        timeline: TEST_TIME_AXIS.box,
+        lag: LOWER_PLOT_BOX,
+      },
       ...layout,
     },
     ...rest,
@@ -62,9 +78,14 @@ export function testPaintContext({
 }
 
 /** Returns a test journal at 4 s, with a median write latency of 3 ms. */
-export function journalWith(parts: DeepPartial<JournalWindow> = {}): JournalWindow {
+export function testJournalWindow(parts: DeepPartial<WriteAndLagWindow> = {}): WriteAndLagWindow {
   return fromPartial({
-    ...{ to: 4 * S, waitsUs: 50 * MS, keptFrom: 0, figures: { writeP50Ms: 3, failedWrites: 0 } },
+    ...{
+      to: 4 * ONE_SECOND_IN_US,
+      waitsUs: 50 * ONE_MS_IN_US,
+      keptFrom: 0,
+      figures: { writeP50Ms: 3, failedWrites: 0 },
+    },
     ...{ writes: [], slowest: [], lags: [], costs: [] },
     ...parts,
   });
@@ -75,12 +96,12 @@ export function testWriteRow(atMs: number, tookMs: number | null, key = 'a'): Wr
   const end =
     tookMs === null
       ? { until: null, outcome: null }
-      : { until: (atMs + tookMs) * MS, outcome: 'acked' as const };
-  return { request: atMs, op: 'put', key, ts: TS_ZERO, retries: 0, at: atMs * MS, ...end };
+      : { until: (atMs + tookMs) * ONE_MS_IN_US, outcome: 'acked' as const };
+  return { request: atMs, op: 'put', key, ts: TS_ZERO, retries: 0, at: atMs * ONE_MS_IN_US, ...end };
 }
 
 /** The outcome at 4 s, when a write has been kept waiting for `ms`. */
-export function outcomeWithWait(ms: number) {
+export function testOutcomeWithWaitingWrite(ms: number) {
   const gaps = [{ fromMs: 4_000 - ms, untilMs: null, cause: 'silence', regions: [] }] as const;
   return outcomeWith({ atMs: 4_000 }, fromPartial({ oldestWaitingMs: ms, gaps }));
 }
@@ -89,21 +110,23 @@ export function outcomeWithWait(ms: number) {
 export function testSeries(columns: Record<string, readonly number[]>): SeriesWindow {
   const entries = Object.entries(columns).map(([id, values]) => [id, Float64Array.from(values)] as const);
   const length = Math.max(...entries.map(([, values]) => values.length));
-  const t = Float64Array.from({ length }, (_, i) => i * S);
-  return fromPartial({ bucketUs: S, t, values: Object.fromEntries(entries) });
+  const t = Float64Array.from({ length }, (_, i) => i * ONE_SECOND_IN_US);
+  return fromPartial({ bucketUs: ONE_SECOND_IN_US, t, values: Object.fromEntries(entries) });
 }
 
 /** Builds lag points from pairs of a time and a duration, both in milliseconds. */
 export function testLagPoints(...pairs: readonly (readonly [number, number])[]) {
-  return pairs.map(([at, ms]) => ({ at: at * MS, us: ms * MS }));
+  return pairs.map(([at, ms]) => ({ at: at * ONE_MS_IN_US, us: ms * ONE_MS_IN_US }));
 }
 
 /** `2000:3 2500:4`: each sample's moment and value, in milliseconds. */
 export function formatSamplesInMs(samples: readonly Sample[] = []): string {
-  return samples.map(({ at, value }) => `${tenth(at / MS)}:${tenth(value / MS)}`).join(' ');
+  return samples
+    .map(({ at, value }) => `${tenth(at / ONE_MS_IN_US)}:${tenth(value / ONE_MS_IN_US)}`)
+    .join(' ');
 }
 
-export function layersOf<Kind extends PlotLayer['is']>({ layers }: Pick<Plot, 'layers'>, kind: Kind) {
+export function plotLayersOfKind<Kind extends PlotLayer['is']>({ layers }: Pick<Plot, 'layers'>, kind: Kind) {
   return layers.filter((layer): layer is PlotLayer & { is: Kind } => layer.is === kind);
 }
 
@@ -112,7 +135,7 @@ export function textPositionsOf(shapes: readonly Shape[] = []): Record<string, [
   return Object.fromEntries(textsOf(shapes).map(({ words, x, y }) => [words, [tenth(x), tenth(y)]]));
 }
 
-export function textsOf(shapes: readonly Shape[] = []): Text[] {
+export function textsOf(shapes: readonly Shape[] = []): TextShape[] {
   return shapes.filter((shape) => shape.is === 'text');
 }
 

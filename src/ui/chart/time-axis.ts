@@ -21,7 +21,7 @@ export interface Tick {
 }
 
 /** Returns the x position and label of each tick on a time axis. */
-export function ticksOn(axis: TimeAxis): Tick[] {
+export function ticksOnTimeAxis(axis: TimeAxis): Tick[] {
   const { box, window, clock, tickPx = TICK_PX } = axis;
   const speedup = clock?.speedup ?? 1;
   return timeTicks({ from: window.from * speedup, to: window.to * speedup }, box.w / tickPx).map((us) => ({
@@ -31,7 +31,7 @@ export function ticksOn(axis: TimeAxis): Tick[] {
 }
 
 /** Returns the tick labels below a plot, preceded by the name of the axis's clock if it has one. */
-export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
+export function tickLabelShapes(axis: TimeAxis, colours: Palette): Shape[] {
   const { box, clock } = axis;
   const y = box.y + box.h / 2 + 1;
   const lettering = { colour: colours.ink2, size: 12 };
@@ -39,14 +39,21 @@ export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
     verticalLineShape(x, box.y, box.y + 3, { colour: colours.ink3 }),
     text(words, x, y, { ...lettering, align: x > box.x + box.w - LABEL_PX / 2 ? 'right' : 'center' }),
   ];
-  if (clock === undefined) return ticksOn(axis).flatMap(shapesOf);
+  if (clock === undefined) return ticksOnTimeAxis(axis).flatMap(shapesOf);
   const nameEnd = box.x + textWidth(clock.name, { px: lettering.size, weight: 600 }) + 6;
-  const clear = ticksOn(axis).filter(({ x }) => x > nameEnd + LABEL_PX && x < box.x + box.w - LABEL_PX);
+  const clear = ticksOnTimeAxis(axis).filter(
+    ({ x }) => x > nameEnd + LABEL_PX && x < box.x + box.w - LABEL_PX,
+  );
   return [text(clock.name, box.x, y, { ...lettering, weight: 600 }), ...clear.flatMap(shapesOf)];
 }
 
 /** Returns the time axis drawn as a slider track, with the tick labels on the track. */
-export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, colours: Palette): Shape[] {
+export function sliderTrackShapes(
+  axis: TimeAxis,
+  filledTo: SimTime,
+  knobX: number,
+  colours: Palette,
+): Shape[] {
   const { box, coveredPx = 0 } = axis;
   const track = { ...box, y: box.y + box.h * 0.16, h: box.h * 0.68 };
   const filled = roundedPanelShape(
@@ -57,7 +64,7 @@ export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, co
   const lettering = { colour: colours.ink2, size: 11.5, mono: true, align: 'center' } as const;
   return [
     roundedPanelShape(track, track.h, colours.shade, [filled]),
-    ...ticksOn(axis)
+    ...ticksOnTimeAxis(axis)
       .filter(
         ({ x }) =>
           x > box.x + LABEL_PX && x < box.x + box.w - coveredPx - LABEL_PX && Math.abs(x - knobX) > KNOB_PX,
@@ -66,7 +73,7 @@ export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, co
   ];
 }
 
-export function knobShape({ box }: TimeAxis, x: number, colour: string, colours: Palette): Shape {
+export function sliderKnobShape({ box }: TimeAxis, x: number, colour: string, colours: Palette): Shape {
   const points = [{ x, y: box.y + box.h / 2 }];
   return { is: 'circles', points, radius: box.h * 0.68 * 0.42, colour, outline: colours.paper };
 }

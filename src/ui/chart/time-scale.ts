@@ -23,7 +23,7 @@ export function timeAtX({ box, window: { from, to } }: Span, x: number): SimTime
  * Returns a time's position, from 0 to 1, on an axis that gives each of `moments` a column of equal width, starting at that moment. This
  * separates moments a microsecond apart, which an axis to scale would draw on top of each other.
  */
-export function fractionByColumns(moments: readonly SimTime[], at: SimTime): number {
+export function fractionOnEqualColumnAxis(moments: readonly SimTime[], at: SimTime): number {
   const column = Math.max(
     0,
     moments.findLastIndex((moment) => moment <= at),

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { RangeFigures } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
-import { designOf } from '../../scenario/library/design-of.ts';
+import { publishedDesignOf } from '../../scenario/library/design-of.ts';
 import { formatTimeRange } from '../narration/range-table.ts';
 import { COMPARED_RUN_KEYS } from '../state/comparison.ts';
 import type { RunComparison } from '../state/comparison.ts';
@@ -40,7 +40,7 @@ export function ComparedMetricsTable({ sides, end }: { sides: RunComparison; end
       <RangeMetricsTable
         corner={measured.name}
         columns={columns}
-        design={designOf(sides.a.scenario)}
+        design={publishedDesignOf(sides.a.scenario)}
         hasReads
       />
     </div>

@@ -1,7 +1,7 @@
 import { isDeepEqual } from '../../base/same.ts';
 import { type SimTime, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { type VariantChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
+import { type VariantChanges, NO_VARIANT_CHANGES } from '../../scenario/document/variant.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import {
   RULES_WITH_FAILING_STORY,
@@ -35,14 +35,14 @@ export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const rule = RULES_WITH_FAILING_STORY.find((each) => decides(each, scenario));
   if (rule !== undefined) {
     const way = ruleHolds(scenario.rules, rule.id) ? 'off' : 'on';
-    const changes = { ...NO_CHANGES, [way]: [rule.id] };
+    const changes = { ...NO_VARIANT_CHANGES, [way]: [rule.id] };
     return { question: words[way](rule.id), changes, until: scenario.untilUs };
   }
   const ms = SLOWER_BY_MS[scenario.workload.length > 0 ? 'withLoad' : 'withoutLoad'];
   const set = [`config.disk.fsyncUs=${scenario.config.disk.fsyncUs + ms * US_PER_MS}`];
   return {
     question: words.slowDisks(ms),
-    changes: { ...NO_CHANGES, set },
+    changes: { ...NO_VARIANT_CHANGES, set },
     until: Math.min(scenario.untilUs, LONGEST_US),
   };
 }

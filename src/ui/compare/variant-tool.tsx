@@ -5,9 +5,9 @@ import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
-import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
-import { endsBeforeChangeShows } from '../../scenario/document/divergence.ts';
-import { describeDifference } from '../narration/describe-difference.ts';
+import { formatChanges, NO_VARIANT_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
+import { endsTooSoonAfterDivergence } from '../../scenario/document/divergence.ts';
+import { describeRunDifference } from '../narration/describe-difference.ts';
 import { COMPARED_RUN_KEYS } from '../state/comparison.ts';
 import { seconds } from '../strings/format.ts';
 import type { ComparedRunResult, RunComparison } from '../state/comparison.ts';
@@ -28,7 +28,7 @@ const LEAST_US = 10_000_000;
  * The tool that compares a run with a variant on the same client requests: the differences beyond random variation, and the metrics of
  * both. The chart draws the variant dashed.
  */
-export function VariantTool() {
+export function CompareWithVariantTool() {
   const { opened, commands } = useUi((state) => ({ opened: state.scenario, commands: state.commands }));
   const scenario = useMemo(() => (opened === null ? null : { ...opened, commands }), [opened, commands]);
   return (
@@ -48,7 +48,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const { store } = page;
   const [start] = useState(() => parseChanges(store.getState().compared));
-  const [changes, setChanges] = useState<VariantChanges>(start.ok ? start.value : NO_CHANGES);
+  const [changes, setChanges] = useState<VariantChanges>(start.ok ? start.value : NO_VARIANT_CHANGES);
   const progress = useUi((state) => state.variant);
   const [until, setUntil] = useState(
     () =>
@@ -159,11 +159,11 @@ function Answer({ progress, linkError }: { progress: UiState['variant']; linkErr
 
 /** The summary of a comparison: the differences beyond random variation, and each run's outcome. */
 function Findings({ sides }: { sides: RunComparison }) {
-  const isTooSoon = endsBeforeChangeShows(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
+  const isTooSoon = endsTooSoonAfterDivergence(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
     <div>
       <p className="chart-voice mb-1 text-[18px] leading-[22px]" data-effects={sides.effects.length}>
-        {describeDifference(sides.effects, 'variant', isTooSoon)}
+        {describeRunDifference(sides.effects, 'variant', isTooSoon)}
       </p>
       <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">
         {COMPARED_RUN_KEYS.map((side) => (

@@ -1,5 +1,5 @@
 import { Check, ChevronRight } from 'lucide-react';
-import { DESIGNS } from '../../scenario/library/designs.ts';
+import { PUBLISHED_DESIGNS } from '../../scenario/library/designs.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
 import { BreakRuleScreen } from '../breaking/break-screen.tsx';
 import { LessonView } from '../lesson/lesson-view.tsx';
@@ -11,7 +11,7 @@ import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
-import { BasicsSceneView } from './scene/write-scene.tsx';
+import { RaftBasicsSceneView } from './scene/write-scene.tsx';
 import './course.css';
 
 /** The width in pixels of one course step's button in the header. */
@@ -34,7 +34,7 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
   const tradeOff = step === names.length &&
     design !== 'basics' && {
       label: say.tradeOff.fromPath,
-      open: () => page.openFragment(`#/${DESIGNS[design].stories[0]}?vary`),
+      open: () => page.openFragment(`#/${PUBLISHED_DESIGNS[design].stories[0]}?vary`),
     };
   const title =
     isInHeader && design !== 'basics' ? say.paths.of(lessonPathName(design)) : lessonPathName(design);
@@ -68,7 +68,7 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
       {!isInHeader && steps}
       {brokenRule === null ? (
         <LessonView
-          scene={ofScene !== null && <BasicsSceneView lesson={ofScene} />}
+          scene={ofScene !== null && <RaftBasicsSceneView lesson={ofScene} />}
           onward={tradeOff === false ? next : tradeOff}
           ending={
             tradeOff !== false && (

@@ -1,4 +1,4 @@
-import { DESIGN_IDS } from '../../scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
 import { LessonPathLink } from '../widgets/path-link.tsx';
 
@@ -7,7 +7,7 @@ export function DesignLessonLinks() {
   return (
     <nav className="dock-designs" aria-label={fiveDesigns}>
       <span aria-hidden="true">{fiveDesigns}</span>
-      {DESIGN_IDS.map((design) => (
+      {PUBLISHED_DESIGN_IDS.map((design) => (
         <LessonPathLink key={design} design={design} className="dock-design">
           {design === 'ticdc' ? 'TiCDC' : designs[design].name}
         </LessonPathLink>

@@ -1,11 +1,11 @@
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
-import { unitStyle, useDockPx, useDisplayMode } from '../widgets/use-display-mode.ts';
+import { cssScaleUnitStyle, useDockPx, useDisplayMode } from '../widgets/use-display-mode.ts';
 import './dock.css';
 import { Splitter } from './splitter.tsx';
 import { Tabs } from './tabs.tsx';
-import { Tool } from './tool.tsx';
+import { DockToolPane } from './tool.tsx';
 
 /**
  * The panel of tools (the dock) under the drawing of the cluster. When closed, it is a bar of their tabs. On a wide screen, the inspector
@@ -21,7 +21,7 @@ export function Dock() {
   return (
     <section
       className="dock"
-      style={{ ...unitStyle(venue), height }}
+      style={{ ...cssScaleUnitStyle(venue), height }}
       aria-label={say.dock.title}
       data-view="details"
       data-open={shown !== null || undefined}
@@ -33,12 +33,12 @@ export function Dock() {
       {!isPhone && <RunTimelineStrip />}
       {shown !== null && (
         <div id="dock-tool" role="tabpanel" aria-label={say.dock.tools[shown]} className="dock-tool">
-          <Tool id={shown} />
+          <DockToolPane id={shown} />
         </div>
       )}
       {isSplit && (
         <section className="dock-inspector" aria-label={say.dock.tools.inspector}>
-          <Tool id="inspector" />
+          <DockToolPane id="inspector" />
         </section>
       )}
     </section>

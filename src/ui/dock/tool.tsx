@@ -23,7 +23,7 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   messages: lazyWithPrefetch(async () => (await import('../messages/messages-tool.tsx')).MessagesTool),
   inspector: Inspector,
   rules: lazyWithPrefetch(async () => (await import('../rules/rules-tool.tsx')).RulesTool),
-  variant: lazyWithPrefetch(async () => (await import('../compare/variant-tool.tsx')).VariantTool),
+  variant: lazyWithPrefetch(async () => (await import('../compare/variant-tool.tsx')).CompareWithVariantTool),
   script: lazyWithPrefetch(async () => (await import('../script/script-tool.tsx')).ScriptTool),
   servers: lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
   heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatMapTool),
@@ -35,7 +35,7 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
 const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector'];
 
 /** Renders one tool of the dock, filling its parent. The tool's code is loaded lazily. */
-export const Tool = memo(function Tool({ id }: { id: ToolId }) {
+export const DockToolPane = memo(function DockToolPane({ id }: { id: ToolId }) {
   const isWaiting = useUi(({ opening, shown }) => opening !== null || shown === null);
   const Shown = COMPONENTS[id];
   if (isWaiting && !OF_DOCUMENT.includes(id))

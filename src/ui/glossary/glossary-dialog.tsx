@@ -4,7 +4,7 @@ import type { Term } from '../strings/terms.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
-import { REFERENCES } from './references.ts';
+import { TERM_REFERENCES } from './references.ts';
 
 const ALL: readonly Term[] = TERMS;
 
@@ -56,7 +56,7 @@ export function GlossaryDialog() {
                   </dt>
                   <dd className="text-xs text-ink-2">
                     {say.meanings[id]}
-                    <span className="mt-[2px] block text-2xs text-ink-3">{REFERENCES[id].source}</span>
+                    <span className="mt-[2px] block text-2xs text-ink-3">{TERM_REFERENCES[id].source}</span>
                   </dd>
                 </div>
               ))}

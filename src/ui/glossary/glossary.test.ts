@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { RULES } from '../../scenario/rules/index.ts';
 import { libraryList } from '../../scenario/library/index.ts';
 import { LANGUAGES, say, loadLanguage } from '../strings/index.ts';
-import { REFERENCES } from './references.ts';
+import { TERM_REFERENCES } from './references.ts';
 import { findTerm, splitTerms } from './split.ts';
 import { TERMS } from '../strings/terms.ts';
 import type { Term } from '../strings/terms.ts';
@@ -27,8 +27,8 @@ describe('the glossary', () => {
       expect(Object.keys(meanings).toSorted()).toEqual(ALL.map(({ id }) => id).toSorted());
       for (const { id } of ALL) {
         expect(meanings[id].length, id).toBeGreaterThan(12);
-        expect(REFERENCES[id].source.length, id).toBeGreaterThan(4);
-        expect(REFERENCES[id].see, id).not.toContain(id);
+        expect(TERM_REFERENCES[id].source.length, id).toBeGreaterThan(4);
+        expect(TERM_REFERENCES[id].see, id).not.toContain(id);
       }
     },
   );

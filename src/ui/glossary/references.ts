@@ -1,12 +1,12 @@
 import type { TermId } from '../strings/terms.ts';
 
 /** A glossary term's source for further reading, and its related terms. */
-export interface Reference {
+export interface TermReference {
   readonly source: string;
   readonly see: readonly TermId[];
 }
 
-export const REFERENCES: Readonly<Record<TermId, Reference>> = {
+export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
   leader: {
     source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2',
     see: ['follower', 'term', 'election'],

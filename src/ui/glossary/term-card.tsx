@@ -3,12 +3,12 @@ import { termName } from '../strings/terms.ts';
 import type { TermId } from '../strings/terms.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import type { CardAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
-import { REFERENCES } from './references.ts';
+import { TERM_REFERENCES } from './references.ts';
 
 /** A popup card with a glossary term's meaning, source and related terms. */
-export function TermCard({ first, ...place }: CardAnchorProps & { first: TermId }) {
+export function TermCard({ first, ...place }: PopoverAnchorProps & { first: TermId }) {
   return (
     <FloatingCard {...place} label={first} className="w-[340px] max-w-[calc(100vw-16px)] p-[14px]">
       <Meaning first={first} close={place.onClose} />
@@ -20,7 +20,7 @@ function Meaning({ first, close }: { first: TermId; close: () => void }) {
   const { store } = usePage();
 
   const [id, setId] = useState(first);
-  const { source, see } = REFERENCES[id];
+  const { source, see } = TERM_REFERENCES[id];
   return (
     <div aria-live="polite">
       <p className="chart-voice text-[17px] leading-[22px] font-medium">{termName(id)}</p>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { NoBreakText } from '../widgets/no-break-text.tsx';
 import type { TextOrTermPiece } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
-import { CardButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/card-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const TermCard = lazyWithPrefetch(async () => (await import('./term-card.tsx')).TermCard);
@@ -12,7 +12,7 @@ const TermCard = lazyWithPrefetch(async () => (await import('./term-card.tsx')).
 export const Term = memo(function Term({ id, children }: { id: TermId; children: ReactNode }) {
   const [open, setOpen] = useState(false);
   return (
-    <CardButton
+    <PopoverButton
       open={open}
       setOpen={setOpen}
       card={(place) => <TermCard {...place} first={id} />}
@@ -20,7 +20,7 @@ export const Term = memo(function Term({ id, children }: { id: TermId; children:
       data-term={id}
     >
       {children}
-    </CardButton>
+    </PopoverButton>
   );
 });
 
@@ -28,7 +28,7 @@ export const Term = memo(function Term({ id, children }: { id: TermId; children:
 const CLINGING = /^(?:’s| \d+\b)?[.,:;!?)，。；：）]*/;
 
 /** Renders a sentence that is already split into pieces, with each glossary term as a button. */
-export function TermPieces({ pieces }: { pieces: readonly TextOrTermPiece[] }) {
+export function TextPiecesWithTerms({ pieces }: { pieces: readonly TextOrTermPiece[] }) {
   const clingingAt = (index: number) =>
     (pieces[index - 1]?.term ?? null) !== null && pieces[index]?.term === null
       ? (CLINGING.exec(pieces[index].text)?.[0] ?? '')

@@ -2,7 +2,7 @@ import { NoBreakText } from '../widgets/no-break-text.tsx';
 import { splitTerms } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
 import type { MarkupPiece } from '../narration/markup.ts';
-import { TermPieces } from './term.tsx';
+import { TextPiecesWithTerms } from './term.tsx';
 
 /** Renders a sentence with highlights. Outside the highlights, the first occurrence of each technical term opens its glossary card. */
 export function TextWithTerms({ pieces }: { pieces: readonly MarkupPiece[] }) {
@@ -13,7 +13,7 @@ export function TextWithTerms({ pieces }: { pieces: readonly MarkupPiece[] }) {
         <NoBreakText words={words} />
       </mark>
     ) : (
-      <TermPieces key={index} pieces={splitTerms(words, seen)} />
+      <TextPiecesWithTerms key={index} pieces={splitTerms(words, seen)} />
     ),
   );
 }

@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
-import type { HeatWindow } from '../../model/heat.ts';
+import type { HeatMapWindow } from '../../model/heat.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { formatAge } from '../strings/format.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
@@ -122,7 +122,7 @@ export function HeatMapTool() {
   );
 }
 
-function cellWords(heat: HeatWindow, place: HeatCellIndex): string {
+function cellWords(heat: HeatMapWindow, place: HeatCellIndex): string {
   const cell = heatCellAt(heat, place);
   if (cell.region === 0) return formatTimeToMs(cell.from);
   return [
@@ -146,7 +146,7 @@ function Legend({
 }: {
   by: HeatmapMetric;
   top: number;
-  heat: HeatWindow;
+  heat: HeatMapWindow;
   theme: string;
 }) {
   const colours = coloursFor(theme);

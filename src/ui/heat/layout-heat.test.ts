@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { HeatWindow } from '../../model/heat.ts';
+import type { HeatMapWindow } from '../../model/heat.ts';
 import { heatCellAt, layoutHeatMap, moveCellFocus, cellIndexAt } from './layout-heat.ts';
 
 /**
  * A heat map with two time columns of four key bands. In the first, one Region covers all bands; in the second, Region 1 has three and
  * Region 2 the last.
  */
-const HEAT: HeatWindow = {
+const HEAT: HeatMapWindow = {
   from: 0,
   columnUs: 5_000_000,
   columns: 2,

@@ -1,4 +1,4 @@
-import type { HeatWindow } from '../../model/heat.ts';
+import type { HeatMapWindow } from '../../model/heat.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { HeatmapMetric } from '../state/store.ts';
 import { clamp } from '../base/geometry.ts';
@@ -27,7 +27,7 @@ const BOTTOM = 20;
 const SPAN_MIN_US = 10_000_000;
 
 export function layoutHeatMap(
-  heat: HeatWindow,
+  heat: HeatMapWindow,
   by: HeatmapMetric,
   width: number,
   height: number,
@@ -50,7 +50,7 @@ export function layoutHeatMap(
 }
 
 /** Returns the top of the colour scale: the 98th percentile of the positive values, so that one outlier does not make all other cells pale. */
-function topOf(heat: HeatWindow, by: HeatmapMetric): number {
+function topOf(heat: HeatMapWindow, by: HeatmapMetric): number {
   if (by === 'leader') return 0;
   const values = Array.from(by === 'writes' ? heat.writes : heat.lags).filter((value) => value > 0);
   values.sort((a, b) => a - b);
@@ -58,7 +58,7 @@ function topOf(heat: HeatWindow, by: HeatmapMetric): number {
 }
 
 /** Returns the heat map's cell under a point, or null outside the recorded cells. Keys increase downwards. */
-export function cellIndexAt(heat: HeatWindow, layout: HeatLayout, point: Point): HeatCellIndex | null {
+export function cellIndexAt(heat: HeatMapWindow, layout: HeatLayout, point: Point): HeatCellIndex | null {
   const { plot, columnW, bandH } = layout;
   const column = Math.floor((point.x - plot.x) / columnW);
   const band = Math.floor((point.y - plot.y) / bandH);
@@ -71,7 +71,7 @@ export function cellIndexAt(heat: HeatWindow, layout: HeatLayout, point: Point):
  * column.
  */
 export function moveCellFocus(
-  heat: HeatWindow,
+  heat: HeatMapWindow,
   from: HeatCellIndex | null,
   byColumns: number,
   byBands: number,
@@ -97,7 +97,7 @@ export interface HeatCell {
   readonly regionWrites: number;
 }
 
-export function heatCellAt(heat: HeatWindow, { column, band }: HeatCellIndex): HeatCell {
+export function heatCellAt(heat: HeatMapWindow, { column, band }: HeatCellIndex): HeatCell {
   const base = column * heat.bands;
   const region = heat.regions[base + band] ?? 0;
   let first = band;

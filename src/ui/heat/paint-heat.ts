@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3-scale';
-import type { HeatWindow } from '../../model/heat.ts';
+import type { HeatMapWindow } from '../../model/heat.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
@@ -63,7 +63,7 @@ export function heatGradient(colours: Palette, by: HeatmapMetric): string {
 
 export function paintHeatMap(
   ctx: CanvasContext,
-  heat: HeatWindow,
+  heat: HeatMapWindow,
   layout: HeatLayout,
   options: HeatOptions,
   colours: Palette,
@@ -97,7 +97,7 @@ export function paintHeatMap(
 
 function paintCells(
   ctx: CanvasContext,
-  heat: HeatWindow,
+  heat: HeatMapWindow,
   { plot, columnW, bandH, top }: HeatLayout,
   { by, selectedRegion }: HeatOptions,
   colours: Palette,
@@ -128,7 +128,7 @@ function paintCells(
 /** Draws the boundaries between Regions, so that a split appears as a line that begins, and a merge as a line that ends. */
 function paintBoundaries(
   ctx: CanvasContext,
-  heat: HeatWindow,
+  heat: HeatMapWindow,
   { plot, columnW, bandH }: HeatLayout,
   colours: Palette,
 ): void {
@@ -155,7 +155,7 @@ function paintBoundaries(
 
 function paintKeys(
   ctx: CanvasContext,
-  heat: HeatWindow,
+  heat: HeatMapWindow,
   { plot, bandH }: HeatLayout,
   colours: Palette,
 ): void {
@@ -174,7 +174,7 @@ function paintKeys(
   if (bottom >= clear) ctx.fillText('+∞', plot.x - 8, bottom);
 }
 
-function paintTime(ctx: CanvasContext, heat: HeatWindow, layout: HeatLayout, colours: Palette): void {
+function paintTime(ctx: CanvasContext, heat: HeatMapWindow, layout: HeatLayout, colours: Palette): void {
   const { plot } = layout;
   const span = layout.timeAt(plot.x + plot.w) - heat.from;
   const ticks = scaleLinear()

@@ -6,7 +6,7 @@ import { setLetterShortcuts } from '../state/letter-keys.ts';
 import { say } from '../strings/index.ts';
 import type { Strings } from '../strings/en/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
-import { TermPieces } from '../glossary/term.tsx';
+import { TextPiecesWithTerms } from '../glossary/term.tsx';
 import { KEYBOARD_SHORTCUTS } from './key-list.ts';
 
 export function HelpDialog() {
@@ -30,7 +30,7 @@ export function HelpDialog() {
                   {sign}
                 </svg>
                 <span>
-                  <TermPieces pieces={splitTerms(say.guide.signs[words], seen)} />
+                  <TextPiecesWithTerms pieces={splitTerms(say.guide.signs[words], seen)} />
                 </span>
               </li>
             ))}

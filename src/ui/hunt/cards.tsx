@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { GOAL_MET_CHECK_ID, isUnchangedTrial } from '../../hunt/index.ts';
+import { GOAL_MET_CHECK_ID, runsGivenScenarioUnchanged } from '../../hunt/index.ts';
 import type { CountsByName, TrialSummary, FailingTrial, HuntPlan, HuntState } from '../../hunt/index.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { usesRandomScenarios } from './session.ts';
@@ -8,8 +8,8 @@ import type { HuntSessionState } from './session.ts';
 import { shrunkCommandRows } from './steps.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { say, tell } from '../strings/index.ts';
-import { ReceiptView } from '../causes/receipt-mark.tsx';
-import { SubjectPicture } from '../pictures/subject-picture.tsx';
+import { ExpectedVersusFoundView } from '../causes/receipt-mark.tsx';
+import { StoryDiagram } from '../pictures/subject-picture.tsx';
 
 /**
  * The grid that shows a dot for each trial run starts with this many cells, and grows in steps of this many. With more cells, its first row
@@ -41,7 +41,7 @@ function Card({
 }
 
 /** The card that shows a dot for each trial run of a search for failures (a hunt), and how much of the search's budget is spent. */
-export function TrialsCard({
+export function TrialRunsCard({
   dots,
   shown: { plan, state },
   onOpen,
@@ -97,7 +97,9 @@ export function TrialsCard({
       )}
       {unrelated === undefined ? (
         <p>
-          {state.find !== null && isUnchangedTrial(plan, state.find.trial) ? words.unchanged : words.hint}
+          {state.find !== null && runsGivenScenarioUnchanged(plan, state.find.trial)
+            ? words.unchanged
+            : words.hint}
         </p>
       ) : (
         <p className="text-warn">{words.unrelated(unrelated.trial + 1, unrelated.finding.check)}</p>
@@ -110,7 +112,7 @@ export function TrialsCard({
  * The card that lists the failing run's commands, and strikes out those that shrinking removes. Until a run fails, it shows the actions
  * tried.
  */
-export function ShrinkCard({
+export function ShrinkProgressCard({
   state: { find, shrunk, futures },
   actions,
 }: {
@@ -231,9 +233,9 @@ export function FailureCard({ shown: { state, damage, plan } }: { shown: HuntSes
       <div className="hunt-picture">
         {damage !== null &&
           ('receipt' in damage.shown ? (
-            <ReceiptView receipt={damage.shown.receipt} />
+            <ExpectedVersusFoundView receipt={damage.shown.receipt} />
           ) : (
-            <SubjectPicture picture={damage.shown.picture} />
+            <StoryDiagram picture={damage.shown.picture} />
           ))}
       </div>
       {what !== undefined && (

@@ -3,19 +3,24 @@ import type { FailingRun, RunFailure } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { chooseIllustration } from '../breaking/illustration.ts';
-import { advanceTo, findViolation, traceKindsNeeded, fetchViolationReceipt } from '../breaking/run-both.ts';
-import type { Receipt } from '../causes/receipt-data.ts';
+import {
+  advanceRunTo,
+  findViolation,
+  traceKindsToShowViolation,
+  fetchViolationEvidence,
+} from '../breaking/run-both.ts';
+import type { ExpectedVersusFound } from '../causes/receipt-data.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
-import { subjectFor } from '../subjects/for-story.ts';
+import { diagramSubjectFor } from '../subjects/for-story.ts';
 import { pictureDataAt } from '../subjects/picture.ts';
 import type { PictureData } from '../subjects/picture.ts';
-import { fetchSubjectRecords } from '../subjects/subject.ts';
-import type { Subject } from '../subjects/subject.ts';
+import { fetchRecordsForDiagram } from '../subjects/subject.ts';
+import type { StoryDiagramSubject } from '../subjects/subject.ts';
 
 /** The illustration of what goes wrong in the failing run that a search has found. */
 export interface FailurePicture {
   /** A picture of the failure or, for a wrong value that has no picture, the expected value beside the one found (a receipt). */
-  readonly shown: { readonly receipt: Receipt } | { readonly picture: PictureData };
+  readonly shown: { readonly receipt: ExpectedVersusFound } | { readonly picture: PictureData };
   /** The violation that is shown, which may come after the one that ended the trial. Null if no check reported a violation. */
   readonly says: ViolationStatement | null;
 }
@@ -23,7 +28,7 @@ export interface FailurePicture {
 const BUDGET_MS = 200;
 
 /** Replays a failing run in a spare engine with its trace kept, and returns a picture or the evidence (receipt) of its failure. */
-export async function drawFailure(
+export async function replayForFailurePicture(
   startEngine: () => SpareEngine,
   { scenario: given, finding }: FailingRun,
   goal: RunCondition,
@@ -31,21 +36,21 @@ export async function drawFailure(
   const scenario = { ...given, stopOnViolation: false };
   const engine = startEngine();
   try {
-    const loaded = await engine.load(scenario, null, traceKindsNeeded(scenario));
+    const loaded = await engine.load(scenario, null, traceKindsToShowViolation(scenario));
     if (!loaded.ok) throw new Error(loaded.error);
     const damage = finding.says === null ? null : await findViolation(engine, scenario, [finding.check]);
     const at = damage?.at ?? finding.at;
-    await advanceTo(engine, at);
+    await advanceRunTo(engine, at);
     const stalled = whatStalls(finding, goal);
-    let subject = stalled ?? subjectFor(scenario);
+    let subject = stalled ?? diagramSubjectFor(scenario);
     if (damage !== null && stalled === null) {
-      const { question, receipt } = await fetchViolationReceipt(engine, scenario, damage);
+      const { question, receipt } = await fetchViolationEvidence(engine, scenario, damage);
       const cause = chooseIllustration(subject, damage, question, [damage]);
       if (cause?.is === 'picture') subject = cause.subject;
       else if (question.is !== 'promise' && receipt !== null)
         return { shown: { receipt }, says: damage.says };
     }
-    const records = await fetchSubjectRecords(subject, at, (filter) => engine.trace(filter));
+    const records = await fetchRecordsForDiagram(subject, at, (filter) => engine.trace(filter));
     const { frame } = await engine.seek(at, BUDGET_MS);
     return { shown: { picture: pictureDataAt(subject, frame, records) }, says: damage?.says ?? finding.says };
   } finally {
@@ -57,7 +62,7 @@ export async function drawFailure(
  * Returns the picture that shows what is stalled if the search found a hang or a lag other than write latency, whatever the scenario is
  * about. Otherwise null.
  */
-function whatStalls(finding: RunFailure, goal: RunCondition): Subject | null {
+function whatStalls(finding: RunFailure, goal: RunCondition): StoryDiagramSubject | null {
   if (goal.on === 'lag') return goal.of === 'write' ? null : { is: 'tide' };
   if (!isHang(finding)) return null;
   return { is: finding.says?.[0] === 'not-drained.delivery' ? 'tide' : 'cluster' };

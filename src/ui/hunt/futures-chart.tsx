@@ -1,42 +1,42 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import {
-  rerolledScenarioFrom,
-  FUTURES_PER_MOMENT,
+  scenarioReseededAt,
+  RERUNS_PER_BRANCH_POINT,
   branchTimesOfFailingRun,
   expectsRecovery,
 } from '../../hunt/index.ts';
 import type {
-  FuturesAtMoment,
+  BranchPointResults,
   FailingRun,
-  AlternativeFutureResults,
+  BranchedRerunResults,
   HuntState,
-  LaterCommandsPolicy,
+  CommandsAfterBranchPoint,
 } from '../../hunt/index.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { fractionByColumns } from '../chart/time-scale.ts';
+import { fractionOnEqualColumnAxis } from '../chart/time-scale.ts';
 import { say } from '../strings/index.ts';
 import { commandEffectLanes } from './steps.ts';
 import { commandLabel } from '../state/command-labels.ts';
 
 type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 
-const LATERS: readonly LaterCommandsPolicy[] = ['dropped', 'kept'];
+const LATERS: readonly CommandsAfterBranchPoint[] = ['dropped', 'kept'];
 const LANES_MAX = 4;
 
 /** For each moment of the shrunk failing run, shows how many of the random continuations (futures) from that moment fail. */
-export function FailingFuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
+export function FailingContinuationsChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
   const { shrunk, futures } = state;
-  const [later, setLater] = useState<LaterCommandsPolicy>('dropped');
+  const [later, setLater] = useState<CommandsAfterBranchPoint>('dropped');
   const words = say.hunt.futures;
   return (
     <section className="hunt-chart" aria-label={words.name}>
       <header>
         <h2>{words.name}</h2>
         <p>
-          {words.note(FUTURES_PER_MOMENT)}{' '}
+          {words.note(RERUNS_PER_BRANCH_POINT)}{' '}
           {shrunk !== null && expectsRecovery(shrunk.scenario) && words.healed}
         </p>
         <span aria-hidden="true">{words.later}</span>
@@ -71,8 +71,8 @@ function Plot({
   onOpen,
 }: {
   run: FailingRun;
-  futures: AlternativeFutureResults;
-  later: LaterCommandsPolicy;
+  futures: BranchedRerunResults;
+  later: CommandsAfterBranchPoint;
   onOpen: Open;
 }) {
   const { scenario, finding } = run;
@@ -80,7 +80,7 @@ function Plot({
   const moments = [...new Set([...branchTimesOfFailingRun(run), ...curve.map(({ at }) => at)])].sort(
     (a, b) => a - b,
   );
-  const percent = (at: SimTime) => 100 * fractionByColumns(moments, at);
+  const percent = (at: SimTime) => 100 * fractionOnEqualColumnAxis(moments, at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
   const words = say.hunt.futures;
   const isBeforeStep = (at: SimTime) => at > 0 && scenario.commands.some((command) => command.at === at + 1);
@@ -93,7 +93,7 @@ function Plot({
           if (branching === undefined) return <span key={at} />;
           const failed = branching.fails.filter(Boolean).length;
           const when = isBeforeStep(at) ? words.justBefore(formatTimeToMs(at + 1)) : formatTimeToMs(at);
-          const label = words.open(when, failed, FUTURES_PER_MOMENT);
+          const label = words.open(when, failed, RERUNS_PER_BRANCH_POINT);
           const escaped = Math.max(0, branching.fails.indexOf(false));
           return (
             <button
@@ -102,11 +102,11 @@ function Plot({
               title={label}
               aria-label={label}
               data-fails={failed > 0 || undefined}
-              onClick={() => onOpen(rerolledScenarioFrom(scenario, at, later, escaped), at)}
+              onClick={() => onOpen(scenarioReseededAt(scenario, at, later, escaped), at)}
             >
               <b className="num">
                 {failed}
-                <small>/{FUTURES_PER_MOMENT}</small>
+                <small>/{RERUNS_PER_BRANCH_POINT}</small>
               </b>
               <Bouquet branching={branching} />
             </button>
@@ -170,7 +170,7 @@ const BLOSSOMS = [
   [88, 32],
 ] as const;
 
-function Bouquet({ branching }: { branching: FuturesAtMoment }) {
+function Bouquet({ branching }: { branching: BranchPointResults }) {
   // Group the failing continuations on the right, so that their share is easy to see.
   const escapes = branching.fails.filter((fails) => !fails).length;
   return (

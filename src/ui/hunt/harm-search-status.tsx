@@ -13,7 +13,7 @@ interface HarmProps {
  * Shown if the failing run that was found breaks only an internal invariant: offers a run with a violation that a client or a changefeed's
  * target can see, or says that none was found.
  */
-export function HarmSearchStatus({ state, isWorking, onOpen }: HarmProps) {
+export function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmProps) {
   const { harm } = state;
   if (harm === null) return null;
   const words = say.hunt.harm;

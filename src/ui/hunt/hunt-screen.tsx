@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { storyExcludedFromHunt } from '../../hunt/sources.ts';
-import { FUTURES_PER_MOMENT, isUnchangedTrial } from '../../hunt/index.ts';
+import { RERUNS_PER_BRANCH_POINT, runsGivenScenarioUnchanged } from '../../hunt/index.ts';
 import type { FailingRun, HuntPlan } from '../../hunt/index.ts';
 import { formatTimeToMs, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -10,7 +10,7 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
 import { runAddress } from '../../scenario/link/address.ts';
 import { ruleById } from '../state/rules.ts';
-import { RUN_SCREEN, withBrokenRule, withoutHunt } from '../state/screen.ts';
+import { RUN_SCREEN, withBrokenRuleScreen, withoutHuntScreen } from '../state/screen.ts';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
 import { allTrials, usesRandomScenarios, huntSessionFor } from './session.ts';
 import type { HuntSession, HuntSessionState } from './session.ts';
@@ -19,10 +19,10 @@ import type { HuntRequest } from '../state/screen.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { HeadlineSentence } from '../widgets/sentence.tsx';
-import { unitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
-import { FailureCard, TrialsCard, ShrinkCard } from './cards.tsx';
-import { FailingFuturesChart } from './futures-chart.tsx';
-import { HarmSearchStatus } from './harm-search-status.tsx';
+import { cssScaleUnitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
+import { FailureCard, TrialRunsCard, ShrinkProgressCard } from './cards.tsx';
+import { FailingContinuationsChart } from './futures-chart.tsx';
+import { VisibleViolationSearchStatus } from './harm-search-status.tsx';
 import { CoverageChart } from './coverage-chart.tsx';
 import { SearchForm } from './search-form.tsx';
 import './hunt.css';
@@ -47,7 +47,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   // With a safety rule off, the search often finds a failure within a few runs. So show its coverage only once it has ended without a
   // failure.
   const showsMarks = state.find === null && (plan.off.length === 0 || !isWorking);
-  const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
+  const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHuntScreen(screen) }));
   useWhileVisible(session);
   useEscape(isWorking ? () => session.stop() : leave);
 
@@ -55,7 +55,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const watch = async (scenario: ScenarioDoc, at: SimTime, breaking: string | null = null) => {
     await page.openDocument(scenario, viewpointBefore(at), breaking === null);
     if (page.store.getState().scenario === scenario)
-      page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN_SCREEN, breaking) });
+      page.store.setState({ huntLeft: request, screen: withBrokenRuleScreen(RUN_SCREEN, breaking) });
   };
   const watchFailure = ({ scenario, finding }: FailingRun) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;
@@ -73,22 +73,22 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
       <HuntHeader title={titleOf(plan)} failing={failing} />
       <main
         className="story hunt"
-        style={unitStyle(venue)}
+        style={cssScaleUnitStyle(venue)}
         data-view="hunt"
         data-phase={state.phase}
         aria-label={say.header.hunt}
       >
         <HeadlineSentence words={sentence} />
         <div className="hunt-cards">
-          <TrialsCard
+          <TrialRunsCard
             dots={dots}
             shown={shown}
             onOpen={({ scenario, finding }) => void watch(scenario, finding?.at ?? 0)}
           />
-          <ShrinkCard state={state} actions={tried.deeds} />
+          <ShrinkProgressCard state={state} actions={tried.deeds} />
           <FailureCard shown={shown} />
         </div>
-        <HarmSearchStatus
+        <VisibleViolationSearchStatus
           state={state}
           isWorking={isWorking}
           onOpen={(harmful) => void watchFailure(harmful)}
@@ -96,7 +96,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         {showsMarks ? (
           <CoverageChart tried={tried} />
         ) : (
-          <FailingFuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
+          <FailingContinuationsChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         )}
         <footer className="hunt-foot">
           {timed !== null && <TimersLabel scenario={timed} />}
@@ -169,7 +169,7 @@ function sentenceOf({ plan, state, earlier, error }: HuntSessionState): string {
   }
   const steps = shrunk.scenario.commands.length;
   if (phase === 'shrinking')
-    return isUnchangedTrial(plan, find.trial)
+    return runsGivenScenarioUnchanged(plan, find.trial)
       ? words.failsUnchanged
       : words.shrinking(find.trial + 1, find.scenario.commands.length);
   const enough = words.enough(steps);
@@ -178,8 +178,8 @@ function sentenceOf({ plan, state, earlier, error }: HuntSessionState): string {
   return words.both(
     enough,
     from === 0
-      ? words.always(FUTURES_PER_MOMENT)
-      : words.inevitable(formatTimeToMs(from), FUTURES_PER_MOMENT),
+      ? words.always(RERUNS_PER_BRANCH_POINT)
+      : words.inevitable(formatTimeToMs(from), RERUNS_PER_BRANCH_POINT),
   );
 }
 

@@ -1,9 +1,9 @@
 import type { HuntPlan } from '../../hunt/index.ts';
-import type { RunCondition, WatchedLag } from '../../model/condition.ts';
-import { WATCHED_LAGS } from '../../model/condition.ts';
+import type { RunCondition, StopConditionMetric } from '../../model/condition.ts';
+import { STOP_CONDITION_METRICS } from '../../model/condition.ts';
 import { usePage } from '../state/context.ts';
-import { huntHere, openHunt } from '../state/navigate.ts';
-import { DRAWN_HUNT } from '../state/screen.ts';
+import { huntFailuresInOpenScenario, openFailureHunt } from '../state/navigate.ts';
+import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import type { HuntSearchOptions } from './session.ts';
 
@@ -26,7 +26,7 @@ export function SearchForm({
     <span className="hunt-search">
       <GoalFields
         goal={goal}
-        lags={hasChangefeed ? WATCHED_LAGS : ['write']}
+        lags={hasChangefeed ? STOP_CONDITION_METRICS : ['write']}
         onChange={(other) => onChange({ goal: other })}
       />
       <label>
@@ -35,7 +35,9 @@ export function SearchForm({
           aria-label={words.where}
           value={scenario === null ? 'drawn' : 'open'}
           onChange={({ target }) =>
-            target.value === 'drawn' ? openHunt(page.store, DRAWN_HUNT) : void huntHere(page)
+            target.value === 'drawn'
+              ? openFailureHunt(page.store, RANDOM_SCENARIO_HUNT)
+              : void huntFailuresInOpenScenario(page)
           }
         >
           <option value="open">{words.open}</option>
@@ -74,7 +76,7 @@ function SeedField({ seed, onChange }: { seed: number; onChange: (seed: number) 
 
 interface GoalProps {
   readonly goal: RunCondition;
-  readonly lags: readonly WatchedLag[];
+  readonly lags: readonly StopConditionMetric[];
   readonly onChange: (goal: RunCondition) => void;
 }
 

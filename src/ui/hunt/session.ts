@@ -11,7 +11,7 @@ import type { HuntPlan, HuntState, ShrunkRun, HuntJobResult, HuntJob } from '../
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
-import { drawFailure } from './failure-picture.ts';
+import { replayForFailurePicture } from './failure-picture.ts';
 import type { FailurePicture } from './failure-picture.ts';
 import { WorkerPool, workerCountForCores } from '../state/pool.ts';
 
@@ -134,7 +134,11 @@ export class HuntSession {
     this.drawing = new AbortController();
     const { signal } = this.drawing;
     try {
-      const damage = await drawFailure(() => this.page.startSpareEngine(signal), failing, plan.goal);
+      const damage = await replayForFailurePicture(
+        () => this.page.startSpareEngine(signal),
+        failing,
+        plan.goal,
+      );
       this.store.setState({ damage });
     } catch (error) {
       if (!signal.aborted) this.fail(error);

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
+import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 import { commandEffectLanes, shrunkCommandRows } from './steps.ts';
 
 const kill = (at: number): ScenarioCommand => ({ at, do: 'kill', process: 'store-1' });
-const withCommands = (commands: readonly ScenarioCommand[]) => ({ scenario: { ...aStoreDies, commands } });
+const withCommands = (commands: readonly ScenarioCommand[]) => ({
+  scenario: { ...aStoreDiesStory, commands },
+});
 
 test('a long list folds struck steps, and shows the kept ones as shrinking left them', () => {
   const find = withCommands(Array.from({ length: 30 }, (_, i) => kill(i)));

@@ -1,7 +1,7 @@
 import type { Point, Rect } from '../base/geometry.ts';
 
 /** The width reserved for the lanes' names, in pixels. */
-export const LANE_NAMES_PX = 104;
+export const LANE_NAMES_WIDTH_PX = 104;
 
 export interface PlacedLabel {
   readonly words: string;

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Rect } from '../base/geometry.ts';
-import { type LaneDiagramLayout, type PlacedLabel, LANE_NAMES_PX } from './drawing.ts';
+import { type LaneDiagramLayout, type PlacedLabel, LANE_NAMES_WIDTH_PX } from './drawing.ts';
 import './lanes.css';
 
 interface Props {
@@ -26,7 +26,7 @@ export function LaneDiagram({ drawing, edge, children }: Props) {
       {lanes.map(({ name, box, hasLine }) => (
         <g key={name} className="lanes-lane">
           <rect {...rectAttributes(box)} rx={9} />
-          {hasLine && <path d={`M${LANE_NAMES_PX} ${box.y + box.h / 2}H${box.w - 12}`} />}
+          {hasLine && <path d={`M${LANE_NAMES_WIDTH_PX} ${box.y + box.h / 2}H${box.w - 12}`} />}
         </g>
       ))}
       {children}
@@ -86,7 +86,7 @@ export function LaneDiagram({ drawing, edge, children }: Props) {
 function Names({ lanes }: Pick<LaneDiagramLayout, 'lanes'>) {
   return (
     <g className="lanes-names">
-      <rect width={LANE_NAMES_PX - 4} height="100%" />
+      <rect width={LANE_NAMES_WIDTH_PX - 4} height="100%" />
       {lanes.flatMap(({ name, box }) =>
         name.split(/(?<=^\S{9,}) /).map((line, i, { length }) => (
           <text key={`${name} ${i}`} x={10} y={box.y + box.h / 2 + 14 * (i - (length - 1) / 2)}>

@@ -1,7 +1,7 @@
 import { LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
-import type { FailureRun } from '../../model/layouts.ts';
+import type { FailureRunResult } from '../../model/layouts.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { FailureCell } from '../../scenario/layouts/cells.ts';
+import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import { logScale } from '../chart/scales.ts';
 import { failureCellText, stoppedRegionsText } from './text.ts';
 
@@ -10,7 +10,7 @@ const END_MS = LAYOUT_OBSERVED_UNTIL / US_PER_MS;
 const SCALE = logScale(2, 600);
 
 interface CellProps {
-  readonly cell: FailureCell;
+  readonly cell: LayoutFailureResult;
   /** The name of the zone, city or link that failed. Set only if the row has a cell for each place. */
   readonly place?: string;
   /** The names of the layout and the failure, for a screen reader. */
@@ -50,7 +50,7 @@ export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellPr
 }
 
 /** Returns the run that represents a cell: the first whose remedy equals the cell's, or else the first seed's. */
-export function representativeRun({ runs, remedy }: FailureCell): FailureRun {
+export function representativeRun({ runs, remedy }: LayoutFailureResult): FailureRunResult {
   return runs.find((run) => run.remedy === remedy) ?? runs[0];
 }
 
@@ -58,13 +58,13 @@ export function representativeRun({ runs, remedy }: FailureCell): FailureRun {
  * Returns a run's intervals without service, in ms. An outage that needs an operator counts as one interval. Its recorded gaps are split
  * wherever a client gave up one write and began another, which means nothing here.
  */
-export function outageIntervalsOf({ gaps, remedy }: FailureRun): (readonly [number, number])[] {
+export function outageIntervalsOf({ gaps, remedy }: FailureRunResult): (readonly [number, number])[] {
   const [first] = gaps;
   if (remedy !== null && first !== undefined) return [[first[0], END_MS]];
   return gaps.map(([from, until]) => [from, until ?? END_MS]);
 }
 
-function Sparkline({ run }: { run: FailureRun }) {
+function Sparkline({ run }: { run: FailureRunResult }) {
   const stops = outageIntervalsOf(run);
   const isServed = (second: number) =>
     stops.every(([from, until]) => (second + 1) * 1_000 <= from || second * 1_000 >= until);

@@ -1,9 +1,9 @@
 import { useRef } from 'react';
 import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
-import type { FailureRun } from '../../model/layouts.ts';
+import type { FailureRunResult } from '../../model/layouts.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { failureCellOf } from '../../scenario/layouts/cells.ts';
-import type { FailureCell } from '../../scenario/layouts/cells.ts';
+import { layoutFailureResultOf } from '../../scenario/layouts/cells.ts';
+import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import { zonesLost } from '../../scenario/layouts/failures.ts';
 import { failureReplayScenario, LAYOUT_SEEDS, FAILURE_REPLAY_FROM } from '../../scenario/layouts/runs.ts';
 import { rect } from '../base/geometry.ts';
@@ -17,7 +17,7 @@ import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { representativeRun, outageIntervalsOf } from './cell-button.tsx';
 import type { LayoutColumn } from './columns.ts';
-import { LayoutMap } from './layout-map.tsx';
+import { ClusterLayoutMap } from './layout-map.tsx';
 import {
   failureCellText,
   formatLatencyMs,
@@ -28,7 +28,7 @@ import {
 } from './text.ts';
 
 /** The details of an expanded cell: what failed, an explanation of the result, a chart of write latency, and a button to watch each seed. */
-export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell: FailureCell }) {
+export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell: LayoutFailureResult }) {
   const page = usePage();
   const { layout, load } = column;
   const { failure, runs } = cell;
@@ -39,13 +39,13 @@ export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell
     <section className="layouts-detail" aria-label={title}>
       <div>
         <h2>{title}</h2>
-        <LayoutMap layout={layout} lost={zonesLost(failure)} />
+        <ClusterLayoutMap layout={layout} lost={zonesLost(failure)} />
         <p>{explainFailureCell(layout, cell)}</p>
         <ul>
           {runs.map((run, i) => {
             const seed = LAYOUT_SEEDS[i] ?? 0;
             const { head, note, cost } = failureCellText(
-              failureCellOf(failure, { ...column.known, [failure.id]: [run] }) ?? cell,
+              layoutFailureResultOf(failure, { ...column.known, [failure.id]: [run] }) ?? cell,
             );
             const watch = () =>
               page.openDocument(
@@ -81,7 +81,7 @@ export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell
 }
 
 /** Plots the median write latency of each second, in the slowest Region. */
-function WritesChart({ run }: { run: FailureRun }) {
+function WritesChart({ run }: { run: FailureRunResult }) {
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
   const colours = useColours();

@@ -9,7 +9,7 @@ import { say } from '../strings/index.ts';
 import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { layoutRunProgress } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
-import { LayoutMap } from './layout-map.tsx';
+import { ClusterLayoutMap } from './layout-map.tsx';
 import { layoutTitle } from './text.ts';
 import { customTimersOf, isImportedLayout } from '../../scenario/layouts/layout.ts';
 import { ZoneCitiesDialog } from './zone-cities-dialog.tsx';
@@ -35,7 +35,7 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
         {layoutTitle(column)}
       </h2>
       <ChangeButton column={column} {...props} />
-      <LayoutMap layout={column.layout} {...(lost && { lost })} />
+      <ClusterLayoutMap layout={column.layout} {...(lost && { lost })} />
       {children}
       {column.problem !== null && <p role="alert">{words.cannotRun(column.problem)}</p>}
       {customTimersOf(column.layout).length > 0 && (

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import type { LayoutWorkload, LayoutRun } from '../../model/layouts.ts';
+import type { LayoutWorkload, LayoutRunResult } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { FinishedLayoutRuns } from '../../scenario/layouts/cells.ts';
-import { droppedSettings } from '../../scenario/layouts/dropped.ts';
+import { settingsIgnoredByLayout } from '../../scenario/layouts/dropped.ts';
 import { reduceToLayout } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
 import type { LayoutsRequest, PresetId } from '../../scenario/layouts/presets.ts';
@@ -34,7 +34,7 @@ function columnFor(choice: PresetId | ScenarioDoc, load: LayoutWorkload): Layout
   const isPreset = typeof choice === 'string';
   const made = isPreset ? ({ ok: true, value: presetLayout(choice) } as const) : reduceToLayout(choice);
   const layout = made.ok ? made.value : (choice as ScenarioDoc);
-  const dropped = isPreset ? [] : droppedSettings(choice, layout);
+  const dropped = isPreset ? [] : settingsIgnoredByLayout(choice, layout);
   const key = `${load} ${dropped.join()} ${isPreset ? choice : JSON.stringify(omitDefaults(layout))}`;
   const column = kept.get(key) ?? {
     preset: isPreset ? choice : null,
@@ -112,6 +112,6 @@ async function play(
     }
 }
 
-function add(column: LayoutColumn, id: string, run: LayoutRun): void {
+function add(column: LayoutColumn, id: string, run: LayoutRunResult): void {
   column.known = { ...column.known, [id]: [...(column.known[id] ?? []), run] };
 }

@@ -15,7 +15,7 @@ const MARKS_MAX = 4;
 export type StoreIconKind = 'leads' | 'follows' | 'second';
 
 /** Draws a layout's cities as boxes around their zones, with icons for the stores. Zones in `lost` are hatched. */
-export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: readonly string[] }) {
+export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: readonly string[] }) {
   const cities = citiesOf(layout);
   const marks = marksOf(layout);
   const words = say.layouts;

@@ -2,8 +2,8 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { Fragment, useEffect, useState } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
 import { LAYOUT_WORKLOADS } from '../../model/layouts.ts';
-import { failureCellOf, worstFailureCell } from '../../scenario/layouts/cells.ts';
-import type { FailureCell } from '../../scenario/layouts/cells.ts';
+import { layoutFailureResultOf, worstLayoutFailureResult } from '../../scenario/layouts/cells.ts';
+import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import { FAILURE_KINDS, possibleFailuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
 import type { FailureKind } from '../../scenario/layouts/failures.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
@@ -187,7 +187,7 @@ function OneAtATime(view: View) {
         const worst =
           kind === null
             ? undefined
-            : worstFailureCell(cellsOfKind(column, kind).flatMap(({ cell }) => cell ?? []));
+            : worstLayoutFailureResult(cellsOfKind(column, kind).flatMap(({ cell }) => cell ?? []));
         return (
           <div key={keyOf(column, index)} className="layouts-card" data-column={index}>
             <ColumnHead
@@ -218,7 +218,7 @@ const keyOf = ({ layout }: LayoutColumn, index: number): string => `${index} ${l
 
 function cellsOfKind({ layout, known }: LayoutColumn, kind: FailureKind) {
   return possibleFailuresOf(layout).flatMap((failure) =>
-    failure.kind === kind ? [{ failure, cell: failureCellOf(failure, known) }] : [],
+    failure.kind === kind ? [{ failure, cell: layoutFailureResultOf(failure, known) }] : [],
   );
 }
 
@@ -237,7 +237,7 @@ function Cells({
   const all = cellsOfKind(column, kind);
   if (all.length === 0) return <p className="layouts-none">{words.lacks(kind)}</p>;
   const known = all.flatMap(({ cell }) => cell ?? []);
-  const button = (cell: FailureCell) => {
+  const button = (cell: LayoutFailureResult) => {
     const { id } = cell.failure;
     const place = failurePlaceName(column.layout, cell.failure);
     const isOpen = opened?.index === index && opened.id === id;
@@ -257,7 +257,7 @@ function Cells({
     </p>
   );
   if (isListed) return all.map(({ failure, cell }) => (cell === null ? waiting(failure.id) : button(cell)));
-  const worst = known.length === all.length ? worstFailureCell(known) : undefined;
+  const worst = known.length === all.length ? worstLayoutFailureResult(known) : undefined;
   return worst === undefined ? waiting(kind) : button(worst);
 }
 

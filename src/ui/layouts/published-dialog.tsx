@@ -1,9 +1,9 @@
 import { US_PER_S } from '../../model/time.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { publishedScenario, FAULT_AT } from '../../scenario/published/documents.ts';
+import { publishedScenario, EXPERIMENT_FAULT_AT_US } from '../../scenario/published/documents.ts';
 import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS } from '../../scenario/published/rows.ts';
 import type { PublishedId } from '../../scenario/published/rows.ts';
-import { simulatedText } from '../../scenario/published/simulated.ts';
+import { simulatedRangeText } from '../../scenario/published/simulated.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
@@ -32,7 +32,11 @@ function Row({ id }: { id: PublishedId }) {
   const title = cell(id, 'title', row.title);
   const differs = row.differs && cell(id, 'differs', row.differs);
   const watch = () =>
-    page.openDocument(publishedScenario(id, title, row), { ...NO_VIEWPOINT, at: FAULT_AT - US_PER_S }, true);
+    page.openDocument(
+      publishedScenario(id, title, row),
+      { ...NO_VIEWPOINT, at: EXPERIMENT_FAULT_AT_US - US_PER_S },
+      true,
+    );
   return (
     <li className="grid grid-cols-[1fr_auto] items-center gap-x-5 gap-y-1 border-t border-hairline py-2 text-xs md:grid-cols-[1fr_1fr_8rem_auto]">
       <div className="max-md:col-span-2">
@@ -52,7 +56,7 @@ function Row({ id }: { id: PublishedId }) {
       </div>
       <div>
         <div className="text-2xs text-ink-2">{say.published.here}</div>
-        <b className={differs === undefined ? '' : 'text-warn'}>{simulatedText(id)}</b>
+        <b className={differs === undefined ? '' : 'text-warn'}>{simulatedRangeText(id)}</b>
       </div>
       <button
         type="button"

@@ -1,10 +1,10 @@
 import {
   healthyMetricsOf,
-  failureCellOf,
-  SLOWER_RATIO,
-  worstFailureCell,
+  layoutFailureResultOf,
+  NOTABLE_SLOWDOWN_RATIO,
+  worstLayoutFailureResult,
 } from '../../scenario/layouts/cells.ts';
-import type { FailureCell } from '../../scenario/layouts/cells.ts';
+import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import { possibleFailuresOf } from '../../scenario/layouts/failures.ts';
 import type { FailureKind } from '../../scenario/layouts/failures.ts';
 import { dataCopyCountOf } from '../../scenario/layouts/layout.ts';
@@ -26,8 +26,8 @@ const BY_SIZE: readonly FailureKind[] = [
   'capture',
 ];
 
-export function finishedFailureCells({ layout, known }: LayoutColumn): FailureCell[] {
-  return possibleFailuresOf(layout).flatMap((failure) => failureCellOf(failure, known) ?? []);
+export function finishedFailureCells({ layout, known }: LayoutColumn): LayoutFailureResult[] {
+  return possibleFailuresOf(layout).flatMap((failure) => layoutFailureResultOf(failure, known) ?? []);
 }
 
 /**
@@ -51,7 +51,7 @@ export function comparisonSentence(all: readonly LayoutColumn[]): string {
   if (mute !== undefined) return words.noWrites(stressed(layoutTitle(mute)));
   for (const kind of BY_SIZE) {
     const needsPerson = (column: LayoutColumn) => {
-      const worst = worstFailureCell(
+      const worst = worstLayoutFailureResult(
         finishedFailureCells(column).filter(({ failure }) => failure.kind === kind),
       );
       return worst && worst.remedy !== null;
@@ -102,7 +102,7 @@ function homeMs({ layout, known }: LayoutColumn): number | null {
 }
 
 function isSlower(a: LayoutColumn, b: LayoutColumn): boolean {
-  return (homeMs(a) ?? 0) > SLOWER_RATIO * (homeMs(b) ?? 0);
+  return (homeMs(a) ?? 0) > NOTABLE_SLOWDOWN_RATIO * (homeMs(b) ?? 0);
 }
 
 function fastestOf(columns: readonly LayoutColumn[]): LayoutColumn | undefined {

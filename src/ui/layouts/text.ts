@@ -2,7 +2,7 @@ import type { SeedMinMax } from '../../model/layouts.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { minMaxOf } from '../../scenario/layouts/cells.ts';
-import type { FailureCell } from '../../scenario/layouts/cells.ts';
+import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
 import { say, translateStory } from '../strings/index.ts';
@@ -49,7 +49,7 @@ export interface FailureCellText {
   readonly cost: string;
 }
 
-export function failureCellText(cell: FailureCell): FailureCellText {
+export function failureCellText(cell: LayoutFailureResult): FailureCellText {
   const { cell: words } = say.layouts;
   const { violated, remedy, withoutServiceMs: stop, writeMsAfter, lostWrites } = cell;
   if (violated.length > 0) return { tone: 'bad', head: words.violated, note: violated.join(', '), cost: '' };
@@ -87,7 +87,7 @@ export function failureCellText(cell: FailureCell): FailureCellText {
  * Describes an outage that does not end by itself. A cut link that stops only some Regions and loses nothing gets a milder tone than lost
  * data.
  */
-function lastingStopWords(cell: FailureCell): FailureCellText {
+function lastingStopWords(cell: LayoutFailureResult): FailureCellText {
   const { cell: words } = say.layouts;
   const { remedy, lostWrites, stoppedRegions, regions } = cell;
   const head = words.remedies[remedy ?? 'investigate'];
@@ -97,13 +97,13 @@ function lastingStopWords(cell: FailureCell): FailureCellText {
 }
 
 /** Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. */
-export function stoppedRegionsText({ stoppedRegions: stopped, regions }: FailureCell): string {
+export function stoppedRegionsText({ stoppedRegions: stopped, regions }: LayoutFailureResult): string {
   const { cell: words } = say.layouts;
   if (stopped.max === 0) return '';
   return stopped.min === regions ? words.allRegions : words.someRegions(formatMinMax(stopped, ''), regions);
 }
 
-function lossWords({ remedy, lostWrites, runs }: FailureCell): string {
+function lossWords({ remedy, lostWrites, runs }: LayoutFailureResult): string {
   const { cell: words } = say.layouts;
   if (remedy === 'start-over') return words.noCopy;
   if (lostWrites === null) return words.mayBeLost;
@@ -115,7 +115,7 @@ function lossWords({ remedy, lostWrites, runs }: FailureCell): string {
 /** Explains in a few sentences what happened in the run that represents a cell. */
 export function explainFailureCell(
   layout: ScenarioDoc,
-  { failure, runs, remedy, lostWrites }: FailureCell,
+  { failure, runs, remedy, lostWrites }: LayoutFailureResult,
 ): string {
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);

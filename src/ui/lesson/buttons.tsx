@@ -1,12 +1,12 @@
 import { ArrowRight, ChevronLeft } from 'lucide-react';
-import { keepFocus } from '../base/keep-focus.ts';
+import { focusIfFocusWasLost } from '../base/keep-focus.ts';
 import { say } from '../strings/index.ts';
-import type { Navigation } from './use-navigation.ts';
+import type { LessonNavigation } from './use-navigation.ts';
 
-export function ContinueButton({ navigation: { label, go, isOver } }: { navigation: Navigation }) {
+export function ContinueButton({ navigation: { label, go, isOver } }: { navigation: LessonNavigation }) {
   return (
     <button
-      ref={keepFocus}
+      ref={focusIfFocusWasLost}
       type="button"
       className="btn btn-ink"
       data-lesson-go=""
@@ -20,7 +20,7 @@ export function ContinueButton({ navigation: { label, go, isOver } }: { navigati
 }
 
 /** The lesson's Back button. It uses `aria-disabled`, since a disabled button would lose the focus at the start of the lesson. */
-export function BackButton({ navigation: { back, canGoBack } }: { navigation: Navigation }) {
+export function BackButton({ navigation: { back, canGoBack } }: { navigation: LessonNavigation }) {
   return (
     <button
       type="button"

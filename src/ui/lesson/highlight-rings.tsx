@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { isDeepEqual } from '../../base/same.ts';
 import { inflateRect, overlaps, rect, type Rect } from '../base/geometry.ts';
-import { drawnRefs } from '../base/refs.ts';
+import { refsDrawnForEntity } from '../base/refs.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
 import { useUi } from '../state/context.ts';
 
@@ -21,7 +21,7 @@ const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
  */
 export function HighlightRings({ at }: { at: string | undefined }) {
   const anchor = useRef<HTMLSpanElement>(null);
-  const refs = useUi(({ shown }) => (at === undefined ? [] : drawnRefs(at, shown)));
+  const refs = useUi(({ shown }) => (at === undefined ? [] : refsDrawnForEntity(at, shown)));
   const [rings, setRings] = useState<readonly Rect[]>([]);
   useEffect(() => {
     const screen = anchor.current?.closest('main');

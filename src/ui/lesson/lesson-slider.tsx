@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { usePage } from '../state/context.ts';
 import { goToLessonStop, scrubLessonTo } from '../state/lesson-moves.ts';
-import { stopsOf, type Lesson } from '../state/lesson.ts';
+import { timedLessonStopsOf, type Lesson } from '../state/lesson.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
@@ -10,7 +10,7 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
   const { controller, store } = usePage();
   const input = useRef<HTMLInputElement>(null);
   const isDragged = useRef(false);
-  const stops = stopsOf(lesson);
+  const stops = timedLessonStopsOf(lesson);
   const last = stops.length - 1;
   // The slider's thumb moves on every frame, so it is updated directly, without a React render.
   useEffect(() => {

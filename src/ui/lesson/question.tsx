@@ -1,12 +1,12 @@
-import type { Question } from '../../scenario/library/lessons/questions.ts';
+import type { QuizQuestion } from '../../scenario/library/lessons/questions.ts';
 import { usePage } from '../state/context.ts';
 import { goToLessonStop } from '../state/lesson-moves.ts';
-import { changeLesson, type Lesson } from '../state/lesson.ts';
+import { updateLessonState, type Lesson } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
 
 interface Props {
   readonly lesson: Lesson;
-  readonly question: Question;
+  readonly question: QuizQuestion;
 }
 
 /** The answer buttons of a lesson's question, shown instead of the slider. A guess plays the lesson on to where the answer is revealed. */
@@ -15,7 +15,7 @@ export function AnswerOptions({ lesson: { run, index, move, guess }, question }:
   const pick = (id: string) => {
     // Move the focus to the Continue button first: the answer buttons are about to be disabled, and would lose it.
     document.querySelector<HTMLElement>('[data-lesson-go]')?.focus({ preventScroll: true });
-    changeLesson(store, { guess: id });
+    updateLessonState(store, { guess: id });
     void goToLessonStop(controller, index + 1, 'play');
   };
   return (

@@ -13,7 +13,7 @@ import './switches.css';
  * The switches with which the user acts on the run in a lesson's "Your turn" exercise, shown instead of the slider. They use
  * `aria-disabled`, since a disabled button loses the focus.
  */
-export function YourTurnSwitches({
+export function ExerciseSwitches({
   switches,
   story,
 }: {

@@ -5,9 +5,9 @@ import { fillPlaceholders } from '../../scenario/library/lessons/answer.ts';
 import { markUpCaption } from '../narration/markup.ts';
 import { playbackRateAt } from '../narration/pace.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { shownStop, type Lesson } from '../state/lesson.ts';
+import { lessonStopForText, type Lesson } from '../state/lesson.ts';
 import { playbackSpeedRangesOf } from '../state/story-pace.ts';
-import { currentYourTurnFeedback } from '../state/your-turn.ts';
+import { currentExerciseFeedback } from '../state/your-turn.ts';
 import { translateStory } from '../strings/index.ts';
 
 /**
@@ -22,7 +22,7 @@ type Told = ReturnType<typeof useTrueAnswer>;
  * Returns the sentence that replaces the question of a lesson's "Your turn" exercise; null while the question is shown. An outdated answer
  * gets the kind `passed`: it fades, but keeps its space.
  */
-export function useYourTurnAnswer(lesson: Lesson): Told {
+export function useExerciseAnswer(lesson: Lesson): Told {
   const answer = useTrueAnswer(lesson);
   const { store } = usePage();
   const [told, setTold] = useState(answer);
@@ -43,10 +43,10 @@ export function useYourTurnAnswer(lesson: Lesson): Told {
 
 function useTrueAnswer(lesson: Lesson) {
   return useUi((state) => {
-    const answer = currentYourTurnFeedback(state);
+    const answer = currentExerciseFeedback(state);
     if (answer === null) return null;
     const { kind, points } = answer;
-    const sentence = translateStory(lesson.run.id, shownStop(lesson)?.answers?.sentences[kind] ?? '');
+    const sentence = translateStory(lesson.run.id, lessonStopForText(lesson)?.answers?.sentences[kind] ?? '');
     return { kind, points, words: markUpCaption(fillPlaceholders(sentence, answer), points) };
   });
 }

@@ -1,13 +1,13 @@
 import { useEffect, useEffectEvent } from 'react';
-import { asDisplayLine } from '../base/server-name.ts';
+import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { playButtonLabel } from '../state/command-labels.ts';
 import { usePage } from '../state/context.ts';
 import { goToLessonStop } from '../state/lesson-moves.ts';
 import {
   questionStopIndex,
-  changeLesson,
+  updateLessonState,
   exitLessonToFullView,
-  stopsOf,
+  timedLessonStopsOf,
   type Lesson,
 } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
@@ -23,17 +23,17 @@ export interface AdjacentLessons {
   readonly openPrevious?: (() => void) | undefined;
 }
 
-export type Navigation = ReturnType<typeof useNavigation>;
+export type LessonNavigation = ReturnType<typeof useLessonNavigation>;
 
 /**
  * Returns the actions and the label of a lesson's Continue and Back buttons, and binds the arrow keys and a presenter's remote to the same
  * actions.
  */
-export function useNavigation(shown: Lesson, { onward, openPrevious }: AdjacentLessons) {
+export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: AdjacentLessons) {
   const { controller, store } = usePage();
   const withIds = useRealIds();
   const leave = (to: number, open: () => void) => {
-    changeLesson(store, { move: { to } });
+    updateLessonState(store, { move: { to } });
     open();
   };
   const go = () => {
@@ -43,8 +43,10 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: AdjacentL
     if (!isOpen) onward?.open();
     // A second press of Continue, while the lesson still plays to its next pause, jumps there.
     else if (move !== null) void goToLessonStop(controller, move.to);
-    else if (index === questionStopIndex(lesson) && !lesson.isAsking) changeLesson(store, { isAsking: true });
-    else if (index + 1 < stopsOf(lesson).length) void goToLessonStop(controller, index + 1, 'play');
+    else if (index === questionStopIndex(lesson) && !lesson.isAsking)
+      updateLessonState(store, { isAsking: true });
+    else if (index + 1 < timedLessonStopsOf(lesson).length)
+      void goToLessonStop(controller, index + 1, 'play');
     else if (endsPath) {
       exitLessonToFullView(store);
       controller.play();
@@ -81,12 +83,12 @@ function labelOf(lesson: Lesson, last: string, withIds: (words: string) => strin
   if (!lesson.isOpen) return last;
   // Before a lesson asks its question, use the generic label: the specific label names an action that comes only after the question.
   if (lesson.index === questionStopIndex(lesson) && !lesson.isAsking) return say.lesson.go;
-  const [stop, next] = stopsOf(lesson).slice(lesson.index);
+  const [stop, next] = timedLessonStopsOf(lesson).slice(lesson.index);
   const button = stop?.button?.trim() ?? '';
   if (button !== '') return translateStory(lesson.run.id, button);
   if (stop === undefined || next === undefined) return lesson.endsPath === true ? say.lesson.openPage : last;
   return lesson.isFromCaptions
-    ? asDisplayLine(withIds(playButtonLabel(lesson.run.commands, stop.at, next.at)))
+    ? capitaliseWithServerNames(withIds(playButtonLabel(lesson.run.commands, stop.at, next.at)))
     : say.lesson.go;
 }
 

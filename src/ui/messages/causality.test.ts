@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SpaceTime, SpaceTimeItem, SpaceTimeMessage } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData, SpaceTimeItem, SpaceTimeMessage } from '../../model/spacetime.ts';
 import { causalRelationsOfItem } from './causality.ts';
 
 const message = (seq: number, cause: number, from: string, to: string, at: number): SpaceTimeMessage => ({
@@ -34,7 +34,10 @@ const timer = (seq: number, process: string, at: number): SpaceTimeItem => ({
   label: 'tick',
   message: null,
 });
-const diagram = (items: readonly SpaceTimeItem[], pending: readonly SpaceTimeMessage[] = []): SpaceTime => ({
+const diagram = (
+  items: readonly SpaceTimeItem[],
+  pending: readonly SpaceTimeMessage[] = [],
+): SpaceTimeDiagramData => ({
   from: 0,
   to: 100,
   items,

@@ -1,4 +1,4 @@
-import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData, SpaceTimeItem } from '../../model/spacetime.ts';
 
 /**
  * What a diagram's items have to do with one of them. Two relations, from strong to weak:
@@ -20,7 +20,7 @@ export interface CausalRelations {
  * Returns the causal relations of item `chosen`, or null if it is not in the diagram. Items are named by sequence number; a message has
  * that of its delivery.
  */
-export function causalRelationsOfItem(diagram: SpaceTime, chosen: number): CausalRelations | null {
+export function causalRelationsOfItem(diagram: SpaceTimeDiagramData, chosen: number): CausalRelations | null {
   const { items } = diagram;
   const place = new Map<number, number>();
   items.forEach((item, index) => place.set(item.seq, index));
@@ -36,7 +36,7 @@ export function causalRelationsOfItem(diagram: SpaceTime, chosen: number): Causa
 
 /** Returns the causal relations of a message that is still in flight: it has causes and a causal past, but no effects yet. */
 function pendingCausality(
-  { items, pending }: SpaceTime,
+  { items, pending }: SpaceTimeDiagramData,
   chosen: number,
   place: ReadonlyMap<number, number>,
 ): CausalRelations | null {

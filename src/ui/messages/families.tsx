@@ -3,7 +3,7 @@ import { usePage, useUi } from '../state/context.ts';
 import type { MessageFamily } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import type { CardAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { coloursFor } from '../widgets/canvas-layer.tsx';
 
@@ -30,13 +30,13 @@ const COLOURS = {
   capture: 's6',
 } as const satisfies Record<MessageFamily, keyof Palette>;
 
-export function familyColour(family: MessageFamily, colours: Palette): string {
+export function messageFamilyColour(family: MessageFamily, colours: Palette): string {
   return colours[COLOURS[family]];
 }
 
 /** A dot in the colour of a family of messages; hollow if the family is hidden. */
 const FamilyDot = memo(function FamilyDot({ family, on }: { family: MessageFamily; on: boolean }) {
-  const colour = familyColour(family, coloursFor(useUi((state) => state.theme)));
+  const colour = messageFamilyColour(family, coloursFor(useUi((state) => state.theme)));
   return (
     <span
       aria-hidden="true"
@@ -47,7 +47,7 @@ const FamilyDot = memo(function FamilyDot({ family, on }: { family: MessageFamil
 });
 
 /** A card that lists the families of messages, with their colours and counts in flight. A click hides or shows a family. */
-export function MessageFamiliesCard(place: CardAnchorProps) {
+export function MessageFamiliesCard(place: PopoverAnchorProps) {
   const { store, controller } = usePage();
   const showsPd = useUi((state) => state.diagram.showsPd);
   const { off, flights } = useUi((state) => ({ off: state.familiesOff, flights: state.shown?.flights }));

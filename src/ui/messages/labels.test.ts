@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { messagesEn } from '../strings/en/messages.ts';
 import { messagesZh } from '../strings/zh/messages.ts';
-import { cardLines, messageContentLabel, timerName } from './labels.ts';
+import { messageHoverCardLines, messageContentLabel, timerName } from './labels.ts';
 
 test.each([
   ['MsgApp', ['prepare-merge', 'txn'], 'append: prepare merge, transaction'],
@@ -23,7 +23,14 @@ test('a card has the real name with its fields, the way and the time', () => {
   ] as const;
   const content = { what: 'MsgTimeoutNow', of: [], name: 'MsgTimeoutNow', facts };
   expect(
-    cardLines({ content, from: 'store-1', to: 'store-2', at: 3_000_000, dueAt: 3_000_800, fate: 'lost' }),
+    messageHoverCardLines({
+      content,
+      from: 'store-1',
+      to: 'store-2',
+      at: 3_000_000,
+      dueAt: 3_000_800,
+      fate: 'lost',
+    }),
   ).toEqual(['MsgTimeoutNow · term 6', 'ts 364 ms · 3', 'store 1 → store 2', '3.000 s · lost in flight']);
 });
 

@@ -41,7 +41,7 @@ interface Sent {
 }
 
 /** Returns the lines of a message's hover card: its real name and fields, its sender and receiver, and its timing. */
-export function cardLines({ content, from, to, at, dueAt, fate }: Sent): string[] {
+export function messageHoverCardLines({ content, from, to, at, dueAt, fate }: Sent): string[] {
   const { dropped, waits, took } = say.spacetime;
   // A formatted timestamp contains spaces and a dot, like the separator of fields, so it gets its own line.
   const facts = (isTs: boolean) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ProcessRow } from '../../model/frame.ts';
-import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
 import { arrowAt, layoutSpaceTime, roundTickTimes } from './layout-spacetime.ts';
 
 const row = (
@@ -36,7 +36,7 @@ const message = (seq: number, sentAt: number, dueAt: number): SpaceTimeMessage =
   bytes: 10,
   dropped: false,
 });
-const diagram = (messages: readonly SpaceTimeMessage[]): SpaceTime => ({
+const diagram = (messages: readonly SpaceTimeMessage[]): SpaceTimeDiagramData => ({
   from: 0,
   to: 1_000,
   items: messages.map((one) => ({

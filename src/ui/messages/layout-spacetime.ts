@@ -2,7 +2,7 @@ import type { RaftRole } from '../../model/events/raft.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
 import type { PeerRow, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { SpaceTime, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
@@ -58,7 +58,7 @@ export interface SpaceTimeLayout {
 }
 
 export const LANE_LABEL_WIDTH = 104;
-export const BAR_H = 16;
+export const LANE_BAR_HEIGHT = 16;
 const TOP = 22;
 const LANE_MIN = 24;
 const LANE_MAX = 64;
@@ -80,7 +80,7 @@ export function isMajorEvent(kind: string): boolean {
 }
 
 export interface SpaceTimeInput {
-  readonly diagram: SpaceTime;
+  readonly diagram: SpaceTimeDiagramData;
   readonly processes: readonly ProcessRow[];
   readonly filter: MessageFilter;
   /** The replicas of the filter's Region at `cursor`, each with its store's process. */
@@ -146,7 +146,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
     const isOnBar = bars.some(
       (bar) => bar.role !== null && bar.y === y && x >= bar.left - 1 && x <= bar.right + 1,
     );
-    return { x, y: isOnBar ? y + (Math.sign((yOf.get(other) ?? y) - y) * BAR_H) / 2 : y };
+    return { x, y: isOnBar ? y + (Math.sign((yOf.get(other) ?? y) - y) * LANE_BAR_HEIGHT) / 2 : y };
   };
   return {
     lanes,
@@ -211,7 +211,7 @@ interface Scale {
   readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
 }
 
-function scaleOf({ from, to }: SpaceTime, left: number, right: number): Scale {
+function scaleOf({ from, to }: SpaceTimeDiagramData, left: number, right: number): Scale {
   const span = Math.max(1, to - from);
   const x = (at: SimTime) => left + ((at - from) / span) * (right - left);
   return { x, ticks: roundTickTimes(from, to, (right - left) / 90).map((at) => ({ at, x: x(at) })) };

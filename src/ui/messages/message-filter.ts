@@ -1,6 +1,6 @@
 import type { MessageFamily } from '../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
 import { processOfRef, regionOfRef } from '../base/refs.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
@@ -39,7 +39,7 @@ export function currentMessageFilter(
 }
 
 export function filteredMessages(
-  piece: SpaceTime,
+  piece: SpaceTimeDiagramData,
   { region, process, hidden, familiesOff, showsPd }: MessageFilter,
 ): SpaceTimeMessage[] {
   return [...piece.items.flatMap(({ message }) => message ?? []), ...piece.pending].filter(

@@ -6,9 +6,9 @@ import { usePage, useUi } from '../state/context.ts';
 import { DIAGRAM_TIME_SPANS_US } from '../state/diagram.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { CardButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/card-button.tsx';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
-import { RangeChip } from '../widgets/range-chip.tsx';
+import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { MessageFamiliesCard } from './families.tsx';
 import { seekToAdjacentMessage } from './message-filter.ts';
 
@@ -81,14 +81,14 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
       <span className="min-w-0 flex-1 text-xs text-ink-2">
         {diagram.isCut ? words.cut : (note ?? <span className="max-[1379px]:hidden">{words.hint}</span>)}
       </span>
-      <CardButton
+      <PopoverButton
         open={isChoosing}
         setOpen={setChoosing}
         card={(place) => <MessageFamiliesCard {...place} />}
         className="btn min-h-[25px]"
       >
         {words.kinds}
-      </CardButton>
+      </PopoverButton>
       {range === null ? (
         <span className="flex items-center rounded-[7px] border border-line text-xs">
           {zoom(-1)}
@@ -98,7 +98,7 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
           {zoom(1)}
         </span>
       ) : (
-        <RangeChip range={range} />
+        <TimeRangeFilterChip range={range} />
       )}
     </header>
   );

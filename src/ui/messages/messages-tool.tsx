@@ -3,7 +3,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
 import { AllMessagesDiagram } from './all-messages.tsx';
-import { FlowView } from './flow/flow-view.tsx';
+import { MessageFlowView } from './flow/flow-view.tsx';
 import { useLastActionFlow } from './flow/use-flow.ts';
 import { messageStrings } from './labels.ts';
 
@@ -53,6 +53,6 @@ export function MessagesTool() {
       {choice}
     </AllMessagesDiagram>
   ) : (
-    <FlowView {...state}>{choice}</FlowView>
+    <MessageFlowView {...state}>{choice}</MessageFlowView>
   );
 }

@@ -2,7 +2,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { regionOfRef } from '../base/refs.ts';
 import { cssFont, textWidth } from '../base/text-width.ts';
 import type { Font } from '../base/text-width.ts';
@@ -10,13 +10,13 @@ import { messageKindOf } from '../state/exchanges.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { CausalRelations } from './causality.ts';
 import type { CanvasContext } from '../base/canvas.ts';
-import { roundRect, strokeRound } from '../base/canvas.ts';
+import { roundRect, strokeRoundRect } from '../base/canvas.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { overlaps, rect } from '../base/geometry.ts';
-import { familyColour } from './families.tsx';
+import { messageFamilyColour } from './families.tsx';
 import type { SpaceTimeArrow, LaneBar, EventMark, SpaceTimeLayout } from './layout-spacetime.ts';
 import { say, eventLogText } from '../strings/index.ts';
-import { BAR_H } from './layout-spacetime.ts';
+import { LANE_BAR_HEIGHT } from './layout-spacetime.ts';
 import { messageName } from './message-filter.ts';
 
 const FONTS = {
@@ -95,7 +95,7 @@ export function paintSpaceTime(
  * heartbeats grey.
  */
 function colourOf({ family, label }: SpaceTimeMessage, colours: Palette): string {
-  if (family !== 'raft') return familyColour(family, colours);
+  if (family !== 'raft') return messageFamilyColour(family, colours);
   return { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[messageKindOf(label)];
 }
 
@@ -134,7 +134,7 @@ function tracksOf({ from, to }: SpaceTimeArrow): Rect[] {
 }
 
 function boxOf({ role, left, right, y }: LaneBar): Rect {
-  const h = role === null ? 6 : BAR_H;
+  const h = role === null ? 6 : LANE_BAR_HEIGHT;
   return rect(left, y - h / 2, Math.max(2, right - left), h);
 }
 
@@ -161,7 +161,7 @@ function paintBar(ctx: CanvasContext, bar: LaneBar, colours: Palette, taken: Rec
   roundRect(ctx, box, 5);
   ctx.fill();
   ctx.strokeStyle = leads ? colours.ink : colours.accent;
-  strokeRound(ctx, box, 5, 1.3);
+  strokeRoundRect(ctx, box, 5, 1.3);
   ctx.font = cssFont(FONTS.role);
   ctx.fillStyle = leads ? colours.onInk : colours.accent;
   const name = say.roles[role.name];
@@ -362,7 +362,7 @@ function paintNote(
     causality === null || causality.causes.includes(note.item) || causality.effects.has(note.item);
   ctx.globalAlpha = related ? 1 : 0.3;
   const bad = note.event.kind === 'check.violated' || note.event.kind === 'process.crashed';
-  ctx.fillStyle = colours[firstTrue({ bad, ink: major }, 'ink3')];
+  ctx.fillStyle = colours[firstTrueKey({ bad, ink: major }, 'ink3')];
   ctx.beginPath();
   if (major) {
     ctx.moveTo(at.x, at.y - 5);

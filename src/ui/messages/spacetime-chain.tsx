@@ -1,5 +1,5 @@
 import { withDisplayNames } from '../../model/log.ts';
-import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData, SpaceTimeItem } from '../../model/spacetime.ts';
 import { say } from '../strings/index.ts';
 import type { CausalRelations } from './causality.ts';
 import { messageName } from './message-filter.ts';
@@ -10,7 +10,7 @@ export function CausalChainRow({
   causality,
   choose,
 }: {
-  piece: SpaceTime;
+  piece: SpaceTimeDiagramData;
   causality: CausalRelations;
   choose: (seq: number) => void;
 }) {

@@ -1,7 +1,7 @@
 import type { RefObject } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
-import type { SpaceTime } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData } from '../../model/spacetime.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { bytes } from '../strings/format.ts';
@@ -13,14 +13,14 @@ import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { usePage } from '../state/context.ts';
 import { eventLogText } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
-import { firstTrue } from '../base/first-true.ts';
-import { cardLines } from './labels.ts';
+import { firstTrueKey } from '../base/first-true.ts';
+import { messageHoverCardLines } from './labels.ts';
 import { messageName } from './message-filter.ts';
 import type { HoverTooltip } from './spacetime-labels.tsx';
 
 interface Shown {
   readonly layout: SpaceTimeLayout | null;
-  readonly piece: SpaceTime | null;
+  readonly piece: SpaceTimeDiagramData | null;
   /** The sequence number of the selected message; null if none is selected. */
   readonly chosen: number | null;
   readonly causality: CausalRelations | null;
@@ -98,13 +98,13 @@ function under(layout: SpaceTimeLayout, point: Point): HoverTooltip | null {
   if (arrow === null) return null;
   const { message } = arrow;
   const { content, sentAt: at, dropped, waits = false } = message;
-  const fate = firstTrue({ waits, lost: dropped }, 'arrives');
-  const lines = content === undefined ? [] : cardLines({ ...message, content, at, fate });
+  const fate = firstTrueKey({ waits, lost: dropped }, 'arrives');
+  const lines = content === undefined ? [] : messageHoverCardLines({ ...message, content, at, fate });
   return { point, title: messageName(message), seq: message.seq, lines: [...lines, bytes(message.bytes)] };
 }
 
 /** Returns the time at which a message was sent, to which the page seeks to show the message. */
-function momentOf(piece: SpaceTime, seq: number): number | undefined {
+function momentOf(piece: SpaceTimeDiagramData, seq: number): number | undefined {
   const message =
     piece.items.find((item) => item.seq === seq)?.message ?? piece.pending.find((one) => one.seq === seq);
   return message?.sentAt;

@@ -11,7 +11,7 @@ import { formatMetric } from './format-figure.ts';
  */
 const STALL_FACTOR = 10;
 
-export interface ClickComparisonRow {
+export interface WithAndWithoutActionRow {
   readonly id?: FigureId;
   /** The id of the changefeed or view whose worst lag the row shows. */
   readonly lagOf?: string | null;
@@ -25,20 +25,20 @@ export interface ClickComparisonRow {
  * Returns the rows of the table that compares the runs with and without a user's click: up to three metrics, measured from the click to the
  * playhead.
  */
-export function clickComparisonRows(
+export function withAndWithoutActionRows(
   experiment: ExperimentState,
   changefeed: string | null,
-): ClickComparisonRow[] {
+): WithAndWithoutActionRow[] {
   return [...writeRows(experiment), ...lagRows(experiment, changefeed)];
 }
 
-function writeRows(experiment: ExperimentState): ClickComparisonRow[] {
+function writeRows(experiment: ExperimentState): WithAndWithoutActionRow[] {
   const words = say.story.table;
   const { with: a, without: b } = experiment.latest;
   const service = effectOnMetric(experiment, 'withoutService') ?? effectOnMetric(experiment, 'failedWrites');
   const hasWaits = a.waitedWrites + b.waitedWrites > 0;
   const hasFailures = a.failedWrites + b.failedWrites > 0;
-  const row = (name: string, id: FigureId, direction: number): ClickComparisonRow => {
+  const row = (name: string, id: FigureId, direction: number): WithAndWithoutActionRow => {
     const cells = [formatMetric(id, a[id]), formatMetric(id, b[id])] as const;
     return { id, name, cells, isLit: cells[0] !== cells[1] && ((a[id] ?? 0) - (b[id] ?? 0)) * direction > 0 };
   };
@@ -66,7 +66,7 @@ function stallsAlone(own: ExperimentFigures, other: ExperimentFigures): boolean 
   );
 }
 
-function lagRows(experiment: ExperimentState, changefeed: string | null): ClickComparisonRow[] {
+function lagRows(experiment: ExperimentState, changefeed: string | null): WithAndWithoutActionRow[] {
   const effect = effectOnMetric(experiment, 'lag', changefeed) ?? effectOnMetric(experiment, 'lag');
   const worstOf = ({ lags }: ExperimentFigures) =>
     lags.find(({ id }) => id === (effect?.subject ?? changefeed))?.worstUs;

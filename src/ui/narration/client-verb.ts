@@ -8,7 +8,7 @@ import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { bankAccountRangesOf } from '../subjects/banks.ts';
 import { unusedTxnName } from './txn-verbs.ts';
-import { disabledVerb, rewindingVerb, type Verb } from './verbs.ts';
+import { disabledActionVerb, actionVerbNeedingRewind, type ActionButtonVerb } from './verbs.ts';
 
 /** The reference to the client that sends the operations that the user types. */
 export const CLIENT_REF = refTo.process('client-1');
@@ -32,18 +32,18 @@ const AMOUNT = 5;
  * Returns the client's action button (verb): a write to a key in the chosen Region or, with a bank workload, a transfer from the first
  * account to the last.
  */
-export function clientVerb(
+export function clientActionButtonVerb(
   scenario: ScenarioDoc,
   commands: readonly Action[],
   frame: Frame,
   region: RegionRow | undefined,
-): Verb {
+): ActionButtonVerb {
   const [bank] = bankAccountRangesOf(scenario);
   const id = bank === undefined ? 'write-key' : 'transfer';
   const wayBack = rewindTargetOf(frame);
-  if (wayBack !== null) return rewindingVerb(id, wayBack);
+  if (wayBack !== null) return actionVerbNeedingRewind(id, wayBack);
   if (!frame.processes.some((each) => refTo.process(each.id) === CLIENT_REF && each.health === 'up'))
-    return disabledVerb(id, say.txn.why.noClient);
+    return disabledActionVerb(id, say.txn.why.noClient);
   if (bank === undefined) {
     const key = keyIn(region);
     const value = `v${commands.filter((each) => each.do === 'put' && each.key === key).length + 1}`;

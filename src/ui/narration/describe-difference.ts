@@ -1,6 +1,6 @@
 import type { Effect } from '../../model/outcome.ts';
-import { needsNoConfirmation, RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
-import { readEffectClause } from '../../model/describe-outcome.ts';
+import { isConclusiveAfterOnePair, RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
+import { describeReadDifference } from '../../model/describe-outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
 /**
@@ -10,7 +10,7 @@ import { say, tell } from '../strings/index.ts';
 const CLAUSES_MAX = 3;
 
 /** Describes in one sentence how the second of two runs differs beyond chance. Changes for the worse come first. */
-export function describeDifference(
+export function describeRunDifference(
   effects: readonly Effect[],
   who: 'variant' | 'edit',
   isTooSoon = false,
@@ -19,7 +19,7 @@ export function describeDifference(
   if (effects.length === 0) return isTooSoon ? words.tooSoon : words.none;
   const worse = effects.filter(({ a, b }) => b > a);
   const better = effects.filter(({ a, b }) => b < a);
-  const isRepeated = !effects.some(needsNoConfirmation);
+  const isRepeated = !effects.some(isConclusiveAfterOnePair);
   const pairs = isRepeated && who === 'variant' ? RUN_PAIRS_TO_CONFIRM : null;
   return worse.length === 0
     ? words.verdict(words.who[who], false, pairs, listOf(better), null)
@@ -48,6 +48,6 @@ function clauseOf({ figure, subject, a, b, isUsual }: Effect): string {
     case 'crossZoneBytes':
       return words[figure](b, a);
     default:
-      return tell(readEffectClause({ figure, subject, a, b }));
+      return tell(describeReadDifference({ figure, subject, a, b }));
   }
 }

@@ -1,32 +1,32 @@
 import { must } from '../../base/assert.ts';
 import { isDeepEqual } from '../../base/same.ts';
 import type { ActionKind } from '../../model/command.ts';
-import type { ExperimentState, CommandWriteProgress } from '../../model/experiment.ts';
+import type { ExperimentState, UserWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { voterCountOf } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { effectCauseTexts } from './cost-causes.ts';
-import { heldBackViewsText, viewRestartsText } from './design-effects.ts';
+import { viewsWaitingOnSlowViewText, viewRestartsText } from './design-effects.ts';
 import { computeNodeNumberOf } from './design-verbs/views.ts';
 import type { MeasuredExperiment } from './effect.ts';
 import {
   effectText,
   hasMeasuredEffects,
   isEffectOutdated,
-  isEffectOnView,
-  isWorse,
+  isEffectOnMaterializedView,
+  isEffectForTheWorse,
   describeRunWithoutCommands,
-  troubleTopicsOfEffects,
+  problemTopicsOfEffects,
 } from './effect.ts';
-import { groupByClick, clickCountOf } from './episode.ts';
-import type { Episode } from './episode.ts';
+import { groupCommandsByUserClick, countUserClicksInEpisode } from './episode.ts';
+import type { CommandEpisode } from './episode.ts';
 import { hasHappened } from './evidence.ts';
-import type { CommandEvidence, ProtocolStep } from './evidence.ts';
+import type { CommandNarrationData, ProtocolStep } from './evidence.ts';
 import { processLink } from './names.ts';
 import { highlightsOfCommand } from './highlights.ts';
 import type { ActionHighlights } from './highlights.ts';
@@ -47,7 +47,7 @@ import { worstProblemOfRun, appendReadProblems } from './trouble.ts';
 import type { RunProblemTopic } from './trouble.ts';
 import { describeAsOneTxn, txnProgressText } from './txn-steps.ts';
 import { describeCause } from '../base/cause-text.ts';
-import { spanMovedOnText } from './span-steps.ts';
+import { spanMovedAgainText } from './span-steps.ts';
 import { blockingCauseOf } from './repairs.ts';
 import { slowedTestWrite } from './write-steps.ts';
 
@@ -83,7 +83,7 @@ interface Draft extends TimedSentence {
   readonly isOfLastClick?: boolean;
 }
 
-export interface EpisodeDescription extends TimedSentence {
+export interface CommandEpisodeDescription extends TimedSentence {
   /** The first half of the sentence: what was done. */
   readonly opening: string;
   /** The text of what was done, as in `opening`, but for the last of several clicks alone. */
@@ -93,23 +93,23 @@ export interface EpisodeDescription extends TimedSentence {
   readonly isClosed: boolean;
 }
 
-export interface EpisodeContext {
+export interface EpisodeNarrationInput {
   readonly frame: Frame;
   readonly now: SimTime;
   readonly marks: readonly TimeAxisMark[];
-  readonly design: DesignId | null;
-  readonly ownWrite?: CommandWriteProgress | null | undefined;
+  readonly design: PublishedDesignId | null;
+  readonly ownWrite?: UserWriteProgress | null | undefined;
 }
 
 /**
  * Returns one sentence about a group of commands: what was done, then what is happening or, once the comparison with a run without them has
  * closed, what they caused.
  */
-export function describeEpisode(
-  episode: Episode,
+export function describeCommandEpisode(
+  episode: CommandEpisode,
   experiment: ExperimentState | null,
-  moment: EpisodeContext,
-): EpisodeDescription {
+  moment: EpisodeNarrationInput,
+): CommandEpisodeDescription {
   const told = episode.commands.map((command, i) => {
     const mark = moment.marks.find((each) => each.command === episode.spec.commands[i]);
     const targets = targetsOf(command, episode);
@@ -163,8 +163,8 @@ export function describeEpisode(
   };
 }
 
-function targetsOf(command: ScenarioCommand, { isMine, commands }: Episode): string[] | null {
-  const clicks = groupByClick(commands, (each) => each);
+function targetsOf(command: ScenarioCommand, { isMine, commands }: CommandEpisode): string[] | null {
+  const clicks = groupCommandsByUserClick(commands, (each) => each);
   if (!isMine || clicks.length === 1) return null;
   return (clicks.find((click) => click.includes(command)) ?? []).flatMap((each) => [
     ...('process' in each ? [each.process] : []),
@@ -176,7 +176,7 @@ function targetsOf(command: ScenarioCommand, { isMine, commands }: Episode): str
 function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand): string {
   const done = told.filter(({ refusal }) => refusal === null);
   return (
-    spanMovedOnText(command, evidence) ??
+    spanMovedAgainText(command, evidence) ??
     messageRecoveryText(evidence) ??
     addedStoreText(
       done.map((each) => each.command),
@@ -218,7 +218,7 @@ type ToldCommand = ReturnType<typeof tellCommand>;
 function tellCommand(
   command: ScenarioCommand,
   mark: TimeAxisMark | undefined,
-  known: Omit<CommandEvidence, 'words' | 'healed'>,
+  known: Omit<CommandNarrationData, 'words' | 'healed'>,
 ) {
   const says = mark?.says ?? '';
   const healed = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
@@ -234,7 +234,7 @@ function tellCommand(
  * says whether the cause of that harm is known.
  */
 function openingOf(
-  { isMine }: Episode,
+  { isMine }: CommandEpisode,
   told: readonly ToldCommand[],
   cost?: 'explained' | 'unexplained',
 ): string {
@@ -245,7 +245,7 @@ function openingOf(
     if (command.do === 'kill') return say.story.hasDied(processLink(command.process));
     if (command.do === 'restart') return say.story.isBack(processLink(command.process));
   }
-  const openings = groupByClick(done, ({ command }) => command).flatMap((click) =>
+  const openings = groupCommandsByUserClick(done, ({ command }) => command).flatMap((click) =>
     enablesPdBalancing(click.map(({ command }) => command))
       ? say.balance.did
       : (inEveryCluster(click) ?? describeAsOneTxn(click) ?? click.map(({ opening }) => opening)),
@@ -280,10 +280,10 @@ function inEveryCluster(done: readonly ToldCommand[]): string | null {
 }
 
 function sentenceOf(
-  episode: Episode,
+  episode: CommandEpisode,
   told: readonly ToldCommand[],
   opening: string,
-  { frame, now, marks }: EpisodeContext,
+  { frame, now, marks }: EpisodeNarrationInput,
   isClosed: boolean,
 ): Draft {
   const last = must(told.at(-1), 'a command of an episode');
@@ -319,7 +319,7 @@ function sentenceOf(
     if (waiting !== null)
       return then(at, joined(waiting, describeRunWithoutCommands(closed, frame, episode.isMine)), PRESENT);
     const words = closingSentence(episode, told, opening, closed, frame);
-    return { at, words, tells: troubleTopicsOfEffects(closed), isOfLastClick: !hasCost(closed) };
+    return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: !hasCost(closed) };
   }
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
@@ -331,13 +331,14 @@ function sentenceOf(
  * those are unknown, the clicks.
  */
 function closingSentence(
-  episode: Episode,
+  episode: CommandEpisode,
   told: readonly ToldCommand[],
   opening: string,
   closed: MeasuredExperiment,
   frame: Frame,
 ): string {
-  if (clickCountOf(episode) === 1 || !hasCost(closed)) return joined(opening, closingWords(told, closed));
+  if (countUserClicksInEpisode(episode) === 1 || !hasCost(closed))
+    return joined(opening, closingWords(told, closed));
   const last = must(told.at(-1), 'a command of an episode');
   const causes = effectCauseTexts(closed, frame);
   const all = joined(
@@ -365,10 +366,10 @@ function newViolation(marks: readonly TimeAxisMark[], from: SimTime, now: SimTim
 function stillWaiting(closed: MeasuredExperiment, frame: Frame, command: ScenarioCommand): string | null {
   return isEffectOutdated(closed, frame)
     ? describeOverdueWait(frame, command)
-    : heldBackViewsText(command, frame);
+    : viewsWaitingOnSlowViewText(command, frame);
 }
 
-function obstacleOf({ spec }: Episode, frame: Frame): string | null {
+function obstacleOf({ spec }: CommandEpisode, frame: Frame): string | null {
   const cause =
     frame.outcome.notCarriedOut.find(({ command }) => command === spec.commands.at(-1))?.cause ?? null;
   return cause && describeCause(cause.says, frame);
@@ -385,8 +386,10 @@ function hasCost({ effects, pair, isCutShort }: MeasuredExperiment): boolean {
 function isCostly(closed: MeasuredExperiment | null, frame: Frame): boolean {
   return (closed?.effects ?? []).some(
     (each) =>
-      isWorse(each) &&
-      (each.figure === 'withoutService' || each.figure === 'viewsRestarted' || isEffectOnView(frame, each)),
+      isEffectForTheWorse(each) &&
+      (each.figure === 'withoutService' ||
+        each.figure === 'viewsRestarted' ||
+        isEffectOnMaterializedView(frame, each)),
   );
 }
 
@@ -403,7 +406,7 @@ function recoveryOf(told: readonly ToldCommand[], frame: Frame): string | null {
   return disasterRecoveryText(frame) ?? (hasStruck ? words.struck : null);
 }
 
-function isOfDisaster({ isMine, commands }: Episode): boolean {
+function isOfDisaster({ isMine, commands }: CommandEpisode): boolean {
   return (
     !isMine || commands.some((command) => OF_A_DISASTER.has(command.do)) || commands.at(-1)?.do === 'heal'
   );

@@ -5,7 +5,7 @@ import type { RehearsalProgress, RehearsalSpec } from '../../model/rehearsal.ts'
 import { describeOpenOutages } from '../../model/describe-outcome.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rehearsesRestart } from '../../scenario/document/imported.ts';
+import { simulatesRollingRestart } from '../../scenario/document/imported.ts';
 import { unavailableRegions, zonesWithStores } from '../base/lookup.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
@@ -92,7 +92,7 @@ function tellOutage(
   if (frame.outcome.service.stalled)
     return describeOpenOutages(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
   // In a rolling restart, a store that is down is expected and is not reported.
-  if (isBrief) return cause === null || rehearsesRestart(scenario) ? null : words.unharmed(cause);
+  if (isBrief) return cause === null || simulatesRollingRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);
   return cause === null ? null : words.unharmed(cause);
 }
@@ -124,7 +124,7 @@ function tellRehearsal(
 ): string {
   const words = say.imported;
   const { state, moved, dropped, restarted, bytes, crossZoneBytes, lastAt } = progress;
-  const isRestart = rehearsesRestart(scenario);
+  const isRestart = simulatesRollingRestart(scenario);
   const planned = plannedStepCount(scenario, counts);
   const done = isRestart ? restarted : moved + dropped;
   const kept = upstreamStores(frame).flatMap(({ id, service }) =>

@@ -2,9 +2,9 @@ import type { Action } from '../../model/command.ts';
 import type { ExperimentFigures, RunPairComparison } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { TRAFFIC_CHANGE_MIN } from '../../model/outcome.ts';
+import { SIGNIFICANT_TRAFFIC_CHANGE } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -18,8 +18,8 @@ const STEADY_SHARE = 0.05;
  * Describes what a click did to the main metric of the design on show, such as cross-zone traffic for follower replication; null if there
  * is nothing to say about that metric.
  */
-export function designEffectText(
-  design: DesignId | null,
+export function effectOnDesignMetricText(
+  design: PublishedDesignId | null,
   effects: readonly Effect[],
   pair: RunPairComparison,
   frame: Frame,
@@ -74,12 +74,12 @@ function trafficWords(effects: readonly Effect[], { with: own, without }: RunPai
   if (before === null || after === null) return null;
   const isWithin = (share: number) => Math.abs(after - before) <= share * Math.min(before, after);
   if (isWithin(STEADY_SHARE) || bytes(before) === bytes(after)) return words.trafficStayed(after);
-  if (isWithin(TRAFFIC_CHANGE_MIN)) return words.trafficNear(before, after);
+  if (isWithin(SIGNIFICANT_TRAFFIC_CHANGE)) return words.trafficNear(before, after);
   return after < before && own.impairment > without.impairment ? words.trafficImpaired(after) : null;
 }
 
 /** Describes how many other views wait for a slowed view, in each cluster; null until the slowed view is late itself. */
-export function heldBackViewsText(told: Action | undefined, frame: Frame): string | null {
+export function viewsWaitingOnSlowViewText(told: Action | undefined, frame: Frame): string | null {
   if (told?.do !== 'slowView') return null;
   const waitsForIt = ({ cause }: StreamRow['views'][number]) =>
     cause?.says[0] === 'cause.view-slow' && cause.says[1] === told.view;

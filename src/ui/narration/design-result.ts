@@ -6,7 +6,7 @@ import { msToUs } from './format-figure.ts';
 import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
 
 /** Describes a design's result compared with its baseline, as the first sentences of a story's ending; null if nothing was measured. */
-export function describeDesignResult(compared: DesignComparison): string | null {
+export function describeDesignVsBaseline(compared: DesignComparison): string | null {
   const sides = comparisonSidesOf(compared);
   const [own, baseline] = sides;
   if (compared.design === 'partial-checkpoints') return ofViews(sides);

@@ -1,24 +1,32 @@
 import type { ActionOf } from '../../model/command.ts';
 import { say } from '../strings/index.ts';
 import { isSlowView, computeNodeNumberOf } from './design-verbs/views.ts';
-import { eventsSinceCommand, expectedStep, firstEventSinceCommand, stepIfFound } from './evidence.ts';
-import type { CommandEvidence, ProtocolStep } from './evidence.ts';
+import {
+  eventsSinceCommand,
+  expectedProtocolStep,
+  firstEventSinceCommand,
+  protocolStepIfFound,
+} from './evidence.ts';
+import type { CommandNarrationData, ProtocolStep } from './evidence.ts';
 
 /**
  * Returns the protocol steps that follow a change of a view's speed. This file has the steps of the designs' own actions; those of an
  * outage are in `outage-steps.ts`.
  */
 
-export function slowViewSteps(action: ActionOf['slowView'], evidence: CommandEvidence): ProtocolStep[] {
+export function slowViewProtocolSteps(
+  action: ActionOf['slowView'],
+  evidence: CommandNarrationData,
+): ProtocolStep[] {
   const { steps } = say.story;
   const { view, rowUs } = action;
-  const set = expectedStep(steps.takes(view, rowUs), evidence);
+  const set = expectedProtocolStep(steps.takes(view, rowUs), evidence);
   const commitOf = (test: (event: { view: string; stream: string; at: number }) => boolean) =>
     firstEventSinceCommand(evidence, 'stream.committed', test);
   if (!isSlowView(action))
     return [
       set,
-      expectedStep(
+      expectedProtocolStep(
         steps.viewCommits,
         commitOf((event) => event.view === view),
       ),
@@ -27,11 +35,11 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: CommandEvi
   const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, evidence)));
   if (queuedAt === Infinity) return [set];
   const outcomes = streams.flatMap(({ id, params }) => {
-    if (params.scope === 'global') return expectedStep(steps.globalCommitWaits, { at: queuedAt });
+    if (params.scope === 'global') return expectedProtocolStep(steps.globalCommitWaits, { at: queuedAt });
     // Say that other views commit only if the checkpoint scope is 'view'. With a wider scope, their commit may have waited for the slow
     // view.
     if (params.scope !== 'view') return [];
-    return stepIfFound(
+    return protocolStepIfFound(
       steps.othersCommit,
       commitOf((event) => event.stream === id && event.view !== view && event.at >= queuedAt),
     );
@@ -39,14 +47,14 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: CommandEvi
   const distinct = outcomes.filter(
     ({ words }, i) => outcomes.findIndex((other) => other.words === words) === i,
   );
-  return [set, expectedStep(steps.barriersQueue, { at: queuedAt }), ...distinct.sort(byMoment)];
+  return [set, expectedProtocolStep(steps.barriersQueue, { at: queuedAt }), ...distinct.sort(byMoment)];
 }
 
 /**
  * Returns the first time that a barrier was sent to the view before the view had passed the previous barrier; Infinity if that never
  * happened.
  */
-function queuedSince(view: string, stream: string, evidence: CommandEvidence): number {
+function queuedSince(view: string, stream: string, evidence: CommandNarrationData): number {
   const sent = eventsSinceCommand(
     evidence,
     'stream.injected',
@@ -67,17 +75,17 @@ function byMoment(a: ProtocolStep, b: ProtocolStep): number {
 }
 
 /** Returns a step for the first restart of each streaming cluster. */
-export function viewRestartSteps(evidence: CommandEvidence): ProtocolStep[] {
+export function viewRestartProtocolSteps(evidence: CommandNarrationData): ProtocolStep[] {
   const { streams } = evidence.frame;
   return streams.flatMap(({ id }) => {
     const restart = firstEventSinceCommand(evidence, 'stream.restarting', ({ stream }) => stream === id);
     const words = say.story.steps.viewsRestart(restart?.views.length ?? 0);
-    return stepIfFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
+    return protocolStepIfFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
   });
 }
 
 /** Returns a step for each view that has moved away from the compute node `process`. */
-export function viewMoveSteps(process: string, evidence: CommandEvidence): ProtocolStep[] {
+export function viewMoveProtocolSteps(process: string, evidence: CommandNarrationData): ProtocolStep[] {
   return eventsSinceCommand(evidence, 'stream.moved', ({ from }) => from === process).map(
     ({ view, to, at }) => ({
       words: say.story.steps.viewMoves(view, computeNodeNumberOf(to) ?? to),
@@ -86,21 +94,21 @@ export function viewMoveSteps(process: string, evidence: CommandEvidence): Proto
   );
 }
 
-export function unregisterNodeSteps(
+export function unregisterNodeProtocolSteps(
   { process }: ActionOf['unregisterNode'],
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
 ): ProtocolStep[] {
-  const moves = viewMoveSteps(process, evidence);
+  const moves = viewMoveProtocolSteps(process, evidence);
   const back = firstEventSinceCommand(
     evidence,
     'stream.running',
     ({ at }) => at >= (moves[0]?.at ?? Infinity),
   );
-  return [...moves, ...stepIfFound(say.story.steps.viewsRun, back)];
+  return [...moves, ...protocolStepIfFound(say.story.steps.viewsRun, back)];
 }
 
 /** Returns the steps in which the leader changed its route to a replica (through an agent, or direct), once for each replica and route. */
-export function replicationAgentSteps(evidence: CommandEvidence): ProtocolStep[] {
+export function replicationAgentProtocolSteps(evidence: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
   const every = eventsSinceCommand(evidence, 'raft.agent-changed');
   // A leader keeps retrying a replication agent that it cannot reach. Skip such a retry if the leader later gives up on that agent again.
@@ -117,26 +125,29 @@ export function replicationAgentSteps(evidence: CommandEvidence): ProtocolStep[]
     }));
 }
 
-export function disasterSteps(_: unknown, evidence: CommandEvidence): ProtocolStep[] {
+export function disasterProtocolSteps(_: unknown, evidence: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
-  return [expectedStep(steps.upstreamLost, evidence), expectedStep(steps.replicationStops, evidence)];
+  return [
+    expectedProtocolStep(steps.upstreamLost, evidence),
+    expectedProtocolStep(steps.replicationStops, evidence),
+  ];
 }
 
 /** Returns the steps of a disaster recovery: the recovery tool's phases, and the first commit after them. */
-export function recoverySteps(_: unknown, evidence: CommandEvidence): ProtocolStep[] {
+export function recoveryProtocolSteps(_: unknown, evidence: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
   const names: Readonly<Record<string, string>> = say.recovery.phases;
   const hasGivenUp =
     (firstEventSinceCommand(evidence, 'recovery.refused') ??
       firstEventSinceCommand(evidence, 'recovery.failed')) !== undefined;
   return [
-    expectedStep(steps.toolStarts, evidence),
+    expectedProtocolStep(steps.toolStarts, evidence),
     ...eventsSinceCommand(evidence, 'recovery.phase')
       .filter(({ phase }) => phase !== 'first-commit')
       .map(({ phase, at }) => ({ words: names[phase] ?? phase, at })),
     ...(hasGivenUp
       ? []
-      : [expectedStep(steps.consistent, firstEventSinceCommand(evidence, 'recovery.ended'))]),
-    ...stepIfFound(steps.serviceBack, firstEventSinceCommand(evidence, 'recovery.served')),
+      : [expectedProtocolStep(steps.consistent, firstEventSinceCommand(evidence, 'recovery.ended'))]),
+    ...protocolStepIfFound(steps.serviceBack, firstEventSinceCommand(evidence, 'recovery.served')),
   ];
 }

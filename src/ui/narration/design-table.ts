@@ -1,5 +1,5 @@
 import { P99_MIN_COUNT } from '../../model/range.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
 import { comparisonSidesOf } from '../subjects/sides.ts';
 import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
@@ -7,7 +7,7 @@ import type { FigureId } from '../../model/figure-table.ts';
 import { formatMetric } from './format-figure.ts';
 
 /** A row of a design's table: one metric, with a cell for each compared side. */
-export interface DesignRow {
+export interface DesignComparisonRow {
   readonly id?: FigureId;
   readonly name: string;
   readonly cells: readonly string[];
@@ -22,13 +22,16 @@ export function comparisonSideName({ id, stream }: ComparisonSide, form: 'short'
  * Returns the compared runs or clusters in the order of the table's columns. Baselines come last, because the first column is emphasised. A
  * streaming cluster with global checkpoints counts as a baseline.
  */
-export function designColumns(compared: DesignComparison): ComparisonSide[] {
+export function designComparisonColumns(compared: DesignComparison): ComparisonSide[] {
   const isAlternative = ({ isBaseline, stream }: ComparisonSide) => isBaseline || stream?.scope === 'global';
   return comparisonSidesOf(compared).toSorted((a, b) => Number(isAlternative(a)) - Number(isAlternative(b)));
 }
 
 /** Returns the three rows of the table under a design's chart: what the design gains, and what that costs. */
-export function designTableRows(design: DesignId, sides: readonly ComparisonSide[]): DesignRow[] {
+export function designComparisonRows(
+  design: PublishedDesignId,
+  sides: readonly ComparisonSide[],
+): DesignComparisonRow[] {
   const words = say.designs.rows;
   const row = (name: string, id: FigureId) => ({
     id,
@@ -79,7 +82,7 @@ function nameOfAge(sides: readonly ComparisonSide[]): string {
     : words.othersAge([...new Set(troubled.map(({ name }) => name))]);
 }
 
-function viewsRow(sides: readonly ComparisonSide[]): DesignRow {
+function viewsRow(sides: readonly ComparisonSide[]): DesignComparisonRow {
   const words = say.designs.rows;
   const hasRestarts = sides.some(({ stream }) => (stream?.restarted.length ?? 0) > 0);
   return {

@@ -1,6 +1,6 @@
 import type { ActionOf } from '../../model/command.ts';
 import { say } from '../strings/index.ts';
-import type { CommandEvidence } from './evidence.ts';
+import type { CommandNarrationData } from './evidence.ts';
 import { withServerLinks, zoneLink } from './names.ts';
 
 /**
@@ -10,7 +10,7 @@ import { withServerLinks, zoneLink } from './names.ts';
 
 export function describeFaultStart(
   { fault, with: given }: ActionOf['fault'],
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
 ): string {
   const { actions } = say.story;
   const name = (param: string) => nameOf(String(given[param]), evidence);
@@ -23,7 +23,7 @@ export function describeFaultStart(
   return actions.beganFault(withServerLinks(evidence.words));
 }
 
-export function describeFaultHeal(evidence: CommandEvidence): string {
+export function describeFaultHeal(evidence: CommandNarrationData): string {
   const { actions } = say.story;
   const { healed } = evidence;
   switch (healed?.[0]) {
@@ -41,7 +41,7 @@ export function describeFaultHeal(evidence: CommandEvidence): string {
 }
 
 /** Returns the marked-up name of a process, or of a zone given as `az:az-1`. */
-function nameOf(id: string, evidence: CommandEvidence): string {
+function nameOf(id: string, evidence: CommandNarrationData): string {
   if (id.startsWith('az:')) return zoneLink(id.slice('az:'.length), evidence);
   return withServerLinks(id);
 }

@@ -2,7 +2,7 @@ import type { StateBeforeCommand } from '../../model/experiment.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { hasHappened } from './evidence.ts';
-import type { CommandEvidence } from './evidence.ts';
+import type { CommandNarrationData } from './evidence.ts';
 import { mergeEventsOf, splitEventsOf, leaderTransferEventsOf } from './region-steps.ts';
 
 /** What the cluster diagram highlights after an action: the change in magenta, and the previous state in dashed lines. */
@@ -16,7 +16,10 @@ export interface ActionHighlights {
   readonly lostSpans?: StateBeforeCommand['spans'];
 }
 
-export function highlightsOfCommand(command: ScenarioCommand, evidence: CommandEvidence): ActionHighlights {
+export function highlightsOfCommand(
+  command: ScenarioCommand,
+  evidence: CommandNarrationData,
+): ActionHighlights {
   if (command.do === 'splitRegion') {
     const { proposed, cut } = splitEventsOf(command, evidence);
     if (proposed !== undefined && hasHappened(cut, evidence))

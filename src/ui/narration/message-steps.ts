@@ -1,14 +1,19 @@
 import type { ActionOf } from '../../model/command.ts';
-import type { MessageRecovery } from '../../model/experiment.ts';
+import type { LostMessageRecovery } from '../../model/experiment.ts';
 import { say } from '../strings/index.ts';
-import { expectedStep, stepIfFound, type CommandEvidence, type ProtocolStep } from './evidence.ts';
+import {
+  expectedProtocolStep,
+  protocolStepIfFound,
+  type CommandNarrationData,
+  type ProtocolStep,
+} from './evidence.ts';
 import { markUpEntityNames } from './markup.ts';
-import { clusterRecoverySteps } from './outage-steps.ts';
+import { clusterRecoveryProtocolSteps } from './outage-steps.ts';
 
 type Tampering = ActionOf['dropMessage' | 'delayMessage'];
 
 /** Describes the drop or delay of a message, as the predicate of a sentence; null unless it is a Raft message. */
-export function describeMessageFault(action: Tampering, evidence: CommandEvidence): string | null {
+export function describeMessageFault(action: Tampering, evidence: CommandNarrationData): string | null {
   const fate = fateOf(evidence);
   if (fate === null) return null;
   const name = markUpEntityNames(
@@ -17,19 +22,19 @@ export function describeMessageFault(action: Tampering, evidence: CommandEvidenc
   return action.do === 'dropMessage' ? say.arrow.dropped(name) : say.arrow.delayed(name, action.byUs);
 }
 
-export function messageFaultSteps(action: Tampering, evidence: CommandEvidence): ProtocolStep[] {
+export function messageFaultProtocolSteps(action: Tampering, evidence: CommandNarrationData): ProtocolStep[] {
   const fate = fateOf(evidence);
-  if (fate === null) return clusterRecoverySteps(evidence);
+  if (fate === null) return clusterRecoveryProtocolSteps(evidence);
   const { steps } = say.arrow;
   return [
-    expectedStep(action.do === 'dropMessage' ? steps.dropped : steps.delayed, evidence),
-    ...stepIfFound(steps.rejects(say.story.process(fate.to)), { at: fate.rejectedAt }),
-    ...(fate.end === null ? [] : [expectedStep(steps[fate.end.how], fate.end)]),
+    expectedProtocolStep(action.do === 'dropMessage' ? steps.dropped : steps.delayed, evidence),
+    ...protocolStepIfFound(steps.rejects(say.story.process(fate.to)), { at: fate.rejectedAt }),
+    ...(fate.end === null ? [] : [expectedProtocolStep(steps[fate.end.how], fate.end)]),
   ];
 }
 
 /** Describes what Raft has done so far about a dropped or delayed message; null after any other action. */
-export function messageRecoveryText(evidence: CommandEvidence): string | null {
+export function messageRecoveryText(evidence: CommandNarrationData): string | null {
   const fate = fateOf(evidence);
   if (fate === null) return null;
   const { end, at } = fate;
@@ -38,6 +43,6 @@ export function messageRecoveryText(evidence: CommandEvidence): string | null {
   return evidence.now >= (evidence.experiment?.closedAt ?? Infinity) ? say.arrow.open : '';
 }
 
-function fateOf({ at, experiment }: CommandEvidence): MessageRecovery | null {
+function fateOf({ at, experiment }: CommandNarrationData): LostMessageRecovery | null {
   return experiment?.message?.at === at ? experiment.message : null;
 }

@@ -4,7 +4,7 @@ import { storeIdOf } from '../base/server-name.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
-import type { CommandEvidence } from './evidence.ts';
+import type { CommandNarrationData } from './evidence.ts';
 import { markUpEntityNames } from './markup.ts';
 
 /** Replaces the server ids in an action's text by marked-up display names: `capture-b` becomes "capture B", as in every other sentence. */
@@ -22,7 +22,7 @@ export function processLink(process: ProcessId): string {
   return marked`[[${store === 0 ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
 }
 
-export function zoneLink(zone: string, { frame }: CommandEvidence): string {
+export function zoneLink(zone: string, { frame }: CommandNarrationData): string {
   const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
   return marked`[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
 }

@@ -4,36 +4,46 @@ import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
-import { disasterSteps, recoverySteps, slowViewSteps, unregisterNodeSteps } from './design-steps.ts';
-import { isSlowView, computeNodeNumberOf } from './design-verbs/views.ts';
-import { expectedStep, firstEventSinceCommand, hasHappened, stepIfFound } from './evidence.ts';
-import type { CommandEvidence, ProtocolStep } from './evidence.ts';
-import { describeFaultStart, describeFaultHeal } from './fault-openings.ts';
-import { describeMessageFault, messageFaultSteps } from './message-steps.ts';
-import { withServerLinks, processLink, zoneLink } from './names.ts';
-import { clusterRecoverySteps } from './outage-steps.ts';
 import {
-  membershipSteps,
+  disasterProtocolSteps,
+  recoveryProtocolSteps,
+  slowViewProtocolSteps,
+  unregisterNodeProtocolSteps,
+} from './design-steps.ts';
+import { isSlowView, computeNodeNumberOf } from './design-verbs/views.ts';
+import {
+  expectedProtocolStep,
+  firstEventSinceCommand,
+  hasHappened,
+  protocolStepIfFound,
+} from './evidence.ts';
+import type { CommandNarrationData, ProtocolStep } from './evidence.ts';
+import { describeFaultStart, describeFaultHeal } from './fault-openings.ts';
+import { describeMessageFault, messageFaultProtocolSteps } from './message-steps.ts';
+import { withServerLinks, processLink, zoneLink } from './names.ts';
+import { clusterRecoveryProtocolSteps } from './outage-steps.ts';
+import {
+  membershipProtocolSteps,
   mergeEventsOf,
-  mergeSteps,
+  mergeProtocolSteps,
   splitEventsOf,
-  splitSteps,
+  splitProtocolSteps,
   leaderTransferEventsOf,
-  leaderTransferSteps,
+  leaderTransferProtocolSteps,
 } from './region-steps.ts';
-import { describeTxnStatement, statementSteps } from './txn-steps.ts';
-import { captureJoinSteps, spanMoveEventsOf, moveSteps } from './span-steps.ts';
+import { describeTxnStatement, txnStatementProtocolSteps } from './txn-steps.ts';
+import { captureJoinProtocolSteps, spanMoveEventsOf, spanMoveProtocolSteps } from './span-steps.ts';
 import { slowedTestWrite, describeWriteReply } from './write-steps.ts';
 
 /** The functions that narrate one kind of action. */
 interface Narration<A> {
   /** Returns what was done, as the predicate of a sentence: "killed capture B". The text must be true at `evidence.now`. */
-  opening(action: A, evidence: CommandEvidence): string;
-  steps(action: A, evidence: CommandEvidence): ProtocolStep[];
+  opening(action: A, evidence: CommandNarrationData): string;
+  steps(action: A, evidence: CommandNarrationData): ProtocolStep[];
   /** Returns the system's answer, for an action that is a request, such as a read. */
-  reply?(action: A, evidence: CommandEvidence): TimedReply | undefined;
+  reply?(action: A, evidence: CommandNarrationData): TimedReply | undefined;
   /** Returns when the action was complete. Only actions whose duration is reported have this method. */
-  doneAt?(action: A, evidence: CommandEvidence): SimTime | undefined;
+  doneAt?(action: A, evidence: CommandNarrationData): SimTime | undefined;
 }
 
 export interface TimedReply {
@@ -42,24 +52,26 @@ export interface TimedReply {
 }
 
 const actions = () => say.story.actions;
-const whatFollows = (_: unknown, evidence: CommandEvidence): ProtocolStep[] => clusterRecoverySteps(evidence);
+const whatFollows = (_: unknown, evidence: CommandNarrationData): ProtocolStep[] =>
+  clusterRecoveryProtocolSteps(evidence);
 
 /** The default narration, which quotes the action's own text: "chose to restart every store, one after the other". */
 const CHOSEN: Narration<unknown> = {
   opening: (_, { words }) => actions().chose(withServerLinks(words)),
   steps: whatFollows,
 };
-const askedPd = (_: unknown, { words }: CommandEvidence): string => actions().askedPd(withServerLinks(words));
-const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
+const askedPd = (_: unknown, { words }: CommandNarrationData): string =>
+  actions().askedPd(withServerLinks(words));
+const MEMBERSHIP = { opening: askedPd, steps: membershipProtocolSteps };
 
 /** Finds the answer to a typed operation by its text, since an earlier operation may be answered after this one was sent. */
-const answerTo = (action: Action, evidence: CommandEvidence) =>
+const answerTo = (action: Action, evidence: CommandNarrationData) =>
   firstEventSinceCommand(evidence, 'client.answered', ({ typed }) => typed === typedActionText(action));
 
 /** The narration of an operation that was typed for a client. Its text is the user's, and is not searched for server names. */
 const TYPED: Narration<Action> = {
   opening: (_, { words }) => actions().sent(words),
-  steps: (action, evidence) => [expectedStep(say.story.steps.answered, answerTo(action, evidence))],
+  steps: (action, evidence) => [expectedProtocolStep(say.story.steps.answered, answerTo(action, evidence))],
   reply(action, evidence) {
     const answered = answerTo(action, evidence);
     return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
@@ -73,10 +85,10 @@ const WRITE: Narration<Action> = {
 
 const TAMPERING: Narration<ActionOf['dropMessage' | 'delayMessage']> = {
   opening: (action, evidence) => describeMessageFault(action, evidence) ?? CHOSEN.opening(action, evidence),
-  steps: messageFaultSteps,
+  steps: messageFaultProtocolSteps,
 };
 
-const STATEMENT = { opening: describeTxnStatement, steps: statementSteps };
+const STATEMENT = { opening: describeTxnStatement, steps: txnStatementProtocolSteps };
 
 /** The narration of a disaster-recovery tool. The result of a recovery is described elsewhere, from the frame, together with its disaster. */
 const TOOL: Narration<unknown> = {
@@ -104,18 +116,21 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
 function stops(
   how: 'dies' | 'freezes',
   processes: readonly ProcessId[],
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
 ): ProtocolStep[] {
   const [only] = processes.length === 1 ? processes : [];
-  if (only === undefined) return clusterRecoverySteps(evidence, processes);
+  if (only === undefined) return clusterRecoveryProtocolSteps(evidence, processes);
   // Name a compute node only by its number in the protocol step. The narration's sentence already names its streaming cluster, or says that
   // the node stopped in all clusters.
   const node = computeNodeNumberOf(only);
   const name = node === undefined ? say.story.process(only) : say.story.node(node);
-  return [expectedStep(say.story.steps[how](name), evidence), ...clusterRecoverySteps(evidence, processes)];
+  return [
+    expectedProtocolStep(say.story.steps[how](name), evidence),
+    ...clusterRecoveryProtocolSteps(evidence, processes),
+  ];
 }
 
-function inZone(zone: string, { frame }: CommandEvidence): readonly ProcessId[] {
+function inZone(zone: string, { frame }: CommandNarrationData): readonly ProcessId[] {
   return frame.processes.flatMap((row) => (row.az === zone ? [row.id] : []));
 }
 
@@ -123,16 +138,16 @@ function cutZoneOf({ fault, with: given }: ActionOf['fault']): string | null {
   return fault === 'partition-az' ? String(given['az']) : null;
 }
 
-function ddlSteps({ op }: ActionOf['ddl'], evidence: CommandEvidence): ProtocolStep[] {
+function ddlSteps({ op }: ActionOf['ddl'], evidence: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
   const version = firstEventSinceCommand(evidence, 'ddl.submitted')?.version;
   const its = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
     firstEventSinceCommand(evidence, kind, (event) => event.version === version);
   return [
-    expectedStep(steps.jobCommits, its('ddl.done')),
-    expectedStep(steps.barsTables(isGlobalBarrier(op)), its('ddl.pulled')),
-    expectedStep(steps.ddlSent, its('ddl.sent')),
-    expectedStep(steps.ddlDone, its('ddl.finished')),
+    expectedProtocolStep(steps.jobCommits, its('ddl.done')),
+    expectedProtocolStep(steps.barsTables(isGlobalBarrier(op)), its('ddl.pulled')),
+    expectedProtocolStep(steps.ddlSent, its('ddl.sent')),
+    expectedProtocolStep(steps.ddlDone, its('ddl.finished')),
   ];
 }
 
@@ -145,7 +160,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       if (!isCut) return actions().askedToSplit(action.region);
       return actions().split(action.region, slowedTestWrite(evidence) !== undefined);
     },
-    steps: splitSteps,
+    steps: splitProtocolSteps,
     doneAt: (action, evidence) => splitEventsOf(action, evidence).ready?.at,
   },
   mergeRegion: {
@@ -154,7 +169,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       if (hasHappened(closed, evidence)) return actions().merged(action.region, closed.region);
       return actions().askedToMerge(action.region, action.target ?? null);
     },
-    steps: mergeSteps,
+    steps: mergeProtocolSteps,
     doneAt: (action, evidence) => mergeEventsOf(action, evidence).ready?.at,
   },
   transferLeader: {
@@ -162,7 +177,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       actions()[
         hasHappened(leaderTransferEventsOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'
       ](action.region, action.store),
-    steps: leaderTransferSteps,
+    steps: leaderTransferProtocolSteps,
     doneAt: (action, evidence) => leaderTransferEventsOf(action, evidence).ready?.at,
   },
   addPeer: MEMBERSHIP,
@@ -192,17 +207,17 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   restart: {
     opening: ({ process }) => actions().restarted(processLink(process)),
     steps: ({ process }, evidence) => [
-      ...stepIfFound(
+      ...protocolStepIfFound(
         say.story.steps.registers,
         firstEventSinceCommand(evidence, 'capture.registered', (event) => event.process === process),
       ),
-      ...clusterRecoverySteps(evidence),
+      ...clusterRecoveryProtocolSteps(evidence),
     ],
   },
   resume: { opening: ({ process }) => actions().thawed(processLink(process)), steps: whatFollows },
   killAz: {
     opening: ({ az: zone }, evidence) => actions().cutPower(zoneLink(zone, evidence)),
-    steps: ({ az: zone }, evidence) => clusterRecoverySteps(evidence, inZone(zone, evidence)),
+    steps: ({ az: zone }, evidence) => clusterRecoveryProtocolSteps(evidence, inZone(zone, evidence)),
   },
   restartAz: {
     opening: ({ az: zone }, evidence) => actions().restoredPower(zoneLink(zone, evidence)),
@@ -251,12 +266,12 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
         processLink(action.to),
       );
     },
-    steps: moveSteps,
+    steps: spanMoveProtocolSteps,
   },
   drainCapture: CHOSEN,
   addCapture: {
     opening: ({ az: zone }, evidence) => actions().addedCapture(zoneLink(zone, evidence)),
-    steps: captureJoinSteps,
+    steps: captureJoinProtocolSteps,
   },
   ddl: {
     opening: ({ op, table, to }) =>
@@ -275,7 +290,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       const zone = cutZoneOf(action);
       // Show only the cluster's recovery. Captures in the isolated zone also lose their spans, but a second row of protocol steps would not
       // fit.
-      return clusterRecoverySteps(evidence, zone === null ? [] : inZone(zone, evidence));
+      return clusterRecoveryProtocolSteps(evidence, zone === null ? [] : inZone(zone, evidence));
     },
   },
   heal: { opening: (_, evidence) => describeFaultHeal(evidence), steps: whatFollows },
@@ -287,9 +302,9 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   delayMessage: TAMPERING,
   duplicateMessage: CHOSEN,
 
-  disaster: { opening: () => actions().destroyedUpstream, steps: disasterSteps },
+  disaster: { opening: () => actions().destroyedUpstream, steps: disasterProtocolSteps },
   switchover: { ...TOOL, steps: () => [] },
-  recover: { ...TOOL, steps: recoverySteps },
+  recover: { ...TOOL, steps: recoveryProtocolSteps },
   redoMeta: TOOL,
   backup: TOOL,
   restore: TOOL,
@@ -297,13 +312,13 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   sql: {
     opening: ({ text }) => actions().sent(text),
     steps: ({ text }, evidence) => [
-      expectedStep(say.story.steps.sent, evidence),
-      expectedStep(
+      expectedProtocolStep(say.story.steps.sent, evidence),
+      expectedProtocolStep(
         say.story.steps.answered,
         firstEventSinceCommand(evidence, 'stream.answered', (event) => event.text === text),
       ),
       // A SELECT changes nothing, so a later restart of the cluster is not one of its steps.
-      ...(/^\s*select\b/i.test(text) ? [] : clusterRecoverySteps(evidence)),
+      ...(/^\s*select\b/i.test(text) ? [] : clusterRecoveryProtocolSteps(evidence)),
     ],
     reply({ text }, evidence) {
       const answered = firstEventSinceCommand(evidence, 'stream.answered', (event) => event.text === text);
@@ -318,29 +333,29 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
   slowView: {
     opening: (action) => actions()[isSlowView(action) ? 'slowedView' : 'spedUpView'](action.view),
-    steps: slowViewSteps,
+    steps: slowViewProtocolSteps,
   },
   failActor: {
     opening: ({ view }) => actions().failedView(view),
     steps: (_, evidence) => [
-      expectedStep(say.story.steps.actorFails, evidence),
-      ...clusterRecoverySteps(evidence),
+      expectedProtocolStep(say.story.steps.actorFails, evidence),
+      ...clusterRecoveryProtocolSteps(evidence),
     ],
   },
   failUpload: CHOSEN,
   unregisterNode: {
     opening: ({ process }) => actions().unregistered(processLink(process)),
-    steps: unregisterNodeSteps,
+    steps: unregisterNodeProtocolSteps,
   },
   failCommit: CHOSEN,
 };
 
 /** Returns an action's opening text, steps, reply and completion time, from its entry in `NARRATIONS`. */
-export function narrateAction(action: Action, evidence: CommandEvidence) {
+export function narrateAction(action: Action, evidence: CommandNarrationData) {
   return apply(action.do, action, evidence);
 }
 
-function apply<K extends ActionKind>(kind: K, action: ActionOf[K], evidence: CommandEvidence) {
+function apply<K extends ActionKind>(kind: K, action: ActionOf[K], evidence: CommandNarrationData) {
   const narration = NARRATIONS[kind];
   return {
     opening: narration.opening(action, evidence),

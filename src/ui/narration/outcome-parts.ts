@@ -1,5 +1,5 @@
 import { describeWait, currentWaitsOf } from '../../model/cause.ts';
-import type { Wait } from '../../model/cause.ts';
+import type { WaiterWithCause } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import {
   describeCommandProblems,
@@ -15,7 +15,7 @@ import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { isLockWaitGap } from '../../model/outcome.ts';
 
 /** A scenario with the checks and the outcome of its run. Both a frame and a report can supply `checks` and `outcome`. */
-export interface JudgedRun {
+export interface RunWithOutcome {
   readonly scenario: ScenarioDoc;
   /** The run's checks. `title` is absent when they come from a report. */
   readonly checks: readonly { readonly id: string; readonly title?: string }[];
@@ -24,7 +24,7 @@ export interface JudgedRun {
 
 const WAITS_MAX = 4;
 
-export interface OutcomePart {
+export interface OutcomeTextSection {
   readonly id: 'waiting' | 'safety' | 'service' | 'reads' | 'delivery' | 'notJudged' | 'commands';
   /** The part's sentences. Never empty: a part with nothing to report says so. */
   readonly sentences: readonly string[];
@@ -34,7 +34,7 @@ export interface OutcomePart {
  * Describes an outcome part by part, in the page's language. There is a part for waits only if something is waiting, for reads only if the
  * run has readers, and for commands only if something is wrong with them.
  */
-export function outcomePartsOf(run: JudgedRun): readonly OutcomePart[] {
+export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeTextSection[] {
   const { scenario, outcome } = run;
   const words = say.outcome;
   const { withoutServiceMs, gaps } = outcome.service;
@@ -69,14 +69,14 @@ export function outcomePartsOf(run: JudgedRun): readonly OutcomePart[] {
  * Describes a wait in an imported cluster, with the real ids. Regions are not listed, since one simulated Region may represent many real
  * ones.
  */
-function tellRealWait({ what, cause }: Wait, scenario: ScenarioDoc): string {
+function tellRealWait({ what, cause }: WaiterWithCause, scenario: ScenarioDoc): string {
   return withRealIds(
     tell(describeWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause })),
     scenario,
   );
 }
 
-function safetyOf({ checks, outcome: { safety } }: JudgedRun): string[] {
+function safetyOf({ checks, outcome: { safety } }: RunWithOutcome): string[] {
   const words = say.outcome;
   if (safety.violated.length === 0) return [words.held(safety.judged)];
   const violated = checks

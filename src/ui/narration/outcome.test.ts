@@ -4,8 +4,8 @@ import type { Delivery, Effect, Gap, Outcome } from '../../model/outcome.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { loadLanguage } from '../strings/index.ts';
-import { outcomePartsOf } from './outcome-parts.ts';
-import { describeDifference } from './describe-difference.ts';
+import { outcomeTextSectionsOf } from './outcome-parts.ts';
+import { describeRunDifference } from './describe-difference.ts';
 
 afterEach(() => loadLanguage('en'));
 
@@ -26,7 +26,7 @@ const FEED: Delivery = {
 
 function parts(outcome: Outcome): string[] {
   const checks = [{ id: 'c', title: 'Leaders are single' }];
-  return outcomePartsOf({ scenario, checks, outcome }).map(({ sentences }) => sentences.join(' '));
+  return outcomeTextSectionsOf({ scenario, checks, outcome }).map(({ sentences }) => sentences.join(' '));
 }
 
 test('the parts of an outcome tell what is missing', () => {
@@ -73,7 +73,7 @@ test.each<[readonly Effect[], string]>([
     'The variant is worse: causality is violated 2 times.',
   ],
 ])('a difference is told in one sentence: %#', (effects, sentence) => {
-  expect(describeDifference(effects, 'variant')).toBe(sentence);
+  expect(describeRunDifference(effects, 'variant')).toBe(sentence);
 });
 
 test('many effects are counted, in Chinese too', async () => {
@@ -83,7 +83,7 @@ test('many effects are counted, in Chinese too', async () => {
     a: 500,
     b: 4_000,
   }));
-  expect(describeDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
+  expect(describeRunDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
   await loadLanguage('zh');
-  expect(describeDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
+  expect(describeRunDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
 });

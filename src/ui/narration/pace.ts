@@ -1,4 +1,4 @@
-import type { UndoRow } from '../../model/frame.ts';
+import type { UndoRecoveryRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ProtocolStep } from './evidence.ts';
 
@@ -68,7 +68,7 @@ const READING = { us: 1_200_000, rate: 0.1 };
  * Returns the slow-motion ranges for a rollback of the downstream cluster (undo), so that each inverse transaction can be seen. Playback
  * slows already in the read phase, so as not to skip the first ones. The ranges are bounded, in case the undo is stuck.
  */
-export function undoSlowMotion(undo: UndoRow | null = null): SpeedRange[] {
+export function undoSlowMotion(undo: UndoRecoveryRow | null = null): SpeedRange[] {
   if (undo === null || undo.phase === 'over') return [];
   const { phase, since: from, total } = undo;
   if (phase === 'reads') return [{ from, to: from + READING.us, rate: READING.rate }];

@@ -1,7 +1,7 @@
 import { P99_MIN_COUNT } from '../../model/range.ts';
 import type { RangeFigures, TimeRange } from '../../model/range.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { briefDuration, bytes, formatCount, formatDecimal, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { msToUs } from './format-figure.ts';
@@ -14,7 +14,7 @@ export interface TimeRangeTableRow {
 
 /** Selects the rows that a table of time ranges shows besides the standard metrics. */
 export interface RangeTableOptions {
-  readonly design: DesignId | null;
+  readonly design: PublishedDesignId | null;
   readonly hasReads: boolean;
 }
 
@@ -47,7 +47,7 @@ export function timeRangeTableRows(
   });
   const rowIf = (applies: (figures: RangeFigures) => boolean, ...given: Parameters<typeof row>) =>
     columns.some(applies) ? [row(...given)] : [];
-  const designRows: Record<DesignId, () => TimeRangeTableRow[]> = {
+  const designRows: Record<PublishedDesignId, () => TimeRangeTableRow[]> = {
     'rawkv-cdc': () => [],
     ticdc: () => [row(say.designs.rows.usualLag, ({ medianLagMs }) => [age(medianLagMs)])],
     undo: () => [row(words.atRisk, (each) => [age(each.medianAtRiskMs), age(each.worstAtRiskMs)])],

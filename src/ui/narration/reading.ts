@@ -3,7 +3,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { widthInLetters } from '../strings/format.ts';
-import { writtenCaptions } from './narrate.ts';
+import { authoredCaptionsSoFar } from './narrate.ts';
 import { playbackRateAt, type SpeedRange } from './pace.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import { stripMarkup } from './markup.ts';
@@ -31,7 +31,7 @@ export function readingTimeUs(words: string): number {
 }
 
 /** Returns the captions' times as far as the scenario alone gives them. A caption that waits for an event has null. */
-export function writtenCaptionTimes({ beats }: ScenarioDoc): CaptionTimes {
+export function authoredCaptionTimes({ beats }: ScenarioDoc): CaptionTimes {
   const at = beats.map(({ on }) => ('at' in on ? on.at : null));
   return { at, reached: at.includes(null) ? -1 : Infinity };
 }
@@ -52,7 +52,7 @@ export function captionReadingPace(
   if (times.reached <= now) return [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   const to = Math.min(times.reached, ...times.at.flatMap((at) => (at !== null && at > now ? at : [])));
   if (to === Infinity) return [];
-  const caption = writtenCaptions(scenario, marks, now, Infinity).at(-1);
+  const caption = authoredCaptionsSoFar(scenario, marks, now, Infinity).at(-1);
   const stop = { from: to, to, rate };
   if (caption === undefined) return [stop];
   const from = Math.max(caption.at, shownFrom);
@@ -75,7 +75,7 @@ export function storyProgressAt(
   now: SimTime,
   shownFrom: SimTime = 0,
 ): StoryProgress {
-  const captions = writtenCaptions(scenario, marks, now, Infinity);
+  const captions = authoredCaptionsSoFar(scenario, marks, now, Infinity);
   const { at = 0, words = '' } = captions.at(-1) ?? {};
   const done = scenario.commands.findLast((command) => command.at <= now)?.at ?? 0;
   const timed = scenario.beats.flatMap(({ on }) => ('at' in on ? [on.at] : []));
@@ -122,7 +122,7 @@ export function watchDurationUs(
   endAt: SimTime,
 ): number {
   const times = {
-    at: writtenCaptions(scenario, marks, endAt, Infinity).map(({ at }) => at),
+    at: authoredCaptionsSoFar(scenario, marks, endAt, Infinity).map(({ at }) => at),
     reached: Infinity,
   };
   let viewerUs = 0;

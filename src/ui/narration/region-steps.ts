@@ -2,14 +2,19 @@ import type { ActionOf } from '../../model/command.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
-import { eventsSinceCommand, expectedStep, firstEventSinceCommand, stepIfFound } from './evidence.ts';
-import type { CommandEvidence, TimedEvent, ProtocolStep } from './evidence.ts';
+import {
+  eventsSinceCommand,
+  expectedProtocolStep,
+  firstEventSinceCommand,
+  protocolStepIfFound,
+} from './evidence.ts';
+import type { CommandNarrationData, TimedEvent, ProtocolStep } from './evidence.ts';
 
 /** Captures that subscribe again after the same error do so within this time of each other. */
 const BURST_US = 50_000;
 
 /** Finds the milestone events of a Region split, as far as the trace has them. */
-export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: CommandEvidence) {
+export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: CommandNarrationData) {
   const proposed = firstEventSinceCommand(
     evidence,
     'region.split-proposed',
@@ -25,7 +30,7 @@ export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: Com
   return { proposed, cut, elected, ready: readyAfter(evidence, fresh, elected, elected?.store) };
 }
 
-export function mergeEventsOf({ region }: ActionOf['mergeRegion'], evidence: CommandEvidence) {
+export function mergeEventsOf({ region }: ActionOf['mergeRegion'], evidence: CommandNarrationData) {
   const frozen = firstEventSinceCommand(
     evidence,
     'region.updated',
@@ -41,7 +46,7 @@ export function mergeEventsOf({ region }: ActionOf['mergeRegion'], evidence: Com
 
 export function leaderTransferEventsOf(
   { region, store }: ActionOf['transferLeader'],
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
 ) {
   const told = firstEventSinceCommand(
     evidence,
@@ -57,43 +62,52 @@ export function leaderTransferEventsOf(
   return { told, asks, elected, ready: readyAfter(evidence, region, elected, store) };
 }
 
-export function splitSteps(action: ActionOf['splitRegion'], evidence: CommandEvidence): ProtocolStep[] {
+export function splitProtocolSteps(
+  action: ActionOf['splitRegion'],
+  evidence: CommandNarrationData,
+): ProtocolStep[] {
   const { proposed, cut, elected, ready } = splitEventsOf(action, evidence);
   const { steps } = say.story;
   return [
-    expectedStep(steps.proposed, proposed),
-    expectedStep(steps.cut(cut?.store ?? null), cut),
-    expectedStep(
+    expectedProtocolStep(steps.proposed, proposed),
+    expectedProtocolStep(steps.cut(cut?.store ?? null), cut),
+    expectedProtocolStep(
       elected === undefined ? steps.newElects : steps.elects(elected.region, elected.store),
       elected,
     ),
-    expectedStep(steps.takesWrites, ready),
+    expectedProtocolStep(steps.takesWrites, ready),
     ...capturesFollow(evidence, proposed?.newRegion ?? 0, elected),
   ];
 }
 
-export function mergeSteps(action: ActionOf['mergeRegion'], evidence: CommandEvidence): ProtocolStep[] {
+export function mergeProtocolSteps(
+  action: ActionOf['mergeRegion'],
+  evidence: CommandNarrationData,
+): ProtocolStep[] {
   const { frozen, closed, ready } = mergeEventsOf(action, evidence);
   const { steps } = say.story;
   return [
-    expectedStep(steps.frozen(action.region), frozen),
-    expectedStep(steps.seamCloses, closed),
-    expectedStep(steps.takesWrites, ready),
+    expectedProtocolStep(steps.frozen(action.region), frozen),
+    expectedProtocolStep(steps.seamCloses, closed),
+    expectedProtocolStep(steps.takesWrites, ready),
     ...capturesFollow(evidence, closed?.region ?? 0, closed),
   ];
 }
 
-export function leaderTransferSteps(
+export function leaderTransferProtocolSteps(
   action: ActionOf['transferLeader'],
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
 ): ProtocolStep[] {
   const { told, asks, elected, ready } = leaderTransferEventsOf(action, evidence);
   const { steps } = say.story;
   return [
-    expectedStep(steps.campaignNow, told),
-    expectedStep(steps.asksForVotes, asks),
-    expectedStep(steps.leads, elected),
-    expectedStep(ready?.kind === 'ts.led' ? clockStep(ready, evidence) : steps.freshTimestamps, ready),
+    expectedProtocolStep(steps.campaignNow, told),
+    expectedProtocolStep(steps.asksForVotes, asks),
+    expectedProtocolStep(steps.leads, elected),
+    expectedProtocolStep(
+      ready?.kind === 'ts.led' ? clockStep(ready, evidence) : steps.freshTimestamps,
+      ready,
+    ),
     ...capturesFollow(evidence, action.region, elected),
   ];
 }
@@ -102,7 +116,10 @@ export function leaderTransferSteps(
  * Returns the text of the step about a new leader's hybrid clock. The leader advances the clock only if it is behind the Region's largest
  * timestamp, and then to just past that.
  */
-function clockStep({ store, maxTs, clock }: TimedEvent<'ts.led'>, { experiment }: CommandEvidence): string {
+function clockStep(
+  { store, maxTs, clock }: TimedEvent<'ts.led'>,
+  { experiment }: CommandNarrationData,
+): string {
   const { steps } = say.story;
   if (clock <= maxTs) return steps.clockBehind;
   const wasAhead = experiment?.before?.clocks.some(([id, ts]) => id === store && ts > maxTs) === true;
@@ -110,9 +127,9 @@ function clockStep({ store, maxTs, clock }: TimedEvent<'ts.led'>, { experiment }
 }
 
 /** Returns the protocol steps of adding, removing or moving a replica. */
-export function membershipSteps(
+export function membershipProtocolSteps(
   { region }: { readonly region: RegionId },
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
 ): ProtocolStep[] {
   const ofRegion = (event: { readonly region: RegionId }) => event.region === region;
   const changed = firstEventSinceCommand(
@@ -122,15 +139,18 @@ export function membershipSteps(
   );
   const { steps } = say.story;
   return [
-    expectedStep(steps.membershipChanges, changed),
-    ...stepIfFound(steps.snapshotSent, firstEventSinceCommand(evidence, 'raft.snapshot-sent', ofRegion)),
-    expectedStep(steps.done, firstEventSinceCommand(evidence, 'pd.operator-finished', ofRegion)),
+    expectedProtocolStep(steps.membershipChanges, changed),
+    ...protocolStepIfFound(
+      steps.snapshotSent,
+      firstEventSinceCommand(evidence, 'raft.snapshot-sent', ofRegion),
+    ),
+    expectedProtocolStep(steps.done, firstEventSinceCommand(evidence, 'pd.operator-finished', ofRegion)),
   ];
 }
 
 /** Returns the event in which PD cancelled the operator that the command created, if PD did. */
 export function operatorCancellation(
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
 ): TimedEvent<'pd.operator-cancelled'> | undefined {
   const created = firstEventSinceCommand(evidence, 'pd.operator-created', ({ at }) => at === evidence.at);
   return firstEventSinceCommand(
@@ -140,7 +160,7 @@ export function operatorCancellation(
   );
 }
 
-function leaderOf(evidence: CommandEvidence, region: RegionId, store?: StoreId) {
+function leaderOf(evidence: CommandNarrationData, region: RegionId, store?: StoreId) {
   return firstEventSinceCommand(
     evidence,
     'raft.role-changed',
@@ -150,7 +170,7 @@ function leaderOf(evidence: CommandEvidence, region: RegionId, store?: StoreId) 
 
 /** Finds the event after which a new leader can timestamp writes: it has fresh timestamps from PD, or has advanced its hybrid clock. */
 function readyAfter(
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
   region: RegionId,
   after: { readonly at: SimTime } | undefined,
   store?: StoreId,
@@ -163,7 +183,7 @@ function readyAfter(
 }
 
 function capturesFollow(
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
   region: RegionId,
   after: { readonly at: SimTime } | undefined,
 ): ProtocolStep[] {
@@ -179,6 +199,6 @@ function capturesFollow(
     'cdc.subscribed',
     ({ requestId }) => requestId === last?.requestId,
   );
-  const step = expectedStep(say.story.steps.capturesFollow, last);
+  const step = expectedProtocolStep(say.story.steps.capturesFollow, last);
   return [asked === undefined ? step : { ...step, beganAt: asked.at }];
 }

@@ -1,6 +1,6 @@
 import { isDeepEqual } from '../../base/same.ts';
 import { faultEndingCommands } from '../../hunt/healing.ts';
-import { blocksUntilAction, waitNeedsUserAction, currentWaitsOf } from '../../model/cause.ts';
+import { blocksUntilUserActs, waitNeedsUserAction, currentWaitsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
@@ -13,7 +13,7 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { txnEndActions } from '../offers/txn-offers.ts';
-import { pendingViewMove, viewVerbs } from './design-verbs/views.ts';
+import { pendingViewMove, materializedViewActionVerbs } from './design-verbs/views.ts';
 
 /** A button that repairs what the cluster is waiting for, such as by restarting a process. */
 export interface RepairButton {
@@ -27,7 +27,7 @@ export interface RepairButton {
  * Returns the buttons that repair a root cause; none if the wait ends by itself. If several processes are stopped, bringing back any one is
  * enough.
  */
-export function repairsForCause(cause: Cause | null): RepairButton[] {
+export function repairButtonsForCause(cause: Cause | null): RepairButton[] {
   if (cause === null) return [];
   const {
     end,
@@ -72,7 +72,7 @@ export function remainingRepairButtons(
     if (state === 'stopped' || state === 'failed')
       offer({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);
   for (const { id } of frame.stores) offer({ do: 'evictLeader', store: id, state: 'off' }, words.letLead(id));
-  const [slow] = viewVerbs({ frame, selection: null });
+  const [slow] = materializedViewActionVerbs({ frame, selection: null });
   const slowedByMe = mine.flatMap((each) => (each.do === 'slowView' ? each.view : []));
   if (slow?.name === 'restore-speed' && slow.action !== null)
     offer(slow.action, say.story.waysOut.speedUp(slow.target), !slowedByMe.includes(slow.target));
@@ -80,7 +80,7 @@ export function remainingRepairButtons(
 }
 
 /** Returns the buttons for a blocked command: repair its obstacle, or cancel PD's operator. */
-export function repairsForCommand(
+export function repairButtonsForCommand(
   { cause, command }: UnfulfilledCommand,
   commands: readonly Action[],
   { pd, pdCause }: Frame,
@@ -91,7 +91,7 @@ export function repairsForCommand(
     pdCause === null &&
     pd.some(({ operators }) => operators.some((each) => blocksUserOperators(each, region)));
   const cancel: RepairButton = { action: { do: 'removeOperator', region }, words: say.story.waysOut.cancel };
-  return [...repairsForCause(cause), ...(hasOperator ? [cancel] : [])];
+  return [...repairButtonsForCause(cause), ...(hasOperator ? [cancel] : [])];
 }
 
 /** Returns the cause of a wait for an idle transaction that the script will not end; null if there is none. */
@@ -108,7 +108,7 @@ export function idleTxnCauseOf({ outcome, at }: Frame, commands: readonly Scenar
 
 /** What keeps the cluster from working until somebody acts; null if nothing does. */
 export function blockingCauseOf({ pdCause, outcome }: Frame): Cause | null {
-  return [pdCause, ...currentWaitsOf(outcome).map(({ cause }) => cause)].find(blocksUntilAction) ?? null;
+  return [pdCause, ...currentWaitsOf(outcome).map(({ cause }) => cause)].find(blocksUntilUserActs) ?? null;
 }
 
 /**

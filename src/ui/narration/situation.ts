@@ -1,5 +1,5 @@
-import { blocksUntilAction, innermostChainLink, describeWait, currentWaitsOf } from '../../model/cause.ts';
-import type { Cause, Wait } from '../../model/cause.ts';
+import { blocksUntilUserActs, innermostChainLink, describeWait, currentWaitsOf } from '../../model/cause.ts';
+import type { Cause, WaiterWithCause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Delivery } from '../../model/outcome.ts';
@@ -7,7 +7,7 @@ import type { WaitStatement } from '../../model/words/causes.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
-import { heldBackViewsText } from './design-effects.ts';
+import { viewsWaitingOnSlowViewText } from './design-effects.ts';
 import { markUpEntityNames } from './markup.ts';
 import { describeReadClientProblem } from './trouble.ts';
 
@@ -15,14 +15,14 @@ import { describeReadClientProblem } from './trouble.ts';
 
 /** Describes a wait that will not end until somebody acts; null if there is none. */
 export function describeBlockedWait(frame: Frame, told?: Action): string | null {
-  const waits = currentWaitsOf(frame.outcome).filter(({ cause }) => blocksUntilAction(cause));
+  const waits = currentWaitsOf(frame.outcome).filter(({ cause }) => blocksUntilUserActs(cause));
   return gravest(waits, frame, told) ?? describePdOutage(frame);
 }
 
 /** Describes the loss of PD, if it lasts until somebody acts; else null. Cached timestamps may hide that loss from every write. */
 export function describePdOutage(frame: Frame): string | null {
   const { pdCause } = frame;
-  if (pdCause === null || !blocksUntilAction(pdCause)) return null;
+  if (pdCause === null || !blocksUntilUserActs(pdCause)) return null;
   return say.story.situations.noPd(
     innermostChainLink(pdCause, 'via.pd-majority') !== undefined,
     describeCause(pdCause.says, frame),
@@ -37,7 +37,11 @@ export function describeCurrentWait(frame: Frame, told?: Action): string | null 
   const waits = currentWaitsOf(frame.outcome);
   if (waits.length === 0) return null;
   const lasting = waits.filter(({ cause }) => !isPassing(cause, told));
-  return describeBlockedWait(frame, told) ?? gravest(lasting, frame, told) ?? heldBackViewsText(told, frame);
+  return (
+    describeBlockedWait(frame, told) ??
+    gravest(lasting, frame, told) ??
+    viewsWaitingOnSlowViewText(told, frame)
+  );
 }
 
 /**
@@ -63,7 +67,7 @@ export function isDeliveryCatchingUp({ state, wrong, cause }: Delivery): boolean
 }
 
 /** Describes the most serious wait. Refused writes come first, then a wait caused by the action `told`, whose root cause is not repeated. */
-function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
+function gravest(waits: readonly WaiterWithCause[], frame: Frame, told: Action | undefined): string | null {
   // Report refused writes first: they are worse than any wait.
   const refusal = waits.find(({ refused }) => refused);
   if (refusal !== undefined) return markUpEntityNames(describeCause(describeWait(refusal), frame));
@@ -92,13 +96,13 @@ function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
  * Describes a wait by what will end it. The full cause is kept if it adds information: a target's error code, or which process is in a zone
  * that is cut off.
  */
-function tellEnd(wait: Wait): WaitStatement {
+function tellEnd(wait: WaiterWithCause): WaitStatement {
   const { says, end } = wait.cause;
   const isNews = says[0] === 'cause.refused' || says[0] === 'cause.zone-cut-off';
   return isNews || end === 'step' ? describeWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
 }
 
-function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
+function isClientStopped({ what, cause: { chain, end } }: WaiterWithCause): boolean {
   return what[0] === 'waiter.writes' && chain.length === 0 && (end === 'restart' || end === 'resume');
 }
 
@@ -106,7 +110,7 @@ function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
  * Describes the wait of a read client, or of a client that is down or paused; null for other waits. A read client's wait is described only
  * if the sentence has already named the root cause. A stopped client sends no writes, so none is said to wait.
  */
-function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
+function clientWords({ what, cause }: WaiterWithCause, frame: Frame, isRootTold: boolean): string | null {
   if (what[0] === 'waiter.reader') return isRootTold ? describeReadClientProblem(frame.outcome) : null;
   if (!isClientStopped({ what, cause })) return null;
   const words = say.story.situations;
@@ -114,7 +118,7 @@ function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
 }
 
 /** Returns a dedicated sentence for the most common kinds of wait, such as a Region without a leader; null for any other wait. */
-function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
+function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootTold: boolean): string | null {
   const words = say.story.situations;
   const root = markUpEntityNames(describeCause(cause.says, frame));
   const first = cause.chain[0]?.[0];
@@ -126,7 +130,7 @@ function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
   if (isRootTold && first === 'via.leader' && isLeaderless) return words.noLeader(regions);
   const isProcessTold = isRootTold && cause.fault === null;
   if (isProcessTold && first === 'via.span' && cause.end === 'lease') return words.spansStand;
-  if (!blocksUntilAction(cause)) return null;
+  if (!blocksUntilUserActs(cause)) return null;
   if (first === 'via.replicas') return words.mergeWaits(root);
   if (first === 'via.majority' && regions.length > 0)
     return words.noMajority(regions.length, upstreamRegions(frame.regions).length, root);

@@ -1,9 +1,14 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
-import { expectedStep, firstEventSinceCommand, hasHappened, filterEvidence } from './evidence.ts';
-import type { CommandEvidence, TimedEvent, ProtocolStep } from './evidence.ts';
-import { spanTakeoverSteps } from './outage-steps.ts';
+import {
+  expectedProtocolStep,
+  firstEventSinceCommand,
+  hasHappened,
+  filterNarrationRecords,
+} from './evidence.ts';
+import type { CommandNarrationData, TimedEvent, ProtocolStep } from './evidence.ts';
+import { spanTakeoverProtocolSteps } from './outage-steps.ts';
 
 /** Narrates the span moves that a command asked for. The TiCDC owner may move other spans for other reasons at the same time. */
 
@@ -11,7 +16,7 @@ import { spanTakeoverSteps } from './outage-steps.ts';
  * Finds the events in which a TiCDC span began to move, and in which the target capture took it over. Spans that are reassigned from a lost
  * capture start in the state `Absent`, and so do not match.
  */
-export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence: CommandEvidence) {
+export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence: CommandNarrationData) {
   const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;
   const began = firstEventSinceCommand(
     evidence,
@@ -26,7 +31,10 @@ export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence:
   return { began, done };
 }
 
-export function moveSteps(action: ActionOf['moveSpan'], evidence: CommandEvidence): ProtocolStep[] {
+export function spanMoveProtocolSteps(
+  action: ActionOf['moveSpan'],
+  evidence: CommandNarrationData,
+): ProtocolStep[] {
   const { began, done } = spanMoveEventsOf(action, evidence);
   if (began === undefined) return [];
   return stepsOf(
@@ -35,16 +43,16 @@ export function moveSteps(action: ActionOf['moveSpan'], evidence: CommandEvidenc
   );
 }
 
-export function captureJoinSteps(_: unknown, evidence: CommandEvidence): ProtocolStep[] {
+export function captureJoinProtocolSteps(_: unknown, evidence: CommandNarrationData): ProtocolStep[] {
   const registered = firstEventSinceCommand(evidence, 'capture.registered');
   return [
-    expectedStep(say.story.steps.registers, registered),
+    expectedProtocolStep(say.story.steps.registers, registered),
     ...stepsOf(evidence, ({ primary, secondary }) => (secondary ?? primary) === registered?.capture),
   ];
 }
 
 /** Returns a sentence if the balancer has moved the span on to another capture since; else null. */
-export function spanMovedOnText(action: Action, evidence: CommandEvidence): string | null {
+export function spanMovedAgainText(action: Action, evidence: CommandNarrationData): string | null {
   if (action.do !== 'moveSpan') return null;
   const { done } = spanMoveEventsOf(action, evidence);
   if (!hasHappened(done, evidence) || evidence.frame.at < done.at) return null;
@@ -58,11 +66,11 @@ export function spanMovedOnText(action: Action, evidence: CommandEvidence): stri
 }
 
 function stepsOf(
-  evidence: CommandEvidence,
+  evidence: CommandNarrationData,
   isOwn: (change: TimedEvent<'span.state-changed'>) => boolean,
 ): ProtocolStep[] {
-  const own = filterEvidence(evidence, ({ at, event }) =>
+  const own = filterNarrationRecords(evidence, ({ at, event }) =>
     event.kind === 'span.state-changed' ? isOwn({ ...event, at }) : event.kind === 'cdc.initialized',
   );
-  return spanTakeoverSteps(own, 0, []);
+  return spanTakeoverProtocolSteps(own, 0, []);
 }

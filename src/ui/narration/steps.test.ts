@@ -4,9 +4,9 @@ import type { Frame } from '../../model/frame.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { testFrame } from '../base/testing.ts';
-import type { CommandEvidence } from './evidence.ts';
-import { leaderTransferSteps } from './region-steps.ts';
-import { stepsOfWrite } from './write-steps.ts';
+import type { CommandNarrationData } from './evidence.ts';
+import { leaderTransferProtocolSteps } from './region-steps.ts';
+import { protocolStepsOfWrite } from './write-steps.ts';
 
 const FRAME: Frame = { ...testFrame(), changefeeds: [] };
 const WON: TraceEvent = {
@@ -25,8 +25,8 @@ function lastStep(event: TraceEvent, clockBefore = 0) {
     records: [WON, event].map((each, n) => ({ n, at: n, by: 'store-2', item: n, cause: 0, event: each })),
     before: { leaders: [], spans: [], clocks: [[2, clockBefore as Ts]] },
   };
-  const evidence = { at: 0, frame: FRAME, experiment } as CommandEvidence;
-  return leaderTransferSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);
+  const evidence = { at: 0, frame: FRAME, experiment } as CommandNarrationData;
+  return leaderTransferProtocolSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);
 }
 
 test.each([
@@ -47,8 +47,7 @@ test('the timestamps of a later leader do not tick the step of this one', () => 
 
 test('a commit is no write to disk where followers acknowledge from memory', () => {
   const attempt = { region: 1, committedAt: 5 } as WriteAttempt;
-  expect([true, false].map((isDurable) => stepsOfWrite(attempt, FRAME, isDurable)[1]?.words)).toEqual([
-    'on two of three disks',
-    'committed in Raft',
-  ]);
+  expect([true, false].map((isDurable) => protocolStepsOfWrite(attempt, FRAME, isDurable)[1]?.words)).toEqual(
+    ['on two of three disks', 'committed in Raft'],
+  );
 });

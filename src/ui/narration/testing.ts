@@ -1,9 +1,9 @@
-import type { ExperimentSpec, ExperimentState, CommandWriteProgress } from '../../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState, UserWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { episodeAt, episodesOf } from './episode.ts';
+import { commandEpisodeAt, groupCommandsIntoEpisodes } from './episode.ts';
 import { stripMarkup } from './markup.ts';
 import { narrate } from './narrate.ts';
 import type { Narrative } from './narrate.ts';
@@ -16,9 +16,9 @@ interface Run {
   readonly at: SimTime;
   frame(): Frame;
   marks(): readonly TimeAxisMark[];
-  followCommand?(write: CommandWriteProgress['write']): {
+  followCommand?(write: UserWriteProgress['write']): {
     advance(until: SimTime, itemsMax: number): boolean;
-    readonly followed: CommandWriteProgress;
+    readonly followed: UserWriteProgress;
   };
   experiment(spec: ExperimentSpec): {
     advance(until: SimTime, itemsMax: number): boolean;
@@ -36,8 +36,8 @@ export function narrateRun(
 ): Narrative & { readonly plain: string; readonly experiment: ExperimentState | null } {
   const { doc: scenario, at: now } = run;
   const { commands } = scenario;
-  const episodes = episodesOf(original, scenario, commands);
-  const episode = episodeAt(episodes, now);
+  const episodes = groupCommandsIntoEpisodes(original, scenario, commands);
+  const episode = commandEpisodeAt(episodes, now);
   const write = latestUserWriteAt(episodes, now);
   const follower = write && run.followCommand?.(write);
   while (follower?.advance(now + aheadUs, 10_000) === false);

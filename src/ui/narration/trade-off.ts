@@ -2,21 +2,21 @@ import { isDeepEqual } from '../../base/same.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import {
   flatCurveReasonOf,
-  hiddenLowerBounds,
-  isBeyondChance,
+  unplottedLowerBoundFigures,
+  isSignificantDifference,
   isFigureLowerBound,
   type PlottedFigureId,
-  type PointReason,
+  type TradeOffStatusReason,
   type PointResult,
-  type PointStatus,
+  type TradeOffPointStatus,
 } from '../../model/trade-off.ts';
 import type { TradeOffRemark } from '../../model/words/point.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { designOf } from '../../scenario/library/design-of.ts';
-import { DIALS, type Dial } from '../../scenario/trade-off/dials.ts';
+import { publishedDesignOf } from '../../scenario/library/design-of.ts';
+import { TRADE_OFF_DIALS, type TradeOffDial } from '../../scenario/trade-off/dials.ts';
 import { notesOnTradeOff } from '../../scenario/trade-off/notes.ts';
-import { longestRunUs, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
-import { resultOfPoint, type PlanResults } from '../../scenario/trade-off/report.ts';
+import { longestRunUs, type PlannedChartPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
+import { resultOfPoint, type TradeOffRunResults } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { say, tell } from '../strings/index.ts';
 import { comparisonSideIdOf } from '../subjects/sides.ts';
@@ -27,25 +27,25 @@ import { marked } from '../strings/marked.ts';
 /** The state of a trade-off plot, which varies one setting over several runs: the planned runs, the results so far, and the selected point. */
 export interface TradeOffCurves {
   readonly plan: VaryPlan;
-  readonly answers: PlanResults;
-  readonly chosen: PlannedPoint;
+  readonly answers: TradeOffRunResults;
+  readonly chosen: PlannedChartPoint;
 }
 
-export interface ShownPoint {
-  readonly point: PlannedPoint;
+export interface TradeOffPointWithResult {
+  readonly point: PlannedChartPoint;
   readonly result: PointResult | null;
 }
 
 /** Returns the trade-off's points with their results, in the order of the x axis. */
-export function shownPoints({ plan, answers }: TradeOffCurves): ShownPoint[] {
+export function tradeOffPointsWithResults({ plan, answers }: TradeOffCurves): TradeOffPointWithResult[] {
   return plan.values
     .flatMap((value) => plan.points.filter((point) => point.value === value))
     .map((point) => ({ point, result: resultOfPoint(plan, answers, point) }));
 }
 
 /** Returns the points at the selected value of the setting, one for each line of the plot. */
-export function chosenPoints(curves: TradeOffCurves): ShownPoint[] {
-  return shownPoints(curves).filter(({ point }) => point.value === curves.chosen.value);
+export function pointsAtSelectedValue(curves: TradeOffCurves): TradeOffPointWithResult[] {
+  return tradeOffPointsWithResults(curves).filter(({ point }) => point.value === curves.chosen.value);
 }
 
 /** Returns the display name of a scenario field; '' if the field is known only by its path. */
@@ -61,7 +61,7 @@ export function nameOfSetting({ dial, over: [path = ''] }: VaryPlan): string {
 }
 
 export function formatSettingValue({ dial: id, values }: VaryPlan, value: string): string {
-  const dial: Dial | null = id && DIALS[id];
+  const dial: TradeOffDial | null = id && TRADE_OFF_DIALS[id];
   const label = dial?.labels?.[values.indexOf(value)] ?? value;
   return label.length > 24
     ? `#${values.indexOf(value) + 1}`
@@ -71,10 +71,10 @@ export function formatSettingValue({ dial: id, values }: VaryPlan, value: string
 /** Returns the legend's name for a point's line; '' if the plot has only one line. */
 export function plotLineName(
   { against, dial, points }: VaryPlan,
-  { line, run, stream }: PlannedPoint,
+  { line, run, stream }: PlannedChartPoint,
 ): string {
   const { lines } = say.tradeOff;
-  const design = designOf(points[0]?.run ?? null);
+  const design = publishedDesignOf(points[0]?.run ?? null);
   if (points.every((point) => point.line === 'own')) return '';
   if (line === 'hlc') return 'HLC';
   if (against === 'dial') return lines[dial === 'ycsb-a' ? 'timestamps' : 'lease'][line];
@@ -99,7 +99,7 @@ export function formatPointMetric(id: PlottedFigureId, result: PointResult | nul
   return `${isFigureLowerBound(id, result.status) && value !== null ? '≥\u00a0' : ''}${formatPlottedValue(id, value)}`;
 }
 
-export function describePointReason(reason: PointReason): string {
+export function describePointReason(reason: TradeOffStatusReason): string {
   return 'is' in reason ? say.tradeOff.notes[reason.is](reason.about) : withDisplayNames(tell(reason));
 }
 
@@ -114,7 +114,7 @@ export function describePointStatus({ status, why }: PointResult): string {
 export function describeTradeOff(curves: TradeOffCurves): string {
   const { plan, chosen } = curves;
   const words = say.tradeOff;
-  const all = chosenPoints(curves);
+  const all = pointsAtSelectedValue(curves);
   const value = marked`[[|${formatSettingValue(plan, chosen.value)}]]`;
   const opening = plan.dial
     ? words.dials[plan.dial].opening(value)
@@ -122,7 +122,7 @@ export function describeTradeOff(curves: TradeOffCurves): string {
   const result = all.find(({ point }) => point === chosen)?.result ?? null;
   if (result === null) return words.running(opening);
   if (result.status !== 'ok') {
-    const bounds = hiddenLowerBounds(result, plan.figures).map((id) =>
+    const bounds = unplottedLowerBoundFigures(result, plan.figures).map((id) =>
       words.bound(words.figures[id], formatPointMetric(id, result)),
     );
     const reasons = [...result.why.slice(0, 2).map(describePointReason), ...bounds];
@@ -132,7 +132,7 @@ export function describeTradeOff(curves: TradeOffCurves): string {
   const fine = all.filter((each) => each.result?.status === 'ok');
   const [upper, lower] = plan.figures.map((id) => contrastOf(plan, id, fine));
   const isDial = plan.against !== 'flags' && fine.length === all.length;
-  if (plan.dial && upper && lower && isDial && isDeepEqual(plan.figures, DIALS[plan.dial].figures))
+  if (plan.dial && upper && lower && isDial && isDeepEqual(plan.figures, TRADE_OFF_DIALS[plan.dial].figures))
     return words.dials[plan.dial].says(opening, upper, lower);
   return words.says(opening, [upper ?? [], lower ?? []].flat());
 }
@@ -140,7 +140,7 @@ export function describeTradeOff(curves: TradeOffCurves): string {
 function contrastOf(
   plan: VaryPlan,
   id: PlottedFigureId,
-  points: readonly ShownPoint[],
+  points: readonly TradeOffPointWithResult[],
 ): MetricComparison | null {
   const [own, other] = points.flatMap(({ point, result }) => {
     const value = result?.figures[id] ?? null;
@@ -150,7 +150,7 @@ function contrastOf(
   });
   if (own === undefined) return null;
   const gap =
-    other !== undefined && other.words !== own.words && isBeyondChance(id, own.value, other.value)
+    other !== undefined && other.words !== own.words && isSignificantDifference(id, own.value, other.value)
       ? own.value - other.value
       : 0;
   return {
@@ -166,7 +166,7 @@ function contrastOf(
 /** The note shown under a trade-off's sentence. */
 interface Note {
   readonly words: string;
-  readonly warns?: PointStatus;
+  readonly warns?: TradeOffPointStatus;
   /** A button beside the note, which runs the trade-off again with a changed request. */
   readonly offer?: { readonly label: string; readonly change: Partial<VaryRequest> } | undefined;
 }
@@ -176,7 +176,7 @@ export function noteOnTradeOff(curves: TradeOffCurves): Note {
   const words = say.tradeOff;
   if (answers.includes(null))
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
-  const all = shownPoints(curves);
+  const all = tradeOffPointsWithResults(curves);
   // Skip the warnings of individual runs, which are too long for the note under the plot. The popover for choosing the setting shows them.
   const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOnTradeOff(plan)];
   const has = (kind: TradeOffRemark['is']) => cautions.some(({ is }) => is === kind);
@@ -192,10 +192,10 @@ export function noteOnTradeOff(curves: TradeOffCurves): Note {
   return { ...note, words: sentences.join(' ') || words.hint(chosen.run.seed), offer: note?.offer ?? offer };
 }
 
-function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
+function noteOnPoints(plan: VaryPlan, all: readonly TradeOffPointWithResult[]): Note | null {
   const words = say.tradeOff;
   // A longer run would not help if the disaster came too early, since the disaster keeps its time.
-  const needsTime = ({ result }: ShownPoint) =>
+  const needsTime = ({ result }: TradeOffPointWithResult) =>
     result?.status === 'unfinished' && !result.why.some((why) => 'is' in why && why.is === 'earlyDisaster');
   const until = Math.min(LIMITS.untilUs, 2 * longestRunUs(plan));
   const offer = all.some(needsTime) ? { label: words.longer, change: { until } } : undefined;
@@ -214,7 +214,7 @@ function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
  * Returns a note that the varied setting has no effect, worded for the first plotted line whose runs differ at all; null if any line shows
  * an effect.
  */
-function noteOnFlatness(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
+function noteOnFlatness(plan: VaryPlan, all: readonly TradeOffPointWithResult[]): Note | null {
   const words = say.tradeOff;
   const lines = plan.points
     .filter(({ value }) => value === plan.values[0])

@@ -1,7 +1,7 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { say, tell } from '../strings/index.ts';
-import { eventsSinceCommand, expectedStep, hasHappened } from './evidence.ts';
-import type { CommandEvidence, TimedEvent, ProtocolStep } from './evidence.ts';
+import { eventsSinceCommand, expectedProtocolStep, hasHappened } from './evidence.ts';
+import type { CommandNarrationData, TimedEvent, ProtocolStep } from './evidence.ts';
 
 type Statement = ActionOf['txnBegin' | 'txnUpdate' | 'txnCommit' | 'txnRollback'];
 
@@ -10,7 +10,7 @@ const MOVES_LOCKS: ReadonlySet<string> = new Set(['splitRegion', 'mergeRegion', 
 
 interface Told {
   readonly command: Action;
-  readonly evidence: CommandEvidence;
+  readonly evidence: CommandNarrationData;
 }
 
 export function describeTxnStatement(action: Statement): string {
@@ -23,7 +23,7 @@ export function describeTxnStatement(action: Statement): string {
 }
 
 /** Returns a step for the answer to this transaction statement, after steps for the earlier statements that were sent with it. */
-export function statementSteps(action: Statement, evidence: CommandEvidence): ProtocolStep[] {
+export function txnStatementProtocolSteps(action: Statement, evidence: CommandNarrationData): ProtocolStep[] {
   const words = say.txn.steps;
   const answers = answersTo(action.txn, evidence);
   const own = answerTo(action, evidence);
@@ -31,11 +31,11 @@ export function statementSteps(action: Statement, evidence: CommandEvidence): Pr
     const found = answers.find((answer) => isOf(kind, answer));
     return found === undefined || kind === action.do || isFailure(found)
       ? []
-      : [expectedStep(words[kind], found)];
+      : [expectedProtocolStep(words[kind], found)];
   });
   return [
     ...(action.do === 'txnBegin' ? [] : earlier),
-    expectedStep(own !== undefined && isFailure(own) ? words.failed : words[action.do], own),
+    expectedProtocolStep(own !== undefined && isFailure(own) ? words.failed : words[action.do], own),
   ];
 }
 
@@ -69,7 +69,7 @@ function isStatement(action: Action): action is Statement {
   return 'txn' in action;
 }
 
-function answerWords(action: Statement, evidence: CommandEvidence): string {
+function answerWords(action: Statement, evidence: CommandNarrationData): string {
   const found = answerTo(action, evidence);
   if (!hasHappened(found, evidence)) return '';
   const words = say.txn.answered;
@@ -86,7 +86,7 @@ function answerWords(action: Statement, evidence: CommandEvidence): string {
 }
 
 /** Describes which locks were moved or lost. That happens only to locks in a leader's memory; locks in the Raft log stay with their Region. */
-function fateOfLocks(evidence: CommandEvidence, isMove: boolean): string {
+function fateOfLocks(evidence: CommandNarrationData, isMove: boolean): string {
   const words = say.txn.fate;
   const countOf = (found: readonly { readonly at: number; readonly count: number }[]) =>
     found.reduce((sum, { at, count }) => sum + (at <= evidence.now ? count : 0), 0);
@@ -104,13 +104,16 @@ function fateOfLocks(evidence: CommandEvidence, isMove: boolean): string {
   return locks.some(({ startTs }) => isNamed(startTs)) ? words.kept : '';
 }
 
-function answersTo(txn: string, evidence: CommandEvidence): TimedEvent<'client.answered'>[] {
+function answersTo(txn: string, evidence: CommandNarrationData): TimedEvent<'client.answered'>[] {
   return eventsSinceCommand(evidence, 'client.answered', ({ typed }) =>
     typed.split(' ').includes(`txn=${txn}`),
   );
 }
 
-function answerTo(action: Statement, evidence: CommandEvidence): TimedEvent<'client.answered'> | undefined {
+function answerTo(
+  action: Statement,
+  evidence: CommandNarrationData,
+): TimedEvent<'client.answered'> | undefined {
   return answersTo(action.txn, evidence).find((answer) => isOf(action.do, answer));
 }
 

@@ -10,10 +10,10 @@ import { rewindTargetOf } from '../base/playable.ts';
 import { say } from '../strings/index.ts';
 import { bankAccountRangesOf } from '../subjects/banks.ts';
 import type { BankAccountRange } from '../subjects/banks.ts';
-import { disabledVerb, rewindingVerb } from './verbs.ts';
-import type { TxnVerbId, Verb } from './verbs.ts';
+import { disabledActionVerb, actionVerbNeedingRewind } from './verbs.ts';
+import type { TxnActionVerbId, ActionButtonVerb } from './verbs.ts';
 
-const IDS: readonly TxnVerbId[] = ['hold-row', 'large-txn'];
+const IDS: readonly TxnActionVerbId[] = ['hold-row', 'large-txn'];
 const LARGE_BYTES = 16_384_000;
 const ROW_BYTES_MAX = 262_144;
 
@@ -21,22 +21,22 @@ const ROW_BYTES_MAX = 262_144;
  * Returns the More menu's two actions for a bank workload: a transaction that locks one row and stays open, and one that rewrites a whole
  * bank.
  */
-export function txnVerbs(
+export function txnActionVerbs(
   scenario: ScenarioDoc,
   commands: readonly Action[],
   frame: Frame,
   region: RegionRow | undefined,
-): Verb[] {
+): ActionButtonVerb[] {
   const banks = bankAccountRangesOf(scenario);
   const [largest] = banks.toSorted((a, b) => b.count - a.count);
   if (largest === undefined) return [];
   const wayBack = rewindTargetOf(frame);
-  if (wayBack !== null) return IDS.map((id) => rewindingVerb(id, wayBack));
+  if (wayBack !== null) return IDS.map((id) => actionVerbNeedingRewind(id, wayBack));
   const client = frame.processes.find(
     ({ id, kind, cluster, health }) =>
       kind === 'client' && cluster === 'upstream' && health === 'up' && !isReadClient(id),
   );
-  if (client === undefined) return IDS.map((id) => disabledVerb(id, say.txn.why.noClient));
+  if (client === undefined) return IDS.map((id) => disabledActionVerb(id, say.txn.why.noClient));
   const [hold, large] = [unusedTxnName('hold', commands), unusedTxnName('large', commands)];
   const account = accountToHold(banks, commands, frame, region) ?? largest.first;
   const rows = Math.min(UPDATE_ROWS_MAX, largest.count);

@@ -13,29 +13,29 @@ import type { ActionHighlights } from './highlights.ts';
 import { zoneCutFault, cutZoneAction } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 
-export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
+export const DEFAULT_ACTION_VERB_IDS = ['split', 'merge', 'move', 'kill'] as const;
 /**
- * The id of an action button. In a cluster with read clients and no captures, `cut` replaces `kill`. A `MoreVerbId` is in the More menu,
+ * The id of an action button. In a cluster with read clients and no captures, `cut` replaces `kill`. A `MoreMenuActionVerbId` is in the More menu,
  * and the remaining ids belong to `design-verbs/`.
  */
-export type VerbId =
-  | MoreVerbId
-  | (typeof VERBS)[number]
+export type ActionButtonVerbId =
+  | MoreMenuActionVerbId
+  | (typeof DEFAULT_ACTION_VERB_IDS)[number]
   | 'cut'
   | ('slow-view' | 'fail-view' | 'kill-node' | 'query')
   | ('disaster' | 'roll-back' | 'roll-forward' | 'flashback')
   | ('kill-agent' | 'cut-agent')
   | ('add-capture' | 'move-span' | 'kill-owner');
 
-export type TxnVerbId = 'hold-row' | 'large-txn';
-export type MoreVerbId = TxnVerbId | 'write-key' | 'transfer';
+export type TxnActionVerbId = 'hold-row' | 'large-txn';
+export type MoreMenuActionVerbId = TxnActionVerbId | 'write-key' | 'transfer';
 
 /**
  * An action button, such as Split or Merge. It names its target, or why it has none. With a `wayBack`, a click rewinds the run and finds a
  * target there.
  */
-export type Verb = {
-  readonly id: VerbId;
+export type ActionButtonVerb = {
+  readonly id: ActionButtonVerbId;
   readonly about: readonly EntityRef[];
   /** Overrides the action button's default label, for example with "Reconnect" while the zone that the button has cut off is still isolated. */
   readonly name?: 'reconnect' | 'restore-speed' | 'restart-node' | 'restart-store' | 'move-table';
@@ -49,19 +49,19 @@ export type Verb = {
   | { readonly action: null; readonly why: string; readonly wayBack?: RewindTarget }
 );
 
-export function nameOfVerb({ id, name }: Verb): string {
+export function actionButtonLabel({ id, name }: ActionButtonVerb): string {
   return say.story.verbs.names[name ?? id];
 }
 
-export function disabledVerb(id: VerbId, why: string): Verb {
+export function disabledActionVerb(id: ActionButtonVerbId, why: string): ActionButtonVerb {
   return { id, action: null, why, about: [] };
 }
 
-export function rewindingVerb(id: VerbId, wayBack: RewindTarget): Verb {
+export function actionVerbNeedingRewind(id: ActionButtonVerbId, wayBack: RewindTarget): ActionButtonVerb {
   return { id, action: null, why: say.story.verbs.why.backAt(wayBack.to), wayBack, about: [] };
 }
 
-export function isButtonDisabled(verb: Verb): boolean {
+export function isButtonDisabled(verb: ActionButtonVerb): boolean {
   return verb.action === null && verb.wayBack === undefined;
 }
 
@@ -87,22 +87,22 @@ export function actionTargetRegion(
  * Returns the four default action buttons (verbs). `transfer` is the last leader transfer, which a second click on Move leader reverses.
  * With `willWait`, a Region that is busy or electing does not disable a button, because the click will wait for it.
  */
-export function defaultVerbs(
+export function defaultActionButtonVerbs(
   frame: Frame,
   region: RegionRow | undefined,
   selection: EntityRef | null,
   transfer: ActionHighlights['transfer'],
   willWait = false,
-): readonly Verb[] {
+): readonly ActionButtonVerb[] {
   const { why } = say.story.verbs;
-  const last = cutVerb(frame, selection) ?? killVerb(frame, selection);
-  const ids = VERBS.map((id) => (id === 'kill' ? last.id : id));
+  const last = cutVerb(frame, selection) ?? killCaptureActionVerb(frame, selection);
+  const ids = DEFAULT_ACTION_VERB_IDS.map((id) => (id === 'kill' ? last.id : id));
   const wayBack = rewindTargetOf(frame);
-  if (wayBack !== null) return ids.map((id) => rewindingVerb(id, wayBack));
+  if (wayBack !== null) return ids.map((id) => actionVerbNeedingRewind(id, wayBack));
   const obstacleIn = (row: RegionRow) => (willWait ? null : obstacleOf(frame, row));
   const obstacle = region === undefined ? why.noRegion : obstacleIn(region);
   if (region === undefined || obstacle !== null)
-    return ids.map((id) => (id === last.id ? last : disabledVerb(id, obstacle ?? '')));
+    return ids.map((id) => (id === last.id ? last : disabledActionVerb(id, obstacle ?? '')));
   const { target } = say.story.verbs;
   const regions = upstreamRegions(frame.regions);
   const neighbour =
@@ -118,7 +118,7 @@ export function defaultVerbs(
     .sort((a, b) => b.keys - a.keys);
   return [
     halved === undefined
-      ? disabledVerb('split', why.tooFewKeys(region.id))
+      ? disabledActionVerb('split', why.tooFewKeys(region.id))
       : {
           id: 'split',
           action: { do: 'splitRegion', region: halved.id },
@@ -126,7 +126,7 @@ export function defaultVerbs(
           about: [refTo.region(halved.id)],
         },
     neighbour === undefined || neighbourObstacle !== null
-      ? disabledVerb('merge', neighbourObstacle ?? '')
+      ? disabledActionVerb('merge', neighbourObstacle ?? '')
       : {
           id: 'merge',
           action: { do: 'mergeRegion', region: region.id, target: neighbour.id },
@@ -134,7 +134,7 @@ export function defaultVerbs(
           about: [...about, refTo.region(neighbour.id)],
         },
     heir === undefined
-      ? disabledVerb('move', region.stores.length < 2 ? why.oneReplica : why.noFollower)
+      ? disabledActionVerb('move', region.stores.length < 2 ? why.oneReplica : why.noFollower)
       : {
           id: 'move',
           action: { do: 'transferLeader', region: region.id, store: heir },
@@ -190,7 +190,7 @@ function heirOf(
  * Returns the button that cuts off, or reconnects, the zone of the selected read client, or else of the first one. Null if the cluster has
  * no read client, has captures, or has only one zone.
  */
-function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
+function cutVerb(frame: Frame, selection: EntityRef | null): ActionButtonVerb | null {
   const readers = frame.reads?.readers ?? [];
   const az = (readers.find(({ process }) => process === processOfRef(selection, frame)) ?? readers[0])?.az;
   if (az === undefined || frame.captures.length > 0 || frame.azs.length < 2) return null;
@@ -209,13 +209,13 @@ function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
  * Returns the button that kills the selected capture, else the busiest one that is not the owner. The owner is preferred to an idle capture
  * only if the owner has spans.
  */
-export function killVerb(frame: Frame, selection: EntityRef | null): Verb {
+export function killCaptureActionVerb(frame: Frame, selection: EntityRef | null): ActionButtonVerb {
   const { why, target } = say.story.verbs;
   const load = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);
   const alive = frame.captures.filter(({ health }) => health !== 'down').sort((a, b) => load(b) - load(a));
   const victim = alive.find(({ process }) => process === processOfRef(selection, frame)) ?? alive[0];
   if (victim === undefined)
-    return disabledVerb('kill', frame.captures.length === 0 ? why.noCapture : why.allDown);
+    return disabledActionVerb('kill', frame.captures.length === 0 ? why.noCapture : why.allDown);
   const { process } = victim;
   return {
     id: 'kill',

@@ -1,7 +1,7 @@
 import { innermostChainLink, type Cause } from '../../model/cause.ts';
 import type {
   ExperimentState,
-  CommandWriteProgress,
+  UserWriteProgress,
   SlowedTestWrite,
   WriteAttempt,
 } from '../../model/experiment.ts';
@@ -15,12 +15,12 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { upstreamRegions, voterCountOf } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
-import type { Episode } from './episode.ts';
-import type { CommandEvidence, ProtocolStep } from './evidence.ts';
+import type { CommandEpisode } from './episode.ts';
+import type { CommandNarrationData, ProtocolStep } from './evidence.ts';
 
 /** The progress of the write that the cluster diagram follows step by step. Before the write has a timestamp, `stampedAt` is Infinity. */
-export interface DrawnWrite extends WriteAttempt {
-  readonly write: CommandWriteProgress['write'];
+export interface FollowedWriteProgress extends WriteAttempt {
+  readonly write: UserWriteProgress['write'];
   /**
    * True for a test write, which the page sends along with a clicked action. Its protocol steps are not shown, so that those of the action
    * stay visible.
@@ -44,7 +44,11 @@ export function areCommitsDurable({ rules }: Pick<ScenarioDoc, 'rules'>): boolea
   return !rules.off.includes('R-ACK-AFTER-PERSIST');
 }
 
-export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boolean): ProtocolStep[] {
+export function protocolStepsOfWrite(
+  attempt: WriteAttempt,
+  frame: Frame,
+  isDurable: boolean,
+): ProtocolStep[] {
   const { steps } = say.story;
   const replicas = voterCountOf(frame, attempt.region) ?? 1;
   const committed = isDurable ? steps.onDisks(Math.floor(replicas / 2) + 1, replicas) : steps.committed;
@@ -60,9 +64,9 @@ export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boo
 
 /** Returns the user's newest `put` or `delete` up to `now`; null if there is none. */
 export function latestUserWriteAt(
-  episodes: readonly Episode[],
+  episodes: readonly CommandEpisode[],
   now: SimTime,
-): CommandWriteProgress['write'] | null {
+): UserWriteProgress['write'] | null {
   const writes = episodes
     .flatMap(({ isMine, commands }) => (isMine ? commands : []))
     .flatMap((each) =>
@@ -76,8 +80,8 @@ export function latestUserWriteAt(
  * the write is under way. Null once the user acts after the write has ended.
  */
 export function followUserWrite(
-  own: CommandWriteProgress | null | undefined,
-  episode: Episode,
+  own: UserWriteProgress | null | undefined,
+  episode: CommandEpisode,
   frame: Frame,
   now: SimTime,
   isDurable: boolean,
@@ -90,8 +94,11 @@ export function followUserWrite(
     0,
     attempts.findLastIndex(({ stampedAt }) => stampedAt <= now),
   );
-  const followed: DrawnWrite = { write, ...(attempts[nth] ?? UNSTAMPED), region: region?.id ?? 0 };
-  const all = stepsOfWrite(followed, frame, isDurable).slice(0, isCopied(followed, frame) ? undefined : 3);
+  const followed: FollowedWriteProgress = { write, ...(attempts[nth] ?? UNSTAMPED), region: region?.id ?? 0 };
+  const all = protocolStepsOfWrite(followed, frame, isDurable).slice(
+    0,
+    isCopied(followed, frame) ? undefined : 3,
+  );
   const steps = nth === 0 ? all : all.with(0, { words: say.ownWrite.stampedAgain, at: followed.stampedAt });
   const done = steps.filter(({ at }) => at !== null && at <= now);
   const told = { followed, stepsFrom: write.at };
@@ -111,10 +118,10 @@ export function followUserWrite(
 /** Returns the test write sent with the last click, to be drawn while the click's effects are being measured; null after that. */
 export function followTestWrite(
   experiment: ExperimentState | null,
-  episode: Episode,
+  episode: CommandEpisode,
   frame: Frame,
   now: SimTime,
-): DrawnWrite | null {
+): FollowedWriteProgress | null {
   if (now >= (experiment?.closedAt ?? Infinity)) return null;
   const told = followUserWrite(experiment?.testWrite, episode, frame, now, true);
   return told && { ...told.followed, isTest: true };
@@ -124,14 +131,14 @@ export function followTestWrite(
 export function slowedTestWrite({
   experiment,
   now,
-}: Pick<CommandEvidence, 'experiment' | 'now'>): SlowedTestWrite | undefined {
+}: Pick<CommandNarrationData, 'experiment' | 'now'>): SlowedTestWrite | undefined {
   return experiment?.pair.testWrites.find(
     ({ key, at }) => key === experiment.testWrite?.write.key && at <= now,
   );
 }
 
 /** Describes the answer to the user's write, with its timestamp, and its arrival downstream. */
-export function describeWriteReply({ ownWrite, at, now }: CommandEvidence) {
+export function describeWriteReply({ ownWrite, at, now }: CommandNarrationData) {
   const attempt = ownWrite?.write.at === at ? ownWrite.attempts.at(-1) : undefined;
   if (attempt === undefined || attempt.answeredAt === null) return undefined;
   const { ts, answeredAt, copiedAt } = attempt;
@@ -140,14 +147,17 @@ export function describeWriteReply({ ownWrite, at, now }: CommandEvidence) {
 }
 
 /** True if the write has been or will be copied downstream. A changefeed of tables, or of another key range, does not copy a raw key. */
-function isCopied({ copiedAt, checkpointedAt }: DrawnWrite, { outcome, transactions }: Frame): boolean {
+function isCopied(
+  { copiedAt, checkpointedAt }: FollowedWriteProgress,
+  { outcome, transactions }: Frame,
+): boolean {
   return (
     copiedAt !== null || (checkpointedAt === null && transactions === null && outcome.delivery.length > 0)
   );
 }
 
 function obstacleOf(
-  { write, answeredAt, copiedAt }: DrawnWrite,
+  { write, answeredAt, copiedAt }: FollowedWriteProgress,
   region: RegionRow | undefined,
   frame: Frame,
   now: SimTime,

@@ -2,10 +2,10 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 import { isOneClickAction } from './offer.ts';
-import type { Offer, ReadyOffer } from './offer.ts';
+import type { OfferedMenuAction, OfferedOneClickAction } from './offer.ts';
 
 /** The most common kinds of action, ordered so that each reverse takes the place of the action that it undoes. */
-export const COMMON_ACTIONS = [
+export const COMMON_ACTION_KINDS = [
   'kill',
   'restart',
   'pause',
@@ -25,15 +25,15 @@ export const COMMON_ACTIONS = [
  * Returns the few actions most often done to a process, a zone, a target or a transaction, and their reverses. Each has a word or two as
  * its `label`.
  */
-export function commonOffers(
+export function commonOfferedActions(
   frame: Frame,
-  judged: readonly Offer[],
-): (ReadyOffer & { readonly label: string })[] {
+  judged: readonly OfferedMenuAction[],
+): (OfferedOneClickAction & { readonly label: string })[] {
   const possible = judged.filter(isOneClickAction).filter(({ impossible }) => impossible === '');
   const isDown =
     possible.every(({ action }) => action.do !== 'kill') ||
     possible.some(({ action }) => action.do === 'restart');
-  return COMMON_ACTIONS.flatMap((kind) => {
+  return COMMON_ACTION_KINDS.flatMap((kind) => {
     const found = possible.find(({ action }) => kindOf(action, frame) === kind);
     return found === undefined || (isDown && kind === 'slow-disk')
       ? []

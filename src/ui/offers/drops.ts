@@ -5,15 +5,15 @@ import type { StoreId } from '../../model/ids.ts';
 import { regionOfRef, storeOfRef } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { Action } from '../../model/command.ts';
-import type { ReadyOffer } from './offer.ts';
+import type { OfferedOneClickAction } from './offer.ts';
 import { isOneClickAction } from './offer.ts';
-import { regionOffers } from './region-offers.ts';
+import { offeredRegionActions } from './region-offers.ts';
 
 /** A store onto which a replica can be dragged. */
 export interface DropTarget {
   readonly store: StoreId;
   /** The actions that dropping on this store can run; the user chooses if there is more than one. */
-  readonly offers: readonly ReadyOffer[];
+  readonly offers: readonly OfferedOneClickAction[];
   /** Why nothing can be dropped on this store; '' if a drop is possible. */
   readonly impossible: string;
 }
@@ -26,13 +26,13 @@ export interface DropTarget {
 export function dropTargetsFor(
   frame: Frame,
   ref: EntityRef,
-  judged: readonly ReadyOffer[] | null = null,
+  judged: readonly OfferedOneClickAction[] | null = null,
 ): readonly DropTarget[] {
   const from = storeOfRef(ref);
   const region = frame.regions.find((row) => row.id === regionOfRef(ref) && row.cluster === 'upstream');
   if (region === undefined || from === null) return [];
   const { id } = region;
-  const all = judged ?? regionOffers(frame, region).filter(isOneClickAction);
+  const all = judged ?? offeredRegionActions(frame, region).filter(isOneClickAction);
   return frame.stores
     .filter((row) => row.cluster === region.cluster && row.id !== from)
     .map(({ id: store }) => {

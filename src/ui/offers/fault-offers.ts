@@ -8,8 +8,8 @@ import { zoneCutFault } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { healLabelKeyOf } from './common-offers.ts';
-import { formOffer, offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerFormAction, offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 import { refsOfProcess, processDisplayName } from './process-offers.ts';
 
 /** The delay added to a slowed-down sink target. Sinks write in batches, so a smaller delay would not show in the lag. */
@@ -19,15 +19,15 @@ const SLOW_TARGET_US = 500_000;
  * Returns the menu actions that start and heal faults. The id of a one-click fault, needed for healing, is derived from its target, so that
  * the same fault cannot start twice.
  */
-export function faultOffers(frame: Frame): readonly Offer[] {
+export function offeredFaultActions(frame: Frame): readonly OfferedMenuAction[] {
   const start = (
     id: string,
     fault: string,
     given: ActionOf['fault']['with'],
     words: string,
     about: readonly EntityRef[],
-  ) => offer('faults', { do: 'fault', id, fault, with: given }, words, about);
-  const offers: Offer[] = [];
+  ) => offerOneClickAction('faults', { do: 'fault', id, fault, with: given }, words, about);
+  const offers: OfferedMenuAction[] = [];
   if (frame.azs.length > 1) {
     for (const { id: zone } of frame.azs)
       offers.push(
@@ -104,12 +104,12 @@ function asking(
   asks: string,
   words: string,
   about: readonly EntityRef[],
-): Offer {
+): OfferedMenuAction {
   const draft = { do: 'fault', fault, with: given } as const;
-  return formOffer('faults', draft, asks, words, about, { ...draft, id: 'unnamed' });
+  return offerFormAction('faults', draft, asks, words, about, { ...draft, id: 'unnamed' });
 }
 
-function healOffers(frame: Frame): readonly Offer[] {
+function healOffers(frame: Frame): readonly OfferedMenuAction[] {
   return frame.faults.map((fault) => {
     const strikes = (name: string) => fault.says.some((each) => each === name);
     const about = frame.processes
@@ -126,7 +126,7 @@ function healOffers(frame: Frame): readonly Offer[] {
       describeCause(fault.says, frame),
     );
     return {
-      ...offer('faults', { do: 'heal', id: fault.id }, words, [
+      ...offerOneClickAction('faults', { do: 'heal', id: fault.id }, words, [
         ...about,
         ...zones.map((zone) => refTo.zone(zone.id)),
         ...links.map(([a, b]) => refTo.link(a.id, b.id)),

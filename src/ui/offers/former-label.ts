@@ -1,4 +1,4 @@
-import type { Offer } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
 const RENAMED: readonly (readonly [today: RegExp, formerly: string])[] = [
   [/^Move leader/, 'Transfer leader'],
@@ -18,7 +18,7 @@ const RENAMED: readonly (readonly [today: RegExp, formerly: string])[] = [
 ];
 
 /** Returns a menu action's label as it was up to release 0.5. The search and `demo.choose` still accept the old label. */
-export function legacyMenuLabel({ words, formerly }: Offer): string {
+export function legacyMenuLabel({ words, formerly }: OfferedMenuAction): string {
   const withIds = words.replace(/capture [A-Z]\b/, (name) => name.toLowerCase().replace(' ', '-'));
   return formerly ?? RENAMED.reduce((text, [today, former]) => text.replace(today, former), withIds);
 }

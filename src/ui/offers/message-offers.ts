@@ -3,8 +3,8 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { acceptsActions } from '../base/playable.ts';
 import { inFlightMessageOfRef, messageOfRef } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
-import { formOffer, offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerFormAction, offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
 /** The preset message delays: one long enough for the next heartbeat to overtake, and one long enough for everybody to time out. */
 const DELAYS = [
@@ -13,7 +13,7 @@ const DELAYS = [
 ] as const;
 
 /** Returns the actions offered for one message in flight. */
-export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
+export function offeredMessageActions(frame: Frame, ref: EntityRef): readonly OfferedMenuAction[] {
   const message = messageOfRef(ref);
   if (message === null) return [];
   const flight = inFlightMessageOfRef(ref, frame);
@@ -26,13 +26,16 @@ export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
   const about = [ref];
   const { dropMessage, delayMessage, delayBy, duplicateMessage, duplicateLater } = say.offers;
   return [
-    offer('messages', { do: 'dropMessage', message }, dropMessage, about, gone),
+    offerOneClickAction('messages', { do: 'dropMessage', message }, dropMessage, about, gone),
     ...DELAYS.map(({ words, byUs }) =>
-      offer('messages', { ...delay, byUs }, delayMessage(words), about, late),
+      offerOneClickAction('messages', { ...delay, byUs }, delayMessage(words), about, late),
     ),
-    { ...formOffer('messages', delay, 'byUs', delayBy, about, { ...delay, byUs: 1 }), impossible: late },
-    offer('messages', { do: 'duplicateMessage', message }, duplicateMessage, about, gone),
-    offer(
+    {
+      ...offerFormAction('messages', delay, 'byUs', delayBy, about, { ...delay, byUs: 1 }),
+      impossible: late,
+    },
+    offerOneClickAction('messages', { do: 'duplicateMessage', message }, duplicateMessage, about, gone),
+    offerOneClickAction(
       'messages',
       { do: 'duplicateMessage', message, byUs: DELAYS[1].byUs },
       duplicateLater(DELAYS[1].words),

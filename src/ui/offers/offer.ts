@@ -15,7 +15,7 @@ interface Common {
 }
 
 /** A menu entry with a complete action, which a click runs at once. */
-export interface ReadyOffer extends Common {
+export interface OfferedOneClickAction extends Common {
   readonly action: Action;
   /** Further actions that the same click runs. */
   readonly also?: readonly Action[];
@@ -23,7 +23,7 @@ export interface ReadyOffer extends Common {
 }
 
 /** A menu entry that needs input: a click opens the action's form, with the focus on the parameter `asks`. */
-export interface FormOffer extends Common {
+export interface OfferedFormAction extends Common {
   readonly action: DraftAction;
   readonly asks: string;
   /** A complete action that the engine checks in place of the incomplete draft. */
@@ -31,32 +31,32 @@ export interface FormOffer extends Common {
 }
 
 /** The initial state of an action form: a draft action, and the parameter to focus. */
-export type FormRequest = Pick<FormOffer, 'action'> & Partial<Pick<FormOffer, 'asks'>>;
+export type ActionFormRequest = Pick<OfferedFormAction, 'action'> & Partial<Pick<OfferedFormAction, 'asks'>>;
 
 /** A menu entry: an action with its label. Entries are listed from a frame alone, so that menus open at once. */
-export type Offer = ReadyOffer | FormOffer;
+export type OfferedMenuAction = OfferedOneClickAction | OfferedFormAction;
 
-export function offer(
-  group: Offer['group'],
+export function offerOneClickAction(
+  group: OfferedMenuAction['group'],
   action: Action,
   words: string,
   about: readonly EntityRef[],
   impossible = '',
-): ReadyOffer {
+): OfferedOneClickAction {
   return { group, action, words, impossible, about, asks: null };
 }
 
-export function formOffer(
-  group: Offer['group'],
+export function offerFormAction(
+  group: OfferedMenuAction['group'],
   action: DraftAction,
-  asks: FormOffer['asks'],
+  asks: OfferedFormAction['asks'],
   words: string,
   about: readonly EntityRef[],
   example: Action,
-): FormOffer {
+): OfferedFormAction {
   return { group, action, words, impossible: '', about, asks, example };
 }
 
-export function isOneClickAction(each: Offer): each is ReadyOffer {
+export function isOneClickAction(each: OfferedMenuAction): each is OfferedOneClickAction {
   return each.asks === null;
 }

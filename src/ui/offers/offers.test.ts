@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { InFlightMessageRow } from '../../model/frame.ts';
-import { flightRow, testFrame } from '../base/testing.ts';
+import { testInFlightMessage, testFrame } from '../base/testing.ts';
 import { diffInspections } from './changes.ts';
-import type { Offer } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 import { isOneClickAction } from './offer.ts';
-import { allOffers, offersFor } from './offers.ts';
+import { allOfferedActions, offeredActionsFor } from './offers.ts';
 import { actionToCheck } from './refusals.ts';
 
 const frame = testFrame();
-const textOf = (offer: Offer) => formatAction(offer.action);
+const textOf = (offer: OfferedMenuAction) => formatAction(offer.action);
 
 describe('offersFor', () => {
   it('offers nothing that the engine could not read', () => {
-    const offers = allOffers(frame);
+    const offers = allOfferedActions(frame);
     expect(offers.length).toBeGreaterThan(20);
     for (const offer of offers) {
       const text = formatAction(actionToCheck(offer));
@@ -26,7 +26,7 @@ describe('offersFor', () => {
 
   it('offers both neighbours of a Region in the middle and one at the ends', () => {
     const merges = (id: number) =>
-      offersFor(frame, `region:${id}`)
+      offeredActionsFor(frame, `region:${id}`)
         .filter((offer) => textOf(offer).startsWith('merge'))
         .map((offer) => textOf(offer));
     expect(merges(2)).toEqual(['mergeRegion region=2 target=3', 'mergeRegion region=2 target=1']);
@@ -34,7 +34,7 @@ describe('offersFor', () => {
   });
 
   it('offers to remove a replica, and to move one only where a store has none', () => {
-    const commands = (of: typeof frame) => offersFor(of, 'region:2').map((offer) => textOf(offer));
+    const commands = (of: typeof frame) => offeredActionsFor(of, 'region:2').map((offer) => textOf(offer));
     expect(commands(frame)).toContain('removePeer region=2 store=3');
     expect(commands(frame).some((command) => /^(add|move)Peer/.test(command))).toBe(false);
     const without = {
@@ -46,7 +46,7 @@ describe('offersFor', () => {
   });
 
   it('gives a peer the actions of its Region and of its store', () => {
-    const commands = offersFor(frame, 'peer:2@3').map((offer) => textOf(offer));
+    const commands = offeredActionsFor(frame, 'peer:2@3').map((offer) => textOf(offer));
     expect(commands).toContain('splitRegion region=2');
     expect(commands).toContain('kill process=store-3');
     expect(commands).not.toContain('kill process=store-1');
@@ -59,7 +59,7 @@ describe('offersFor', () => {
       says: ['fault.link-cut', 'az:az-1', 'az:az-2', 'both'] as const,
       since: 0,
     };
-    const commands = (ref: string) => offersFor({ ...frame, faults: [fault] }, ref).map(textOf);
+    const commands = (ref: string) => offeredActionsFor({ ...frame, faults: [fault] }, ref).map(textOf);
     expect(commands('link:az-1/az-2')).toEqual([
       'fault id=cut-az-1-az-2 fault=cut-link from=az:az-1 to=az:az-2',
       'fault id=slow-az-1-az-2 fault=slow-link from=az:az-1 to=az:az-2',
@@ -77,16 +77,16 @@ describe('offersFor', () => {
       says: ['fault.zone-cut-off', 'az-2'] as const,
       since: 0,
     };
-    const offers = offersFor({ ...frame, faults: [fault] }, 'az:az-2');
+    const offers = offeredActionsFor({ ...frame, faults: [fault] }, 'az:az-2');
     const cutting = offers.filter((offer) => offer.group === 'faults' && isOneClickAction(offer));
     expect(cutting.map(textOf)).toEqual(['fault id=cut-az-2 fault=partition-az az=az-2', 'heal id=cut-az-2']);
   });
 });
 
 describe('messages', () => {
-  const flight = flightRow({ id: 1_207.25, family: 'raft', from: 'store-1' });
+  const flight = testInFlightMessage({ id: 1_207.25, family: 'raft', from: 'store-1' });
   const offered = (change: Partial<InFlightMessageRow>) =>
-    offersFor({ ...frame, flights: [{ ...flight, ...change }] }, 'message:1207.25');
+    offeredActionsFor({ ...frame, flights: [{ ...flight, ...change }] }, 'message:1207.25');
 
   it('can be dropped, delayed and repeated by the number of the whole batch', () => {
     const offers = offered({});
@@ -108,7 +108,7 @@ describe('messages', () => {
     const processes = frame.processes.map((row) =>
       row.id === 'store-1' ? { ...row, health: 'down' as const } : row,
     );
-    expect(why(offersFor({ ...frame, processes, flights: [flight] }, 'message:1207.25'))).toEqual([
+    expect(why(offeredActionsFor({ ...frame, processes, flights: [flight] }, 'message:1207.25'))).toEqual([
       '',
       'store-1 is down: its connection closes right after this message',
     ]);

@@ -2,38 +2,42 @@ import type { ActionKind } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { messageOfRef, processOfRef, refTo, regionOfRef, storeOfRef } from '../base/refs.ts';
-import { faultOffers } from './fault-offers.ts';
-import { loadOffers } from './load-offers.ts';
-import { messageOffers } from './message-offers.ts';
+import { offeredFaultActions } from './fault-offers.ts';
+import { offeredExtraLoadActions } from './load-offers.ts';
+import { offeredMessageActions } from './message-offers.ts';
 import { isOneClickAction } from './offer.ts';
-import type { Offer, ReadyOffer } from './offer.ts';
-import { processOffers } from './process-offers.ts';
-import { regionOffers } from './region-offers.ts';
-import { storeOffers } from './store-offers.ts';
-import { tableOffers } from './table-offers.ts';
-import { zoneOffers } from './zone-offers.ts';
-import { readerOffers } from './reader-offers.ts';
-import { txnOffers } from './txn-offers.ts';
+import type { OfferedMenuAction, OfferedOneClickAction } from './offer.ts';
+import { offeredProcessActions } from './process-offers.ts';
+import { offeredRegionActions } from './region-offers.ts';
+import { offeredStoreActions } from './store-offers.ts';
+import { offeredTableActions } from './table-offers.ts';
+import { offeredZoneActions } from './zone-offers.ts';
+import { offeredReadClientActions } from './reader-offers.ts';
+import { offeredTxnActions } from './txn-offers.ts';
 
 /** Returns every action offered in this frame, except actions on messages. */
-export function allOffers(frame: Frame): readonly Offer[] {
+export function allOfferedActions(frame: Frame): readonly OfferedMenuAction[] {
   return [
-    ...loadOffers(frame),
-    ...frame.regions.flatMap((region) => regionOffers(frame, region)),
-    ...readerOffers(frame),
-    ...zoneOffers(frame),
-    ...processOffers(frame),
-    ...storeOffers(frame),
-    ...faultOffers(frame),
-    ...tableOffers(frame),
-    ...txnOffers(frame),
+    ...offeredExtraLoadActions(frame),
+    ...frame.regions.flatMap((region) => offeredRegionActions(frame, region)),
+    ...offeredReadClientActions(frame),
+    ...offeredZoneActions(frame),
+    ...offeredProcessActions(frame),
+    ...offeredStoreActions(frame),
+    ...offeredFaultActions(frame),
+    ...offeredTableActions(frame),
+    ...offeredTxnActions(frame),
   ];
 }
 
 /** Returns the menu actions for one entity. A peer has the actions of its Region, then those of its store's process. */
-export function offersFor(frame: Frame, ref: EntityRef, all = allOffers(frame)): readonly Offer[] {
-  // There are too many messages for `allOffers`, so a message's menu actions are built on request.
-  if (messageOfRef(ref) !== null) return messageOffers(frame, ref);
+export function offeredActionsFor(
+  frame: Frame,
+  ref: EntityRef,
+  all = allOfferedActions(frame),
+): readonly OfferedMenuAction[] {
+  // There are too many messages for `allOfferedActions`, so a message's menu actions are built on request.
+  if (messageOfRef(ref) !== null) return offeredMessageActions(frame, ref);
   const wanted = new Set<EntityRef>([ref]);
   const region = regionOfRef(ref);
   if (region !== null) wanted.add(refTo.region(region));
@@ -45,15 +49,19 @@ export function offersFor(frame: Frame, ref: EntityRef, all = allOffers(frame)):
 }
 
 /** Returns the one-click menu actions of the given kind for the entity `ref`. */
-export function readyOffersOfKind(frame: Frame, ref: EntityRef, kind: ActionKind): readonly ReadyOffer[] {
-  return offersFor(frame, ref)
+export function oneClickActionsOfKind(
+  frame: Frame,
+  ref: EntityRef,
+  kind: ActionKind,
+): readonly OfferedOneClickAction[] {
+  return offeredActionsFor(frame, ref)
     .filter(isOneClickAction)
     .filter(({ action }) => action.do === kind);
 }
 
 /** Returns the menu actions that cut a network link. */
-export function cutLinkOffers(frame: Frame, link: EntityRef): readonly ReadyOffer[] {
-  return readyOffersOfKind(frame, link, 'fault').filter(
+export function offeredCutLinkActions(frame: Frame, link: EntityRef): readonly OfferedOneClickAction[] {
+  return oneClickActionsOfKind(frame, link, 'fault').filter(
     ({ action }) => action.do === 'fault' && action.fault === 'cut-link',
   );
 }

@@ -6,15 +6,15 @@ import { clusterOf } from '../../model/ids.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
-export function processOffers(frame: Frame): readonly Offer[] {
+export function offeredProcessActions(frame: Frame): readonly OfferedMenuAction[] {
   const offers = frame.processes.flatMap((row) => {
     const about = refsOfProcess(frame, row);
     const name = processDisplayName(frame, row.id);
     return (['kill', 'restart', 'pause', 'resume'] as const).map((kind) =>
-      offer('processes', { do: kind, process: row.id }, say.offers[kind](name), about),
+      offerOneClickAction('processes', { do: kind, process: row.id }, say.offers[kind](name), about),
     );
   });
   if (frame.etcd !== null) {
@@ -24,17 +24,18 @@ export function processOffers(frame: Frame): readonly Offer[] {
       ...(owner === null ? [] : [refTo.process(owner), refTo.capture(owner)]),
       ...frame.changefeeds.map(({ id }) => refTo.changefeed(id)),
     ];
-    offers.push(offer('processes', { do: 'resignOwner' }, say.offers.resignOwner, about));
+    offers.push(offerOneClickAction('processes', { do: 'resignOwner' }, say.offers.resignOwner, about));
   }
   const members = frame.pd
     .filter(({ cluster }) => cluster === 'upstream')
     .map(({ process }) => refTo.process(process));
-  if (members.length > 0) offers.push(offer('processes', { do: 'resignPd' }, say.offers.resignPd, members));
+  if (members.length > 0)
+    offers.push(offerOneClickAction('processes', { do: 'resignPd' }, say.offers.resignPd, members));
   return [...offers, ...captureOffers(frame)];
 }
 
 /** Returns the menu actions for TiCDC: managing changefeeds, moving spans, and draining and adding captures. */
-function captureOffers(frame: Frame): readonly Offer[] {
+function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
   const captures = frame.captures.map((capture) => capture.process);
   const changefeeds = frame.changefeeds.flatMap(({ id, spans }) => {
     const about = [refTo.changefeed(id)];
@@ -44,7 +45,7 @@ function captureOffers(frame: Frame): readonly Offer[] {
       return captures
         .filter((to) => clusterOf(to) === clusterOf(holder ?? to))
         .map((to) => ({
-          ...offer(
+          ...offerOneClickAction(
             'processes',
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
             say.offers.moveSpan(detail, say.story.process(to)),
@@ -56,24 +57,31 @@ function captureOffers(frame: Frame): readonly Offer[] {
     });
     return [
       ...(['pauseChangefeed', 'resumeChangefeed', 'removeChangefeed'] as const).map((kind) =>
-        offer('processes', { do: kind, changefeed: id }, say.offers[kind](id), about),
+        offerOneClickAction('processes', { do: kind, changefeed: id }, say.offers[kind](id), about),
       ),
       ...moves,
     ];
   });
   const drains = captures.map((process) =>
-    offer('processes', { do: 'drainCapture', process }, say.offers.drain(say.story.process(process)), [
-      refTo.capture(process),
-      refTo.process(process),
-    ]),
+    offerOneClickAction(
+      'processes',
+      { do: 'drainCapture', process },
+      say.offers.drain(say.story.process(process)),
+      [refTo.capture(process), refTo.process(process)],
+    ),
   );
   const joins = (captures.length === 0 ? [] : frame.azs).map(({ id: zone }) =>
-    offer('processes', { do: 'addCapture', az: zone }, say.offers.addCapture(zoneInSentence(frame, zone)), [
-      refTo.zone(zone),
-      ...frame.captures
-        .filter((row) => row.az === zone)
-        .flatMap(({ process }) => [refTo.capture(process), refTo.process(process)]),
-    ]),
+    offerOneClickAction(
+      'processes',
+      { do: 'addCapture', az: zone },
+      say.offers.addCapture(zoneInSentence(frame, zone)),
+      [
+        refTo.zone(zone),
+        ...frame.captures
+          .filter((row) => row.az === zone)
+          .flatMap(({ process }) => [refTo.capture(process), refTo.process(process)]),
+      ],
+    ),
   );
   return [...changefeeds, ...drains, ...joins];
 }

@@ -5,11 +5,11 @@ import { REPLICA_READS } from '../../model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { formOffer, offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerFormAction, offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
 /** Returns the menu actions that switch each read client to another read mode, or make it read once. */
-export function readerOffers(frame: Frame): readonly Offer[] {
+export function offeredReadClientActions(frame: Frame): readonly OfferedMenuAction[] {
   const { readers = [], roundUs = 0 } = frame.reads ?? {};
   // Two staleness values: one too recent for the safe ts, and one that the safe ts has passed.
   const [recentUs, pastUs] =
@@ -21,7 +21,10 @@ export function readerOffers(frame: Frame): readonly Offer[] {
     const to = (name: string, change: Change) => {
       const already = isSo(reader, change) ? words.already : '';
       const action = { do: 'setReads', reader: reader.id, ...change } as const;
-      return { ...offer('reads', action, words.change(reader.id, name), about, already), detail: name };
+      return {
+        ...offerOneClickAction('reads', action, words.change(reader.id, name), about, already),
+        detail: name,
+      };
     };
     const past = (us: number, isBounded: boolean) =>
       to(stale(us, isBounded), {
@@ -30,7 +33,7 @@ export function readerOffers(frame: Frame): readonly Offer[] {
         bounded: isBounded ? 'yes' : 'no',
       });
     const asking = (example: ActionOf['setReads' | 'read'], asks: 'stalenessUs' | 'key', name: string) => ({
-      ...formOffer(
+      ...offerFormAction(
         'reads',
         { do: example.do, reader: reader.id },
         asks,

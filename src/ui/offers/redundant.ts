@@ -1,8 +1,8 @@
 import type { Frame } from '../../model/frame.ts';
-import { isOneClickAction, type Offer } from './offer.ts';
+import { isOneClickAction, type OfferedMenuAction } from './offer.ts';
 
 /** True if the menu action would change nothing, such as a restart of a running store. */
-export function isRedundantAction(offer: Offer, frame: Frame): boolean {
+export function isRedundantAction(offer: OfferedMenuAction, frame: Frame): boolean {
   if (!isOneClickAction(offer)) return false;
   const { action } = offer;
   const healthOf = (process: string) => frame.processes.find(({ id }) => id === process)?.health;

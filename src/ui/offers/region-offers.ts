@@ -4,17 +4,17 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { formOffer, offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerFormAction, offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
-export function regionOffers(frame: Frame, region: RegionRow): readonly Offer[] {
+export function offeredRegionActions(frame: Frame, region: RegionRow): readonly OfferedMenuAction[] {
   if (region.cluster !== 'upstream') return [];
   const { id, stores } = region;
   const words = say.offers;
   const about = [refTo.region(id)];
-  const toRegion = (action: Action, text: string) => offer('regions', action, text, about);
+  const toRegion = (action: Action, text: string) => offerOneClickAction('regions', action, text, about);
   const toPeer = (store: StoreId, action: Action, text: string) =>
-    offer('regions', action, text, [...about, refTo.peer(id, store)]);
+    offerOneClickAction('regions', action, text, [...about, refTo.peer(id, store)]);
   const merge = (side: 'left' | 'right', text: typeof words.mergeLeft) => {
     const target = neighbour(frame, region, side);
     return target === null ? [] : [toRegion({ do: 'mergeRegion', region: id, target }, text(id, target))];
@@ -25,7 +25,7 @@ export function regionOffers(frame: Frame, region: RegionRow): readonly Offer[] 
   const split = { do: 'splitRegion', region: id } as const;
   return [
     toRegion(split, words.splitMiddle(id)),
-    formOffer('regions', split, 'key', words.splitAt(id), about, split),
+    offerFormAction('regions', split, 'key', words.splitAt(id), about, split),
     ...merge('right', words.mergeRight),
     ...merge('left', words.mergeLeft),
     ...stores.map((store) =>

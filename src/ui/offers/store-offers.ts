@@ -3,19 +3,23 @@ import type { Frame, StoreRow } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { offer, type Offer, type ReadyOffer } from './offer.ts';
+import { offerOneClickAction, type OfferedMenuAction, type OfferedOneClickAction } from './offer.ts';
 
 /** Returns the menu actions for operating whole stores, such as taking one out of service, adding one or evicting its leaders. */
-export function storeOffers(frame: Frame): readonly Offer[] {
+export function offeredStoreActions(frame: Frame): readonly OfferedMenuAction[] {
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const { rollingRestart, addStore } = say.offers;
   const all = stores.map(({ process }) => refTo.process(process));
   return [
     ...stores.flatMap(offersOf),
-    ...balanceOffers(frame),
-    ...(stores.length === 0 ? [] : [offer('processes', { do: 'rollingRestart' }, rollingRestart, all)]),
+    ...offeredPdBalancingActions(frame),
+    ...(stores.length === 0
+      ? []
+      : [offerOneClickAction('processes', { do: 'rollingRestart' }, rollingRestart, all)]),
     ...frame.azs.map(({ id }) =>
-      offer('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), [refTo.zone(id)]),
+      offerOneClickAction('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), [
+        refTo.zone(id),
+      ]),
     ),
   ];
 }
@@ -24,7 +28,7 @@ export function storeOffers(frame: Frame): readonly Offer[] {
 const BALANCERS = ['balance-leader', 'balance-region', 'rule-checker'] as const;
 
 /** Returns one menu action that switches on those of PD's `BALANCERS` that are off; none if all are on, or if PD has no leader. */
-export function balanceOffers({ pd }: Frame): readonly ReadyOffer[] {
+export function offeredPdBalancingActions({ pd }: Frame): readonly OfferedOneClickAction[] {
   const members = pd.filter(({ cluster }) => cluster === 'upstream');
   const on = members.find(({ leader }) => leader)?.schedulers ?? BALANCERS;
   const [action, ...also] = BALANCERS.filter((name) => !on.includes(name)).map((name): Action => ({
@@ -35,7 +39,7 @@ export function balanceOffers({ pd }: Frame): readonly ReadyOffer[] {
   if (action === undefined) return [];
   return [
     {
-      ...offer(
+      ...offerOneClickAction(
         'processes',
         action,
         say.balance.offer,
@@ -46,24 +50,47 @@ export function balanceOffers({ pd }: Frame): readonly ReadyOffer[] {
   ];
 }
 
-function offersOf({ id: store, process, az: zone, service, evicted }: StoreRow): readonly Offer[] {
+function offersOf({
+  id: store,
+  process,
+  az: zone,
+  service,
+  evicted,
+}: StoreRow): readonly OfferedMenuAction[] {
   const words = say.offers;
   const about = [refTo.process(process), refTo.store(store)];
   const stays =
     service === 'Offline'
-      ? offer('processes', { do: 'cancelDeleteStore', store }, words.cancelDeleteStore(store), about)
-      : offer('processes', { do: 'deleteStore', store }, words.deleteStore(store), about);
+      ? offerOneClickAction(
+          'processes',
+          { do: 'cancelDeleteStore', store },
+          words.cancelDeleteStore(store),
+          about,
+        )
+      : offerOneClickAction('processes', { do: 'deleteStore', store }, words.deleteStore(store), about);
   const leads = evicted
-    ? offer('processes', { do: 'evictLeader', store, state: 'off' }, words.letLead(store), about)
-    : offer('processes', { do: 'evictLeader', store }, words.evictLeader(store), about);
+    ? offerOneClickAction(
+        'processes',
+        { do: 'evictLeader', store, state: 'off' },
+        words.letLead(store),
+        about,
+      )
+    : offerOneClickAction('processes', { do: 'evictLeader', store }, words.evictLeader(store), about);
   const reuse =
     service !== 'Tombstone'
       ? []
-      : [offer('processes', { do: 'addStore', az: zone, addressOf: store }, words.addStoreAt(store), about)];
+      : [
+          offerOneClickAction(
+            'processes',
+            { do: 'addStore', az: zone, addressOf: store },
+            words.addStoreAt(store),
+            about,
+          ),
+        ];
   return [
     stays,
     leads,
     ...reuse,
-    offer('processes', { do: 'loseDisk', store }, words.loseDisk(store), about),
+    offerOneClickAction('processes', { do: 'loseDisk', store }, words.loseDisk(store), about),
   ];
 }

@@ -4,8 +4,8 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { DdlRequest } from '../../model/schema.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
 const COLUMNS = ['fee', 'tax', 'rate'];
 const TABLES = ['ledger', 'audit', 'archive'];
@@ -14,12 +14,12 @@ const TABLES = ['ledger', 'audit', 'archive'];
  * Returns the schema changes offered for each table, with names that are still free. They build on changes that are submitted and not yet
  * done.
  */
-export function tableOffers({ tables }: Frame): readonly Offer[] {
+export function offeredTableActions({ tables }: Frame): readonly OfferedMenuAction[] {
   if (tables === null) return [];
   const schema = tables.submitted;
   const words = say.offers.ddl;
   const to = (request: DdlRequest, text: string, about: readonly EntityRef[]) =>
-    offer('data', { do: 'ddl', ...request }, text, about);
+    offerOneClickAction('data', { do: 'ddl', ...request }, text, about);
   const free = unused(TABLES, (name) =>
     schema.tables.some((table) => table.name === qualifiedTableName(name)),
   );

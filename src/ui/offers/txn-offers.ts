@@ -2,8 +2,8 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
 /** Returns the two actions that end a named transaction: commit and roll back. */
 export function txnEndActions(txn: string): { readonly action: Action; readonly words: string }[] {
@@ -13,11 +13,11 @@ export function txnEndActions(txn: string): { readonly action: Action; readonly 
   ];
 }
 
-export function txnOffers({ transactions }: Frame): readonly Offer[] {
+export function offeredTxnActions({ transactions }: Frame): readonly OfferedMenuAction[] {
   return (transactions?.open ?? []).flatMap((txn) => {
     const about = [refTo.txn(txn), refTo.txn({ ...txn, name: null })];
     return txn.name === null
       ? []
-      : txnEndActions(txn.name).map(({ action, words }) => offer('data', action, words, about));
+      : txnEndActions(txn.name).map(({ action, words }) => offerOneClickAction('data', action, words, about));
   });
 }

@@ -2,11 +2,11 @@ import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { offer } from './offer.ts';
-import type { Offer } from './offer.ts';
+import { offerOneClickAction } from './offer.ts';
+import type { OfferedMenuAction } from './offer.ts';
 
 /** Returns the menu actions that power a whole zone off and on. */
-export function zoneOffers(frame: Frame): readonly Offer[] {
+export function offeredZoneActions(frame: Frame): readonly OfferedMenuAction[] {
   return frame.azs.flatMap(({ id }) => {
     const name = zoneInSentence(frame, id);
     const own = frame.processes.filter((process) => process.az === id && process.kind !== 'client');
@@ -14,8 +14,8 @@ export function zoneOffers(frame: Frame): readonly Offer[] {
     const about = [refTo.zone(id)];
     const { killAz: killZone, restartAz: restartZone } = say.offers;
     return [
-      offer('processes', { do: 'killAz', az: id }, killZone(name, own.length - down), about),
-      offer('processes', { do: 'restartAz', az: id }, restartZone(name), about),
+      offerOneClickAction('processes', { do: 'killAz', az: id }, killZone(name, own.length - down), about),
+      offerOneClickAction('processes', { do: 'restartAz', az: id }, restartZone(name), about),
     ];
   });
 }

@@ -1,7 +1,7 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import type { CheckRow } from '../../model/frame.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import { actKeepingScript } from '../state/apply-click.ts';
+import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { formatCount } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-labels.ts';
@@ -9,9 +9,9 @@ import { firstViolations } from '../base/violations.ts';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
-import { OutcomeParts } from '../widgets/outcome-card.tsx';
+import { OutcomeSectionList } from '../widgets/outcome-card.tsx';
 import { AlertsList } from './alerts-list.tsx';
-import { TermPieces } from '../glossary/term.tsx';
+import { TextPiecesWithTerms } from '../glossary/term.tsx';
 
 /** Makes a scrolling area focusable. If nothing inside it can take the focus, the keyboard could not scroll it otherwise. */
 function reachable(area: HTMLElement | null): void {
@@ -50,7 +50,7 @@ export function ChecksPanel() {
       ))}
       {shown !== null && scenario !== null && (
         <section aria-label={say.outcome.title} className="mb-3 text-xs">
-          <OutcomeParts run={{ scenario, checks, outcome: shown.outcome }} />
+          <OutcomeSectionList run={{ scenario, checks, outcome: shown.outcome }} />
           <p className="mt-2 text-ink-2">
             {shown.outcome.atRest ? say.outcome.atRest : say.outcome.notAtRest}
           </p>
@@ -75,7 +75,7 @@ export function ChecksPanel() {
               <button
                 type="button"
                 className="btn min-h-[24px]"
-                onClick={() => void actKeepingScript(controller, { do: 'heal', id: fault.id })}
+                onClick={() => void applyActionKeepingScript(controller, { do: 'heal', id: fault.id })}
               >
                 {say.checks.heal}
               </button>
@@ -95,7 +95,7 @@ export function ChecksPanel() {
             <li key={check.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
               <CheckIcon check={check} hasCaveat={caveats.some((caveat) => caveat.check === check.id)} />
               <span className={`min-w-0 flex-1 ${broken ? 'font-semibold text-bad' : ''}`}>
-                <TermPieces pieces={splitTerms(translateCheck(check.id, check.title), seen)} />
+                <TextPiecesWithTerms pieces={splitTerms(translateCheck(check.id, check.title), seen)} />
               </span>
               <span className="num shrink-0 text-2xs text-ink-3">{tallyOf(check)}</span>
             </li>

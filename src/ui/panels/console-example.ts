@@ -1,9 +1,9 @@
 import type { Action } from '../../model/command.ts';
 import { typedActionText } from '../../model/actions/raw.ts';
 import { rewindTargetOf } from '../base/playable.ts';
-import { clientVerb } from '../narration/client-verb.ts';
-import { actionTargetRegion, nameOfVerb } from '../narration/verbs.ts';
-import { actKeepingScript } from '../state/apply-click.ts';
+import { clientActionButtonVerb } from '../narration/client-verb.ts';
+import { actionTargetRegion, actionButtonLabel } from '../narration/verbs.ts';
+import { applyActionKeepingScript } from '../state/apply-click.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -12,7 +12,7 @@ import { say } from '../strings/index.ts';
  * Sends the console example's lines one by one, and runs until each is answered. If the run cannot continue, it first seeks back, as an
  * action button does. A refusal ends the example, and so does any user action on the run.
  */
-export async function runExample(controller: Controller): Promise<void> {
+export async function runConsoleExample(controller: Controller): Promise<void> {
   const { store } = controller.run;
   const { frame, playing } = store.getState();
   const wayBack = frame === null ? null : rewindTargetOf(frame);
@@ -25,7 +25,11 @@ export async function runExample(controller: Controller): Promise<void> {
   const lines = linesOf(store.getState());
   if (typeof lines === 'string') return controller.toast('info', lines);
   for (const line of lines) {
-    if (store.signal.aborted || !(await actKeepingScript(controller, line)).ok || store.signal.aborted)
+    if (
+      store.signal.aborted ||
+      !(await applyActionKeepingScript(controller, line)).ok ||
+      store.signal.aborted
+    )
       return;
     if (!(await controller.runUntil({ on: 'log', words: `${typedActionText(line)} →` })).ok) return;
   }
@@ -39,8 +43,8 @@ export async function runExample(controller: Controller): Promise<void> {
 function linesOf({ scenario, commands, frame, selection, lastRegion }: UiState): readonly Action[] | string {
   if (scenario === null || frame === null) return [];
   const region = actionTargetRegion(frame, selection, lastRegion);
-  const verb = clientVerb(scenario, commands, frame, region);
-  if (verb.action === null) return say.story.verbs.cannot(nameOfVerb(verb), verb.why);
+  const verb = clientActionButtonVerb(scenario, commands, frame, region);
+  if (verb.action === null) return say.story.verbs.cannot(actionButtonLabel(verb), verb.why);
   const { action, also = [] } = verb;
   if (action.do !== 'put') return [action, ...also];
   const get = { do: 'get', key: action.key } as const;

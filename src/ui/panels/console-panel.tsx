@@ -8,7 +8,7 @@ import { TXN_ACTIONS } from '../../model/actions/txn.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
 import { bankAccountRangesOf } from '../subjects/banks.ts';
-import { runExample } from './console-example.ts';
+import { runConsoleExample } from './console-example.ts';
 
 const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 
@@ -72,7 +72,7 @@ function Example({ onStart }: { onStart: () => void }) {
     if (isRunning.current) return;
     isRunning.current = true;
     onStart();
-    void runExample(controller).finally(() => {
+    void runConsoleExample(controller).finally(() => {
       isRunning.current = false;
     });
   };

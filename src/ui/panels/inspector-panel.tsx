@@ -3,11 +3,11 @@ import { useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { Inspection } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
-import { withShortTs } from '../../model/ts.ts';
+import { shortenTimestampsInText } from '../../model/ts.ts';
 import { formatInspection } from '../../model/words/format-inspection.ts';
-import { asDisplayLine } from '../base/server-name.ts';
-import type { Offer } from '../offers/offer.ts';
-import { offersFor } from '../offers/offers.ts';
+import { capitaliseWithServerNames } from '../base/server-name.ts';
+import type { OfferedMenuAction } from '../offers/offer.ts';
+import { offeredActionsFor } from '../offers/offers.ts';
 import { diffInspections } from '../offers/changes.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -20,7 +20,7 @@ import { FollowerProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { DownloadFilesButton } from './download-files-button.tsx';
-import { OfferMenuItems } from '../actions/offer-items.tsx';
+import { ActionMenuItems } from '../actions/offer-items.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
 /** The inspector: the selected entity's state, what changed since the last step, and the actions available on the entity. */
@@ -40,7 +40,7 @@ export function InspectorPanel() {
   }
   const now = worded(inspection, frame);
   const was = playing || before?.ref !== selection ? null : worded(before, frame);
-  const isOwn = ({ about }: Offer): number => Number(about.includes(selection));
+  const isOwn = ({ about }: OfferedMenuAction): number => Number(about.includes(selection));
   const target = frame.targets.find(({ process }) => refTo.process(process) === selection);
   const changefeed = frame.changefeeds.find(
     ({ id }) => id === target?.changefeed || refTo.changefeed(id) === selection,
@@ -49,12 +49,12 @@ export function InspectorPanel() {
     <div className="@container relative flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
         <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
-          {asDisplayLine(withIds(now.title))}
+          {capitaliseWithServerNames(withIds(now.title))}
         </h3>
         <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">
           {withDisplayNames(withIds(now.subtitle))}
         </p>
-        <Actions offers={offersFor(frame, selection).toSorted((a, b) => isOwn(b) - isOwn(a))} />
+        <Actions offers={offeredActionsFor(frame, selection).toSorted((a, b) => isOwn(b) - isOwn(a))} />
         <button
           type="button"
           className="btn btn-ghost min-h-[24px] self-start px-1"
@@ -92,10 +92,10 @@ function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
   const { facts, ...rest } = formatInspection(inspection, currentVocabulary());
   return {
     ...rest,
-    subtitle: withShortTs(rest.subtitle),
+    subtitle: shortenTimestampsInText(rest.subtitle),
     facts: facts.map((fact) => ({
       ...fact,
-      value: withShortTs(fact.value).replaceAll(/\bpeer (\d+)/g, byStore),
+      value: shortenTimestampsInText(fact.value).replaceAll(/\bpeer (\d+)/g, byStore),
     })),
   };
 }
@@ -126,7 +126,7 @@ function Changes({ before, now }: { before: Inspection<string>; now: Inspection<
 }
 
 /** A button that opens the menu of actions available on the selection. */
-function Actions({ offers }: { offers: readonly Offer[] }) {
+function Actions({ offers }: { offers: readonly OfferedMenuAction[] }) {
   const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
   if (offers.length === 0) return null;
   return (
@@ -150,7 +150,7 @@ function Actions({ offers }: { offers: readonly Offer[] }) {
           className="offer-menu"
           onClose={() => setMenu(null)}
         >
-          <OfferMenuItems offers={offers} />
+          <ActionMenuItems offers={offers} />
         </Menu>
       )}
     </span>

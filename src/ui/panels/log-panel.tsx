@@ -6,14 +6,14 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
-import { asDisplayLine } from '../base/server-name.ts';
+import { capitaliseWithServerNames } from '../base/server-name.ts';
 import type { UiState } from '../state/store.ts';
 import { formatCount } from '../strings/format.ts';
 import { refTo, existsInFrame } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
-import { RangeChip } from '../widgets/range-chip.tsx';
+import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
@@ -77,7 +77,7 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
     >
       <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
       <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
-        {asDisplayLine(withIds(lineOfRecord(record, store.getState())))}
+        {capitaliseWithServerNames(withIds(lineOfRecord(record, store.getState())))}
       </span>
       {times > 1 && (
         <span
@@ -125,7 +125,7 @@ function Filters() {
         ]}
       />
       <SelectionFilterChips all={words.wholeCluster} />
-      {range !== null && <RangeChip range={range} />}
+      {range !== null && <TimeRangeFilterChip range={range} />}
       <select
         aria-label={words.families}
         value={filter.family}

@@ -1,5 +1,5 @@
 import type { AlertGauge } from '../../model/frame.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { formatDecimal } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
@@ -59,7 +59,7 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
                 x={bar.x + barW / 2}
                 y={y}
                 align="middle"
-                tone={firstTrue({ on: fires, quiet: heldS === null }, 'ink')}
+                tone={firstTrueKey({ on: fires, quiet: heldS === null }, 'ink')}
                 size={0.9}
                 isBold={heldS !== null}
               >

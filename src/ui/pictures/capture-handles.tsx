@@ -12,7 +12,7 @@ import { roleOrHealthText } from './status.ts';
  * Click targets over a picture that draws the captures itself: each capture can be selected, restarted when it is down, and resumed when it
  * is paused.
  */
-export function CaptureHandles({
+export function CaptureClickTargets({
   frame,
   boxOf,
   mendOf,

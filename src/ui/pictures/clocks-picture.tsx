@@ -1,7 +1,7 @@
 import { greatest } from 'd3-array';
 import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { storeIdOf } from '../base/server-name.ts';
 import { formatAge, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -9,7 +9,7 @@ import type { TimestampClock, ClocksPicture as Picture } from '../subjects/clock
 import { Arrow, Box, SvgFigure, firstFittingLabel, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortValue } from '../base/short.ts';
-import { isTagVisible, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
+import { isMaxTsTagVisible, layoutMaxTsTag, MaxTsTag } from './max-ts-tag.tsx';
 import { timestampScaleOf, dropCrowdedItems } from './clocks-scale.ts';
 import { roleOrHealthText } from './status.ts';
 import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
@@ -112,7 +112,7 @@ function Versions({
         </Text>
       )}
       {versions.map((version, index) => {
-        const tone = version === last ? firstTrue({ accent: isInverted, water: index > 0 }, 'ink') : 'ink';
+        const tone = version === last ? firstTrueKey({ accent: isInverted, water: index > 0 }, 'ink') : 'ink';
         const label = (version.value ?? '∅').slice(0, 4);
         return (
           <g
@@ -208,10 +208,10 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
   const { health, leads, ts, isBehind, jumpedFrom, boundTs } = clock;
   const { em } = sheet;
   const radius = Math.min(rowH * 0.42, (leads ? 1.45 : 1.1) * em);
-  const tone = firstTrue({ accent: isBehind, water: jumpedFrom !== null, ink: leads }, 'quiet');
+  const tone = firstTrueKey({ accent: isBehind, water: jumpedFrom !== null, ink: leads }, 'quiet');
 
   if (ts === TS_ZERO || health === 'down') return <ClockName {...{ clock, em, y, rowH }} />;
-  const tag = sheet.hasLabels ? layoutTag(clock, x, y, rowH, sheet) : null;
+  const tag = sheet.hasLabels ? layoutMaxTsTag(clock, x, y, rowH, sheet) : null;
   // Move the clock's dial right if needed, so that it does not cover the tip of the max-ts tag when the clock has just passed its max ts.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
   const reading = readingOf(clock, pastTs, sheet.w - dialX > 14 * em);
@@ -222,7 +222,7 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
       {boundTs !== null && boundTs > ts && (
         <Box x={x(ts)} y={y + 0.55 * radius} w={x(boundTs) - x(ts)} h={0.4 * radius} tone="shallow" />
       )}
-      {isTagVisible(tag, ts, readingEnd) && <MaxTsTag tag={tag} leads={leads} em={em} />}
+      {isMaxTsTagVisible(tag, ts, readingEnd) && <MaxTsTag tag={tag} leads={leads} em={em} />}
       {jumpedFrom !== null && (
         <Jump
           {...{ clock, y, radius, em }}

@@ -1,4 +1,4 @@
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { formatCount, secondsWithTenths } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -15,7 +15,7 @@ const TICKS_MS = [0, 1_000, 10_000];
 const PILE_MIN = 8;
 
 /** Returns the positions of the schema change picture's parts, also used to place click targets over it. */
-export function layoutDdlGates(
+export function layoutDdlBarriers(
   { lanes, partitions, captures }: Picture,
   { w, h, em, hasLabels }: DrawingArea,
 ) {
@@ -46,7 +46,7 @@ export function layoutDdlGates(
   };
 }
 
-type Layout = ReturnType<typeof layoutDdlGates>;
+type Layout = ReturnType<typeof layoutDdlBarriers>;
 interface Props {
   readonly picture: Picture;
   readonly layout: Layout;
@@ -57,11 +57,11 @@ interface Props {
  * The resolved-ts view (tide) with a lane for each table, older changes lower down. A schema change is drawn as a gate that later rows
  * cannot pass.
  */
-export function DdlGatePicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
+export function DdlBarrierDiagram({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { lanes, gates, checkpointMs, target, partitions } = picture;
   const { em } = sheet;
   const words = say.pictures.gate;
-  const layout = layoutDdlGates(picture, sheet);
+  const layout = layoutDdlBarriers(picture, sheet);
   const { lane, tide, foot, cardH, yOf, isWide } = layout;
   const props = { picture, layout, sheet };
   const states = gates.map((gate) => `${gate.verb} ${lanes[gate.lane]?.name}: ${words.gates[gate.is]}`);
@@ -358,7 +358,7 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
       {labelled.map(({ gate, box, labelY }, i) => {
         const text = labelOf(gate, box.w - 2 * em, em);
         const half = boldTextWidth(text, em) / 2;
-        const tone = firstTrue(
+        const tone = firstTrueKey(
           { hollow: gate.is === 'open' || gate.is === 'replayed', pale: gate.is === 'closed' },
           'accent',
         );
@@ -409,7 +409,7 @@ function Captures({ picture: { captures }, layout: { capture }, sheet: { em } }:
     const text = isOwner && box.w > 4.5 * em ? `${name} · ${say.story.stage.owner}` : name;
     return (
       <g key={process}>
-        <Box {...box} tone={firstTrue({ dead: health !== 'up', ink: isOwner }, 'band')} round={5} />
+        <Box {...box} tone={firstTrueKey({ dead: health !== 'up', ink: isOwner }, 'band')} round={5} />
         <Text
           x={box.x + 0.5 * em}
           y={box.y + box.h / 2}

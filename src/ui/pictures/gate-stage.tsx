@@ -3,26 +3,26 @@ import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import type { DdlBarrierPicture as Picture } from '../subjects/gate.ts';
 import { StageButton } from '../stage/stage-button.tsx';
-import { CaptureHandles } from './capture-handles.tsx';
-import { DdlGatePicture, layoutDdlGates } from './gate-picture.tsx';
+import { CaptureClickTargets } from './capture-handles.tsx';
+import { DdlBarrierDiagram, layoutDdlBarriers } from './gate-picture.tsx';
 import { SizedContainer } from './subject-picture.tsx';
 
 /**
  * Shows the picture of schema changes, a lane for each table, in the story's main view. A click on a table or its lane offers schema
  * changes.
  */
-export function DdlGateStage({ picture, frame }: { picture: Picture; frame: Frame }) {
+export function InteractiveDdlBarrierDiagram({ picture, frame }: { picture: Picture; frame: Frame }) {
   return (
     <SizedContainer>
       {(sheet) => {
-        const { lane, capture } = layoutDdlGates(picture, sheet);
+        const { lane, capture } = layoutDdlBarriers(picture, sheet);
         const mendOf = (index: number) => ({
           ...capture(index),
           x: capture(index).x + capture(index).w - 5.4 * sheet.em,
         });
         return (
           <>
-            <DdlGatePicture picture={picture} sheet={sheet} />
+            <DdlBarrierDiagram picture={picture} sheet={sheet} />
             {picture.lanes.map(({ name, upstream }, index) => {
               const { x, y, w, h } = lane(index);
               return (
@@ -38,7 +38,7 @@ export function DdlGateStage({ picture, frame }: { picture: Picture; frame: Fram
                 )
               );
             })}
-            <CaptureHandles frame={frame} boxOf={capture} mendOf={mendOf} />
+            <CaptureClickTargets frame={frame} boxOf={capture} mendOf={mendOf} />
           </>
         );
       }}

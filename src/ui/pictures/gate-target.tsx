@@ -1,5 +1,5 @@
 import type { SqlTableRow } from '../../model/frame.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { formatCount } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -42,7 +42,7 @@ export function TableCard({
   const [own, others] = [partsOf(table), other === null ? null : partsOf(other)];
   const gaps = showsGaps ? (others ?? []).filter((part) => !own.includes(part)) : [];
   const chips = [...own, ...gaps].map((part) => {
-    const tone: ColourRole = firstTrue(
+    const tone: ColourRole = firstTrueKey(
       { pale: gaps.includes(part), accent: others?.includes(part) === false },
       'shallow',
     );
@@ -100,7 +100,7 @@ export function TableCard({
               y={chipY + 0.62 * em}
               align="middle"
               size={0.85}
-              tone={firstTrue({ on: chip.tone === 'accent', accent: chip.tone === 'pale' }, 'ink')}
+              tone={firstTrueKey({ on: chip.tone === 'accent', accent: chip.tone === 'pale' }, 'ink')}
             >
               {chip.words}
             </Text>

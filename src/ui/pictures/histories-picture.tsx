@@ -1,5 +1,5 @@
 import { TS_ZERO } from '../../model/ts.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { clamp } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortTs } from '../strings/format.ts';
@@ -22,7 +22,7 @@ interface Props {
  * Draws upstream's transactions above downstream's commits, with curves for where their rows arrived. The syncpoint is a vertical line that
  * no curve should cross.
  */
-export function HistoriesPicture({
+export function CommitHistoriesDiagram({
   picture,
   sheet,
   left = 0,
@@ -104,7 +104,7 @@ function Txn({
         {endX !== undefined && arrivals.indexOf(at) === row && (
           <path
             d={thread(x, txnY + arrivals.length * (boxH + 2) - 1, endX, commitY)}
-            data-tone={firstTrue({ quiet: isUndone, accent: isWrong }, 'water')}
+            data-tone={firstTrueKey({ quiet: isUndone, accent: isWrong }, 'water')}
             data-dashed={isUndone || undefined}
             opacity={isUndone ? 0.5 : 1}
           />
@@ -115,7 +115,7 @@ function Txn({
             y={txnY + row * (boxH + 2)}
             w={w}
             h={boxH}
-            tone={firstTrue({ hollow: at === null || state === 'missing', accent: isWrong }, 'ink')}
+            tone={firstTrueKey({ hollow: at === null || state === 'missing', accent: isWrong }, 'ink')}
           />
         </g>
       </g>
@@ -140,12 +140,12 @@ function Commit({
   return (
     <g
       data-dashed={isUndone || undefined}
-      data-parts={`histories:commits histories:${firstTrue({ now: isNow, safe: isFilled }, 'earlier')}`}
+      data-parts={`histories:commits histories:${firstTrueKey({ now: isNow, safe: isFilled }, 'earlier')}`}
     >
       <Box
         x={x - w / 2}
         {...{ y, w, h }}
-        tone={firstTrue({ hollow: isUndone, card: !isFilled, accent: isWrong }, 'deep')}
+        tone={firstTrueKey({ hollow: isUndone, card: !isFilled, accent: isWrong }, 'deep')}
       />
       <g data-struck={isUndone || undefined}>
         <Text
@@ -154,14 +154,14 @@ function Commit({
           align="middle"
           size={size}
           isBold
-          tone={firstTrue({ quiet: isUndone, on: isFilled, accent: isWrong }, 'ink')}
+          tone={firstTrueKey({ quiet: isUndone, on: isFilled, accent: isWrong }, 'ink')}
         >
           {firstFittingLabel(sum === null ? [words.rows(rows), String(rows)] : [String(sum)], size * em, w)}
         </Text>
       </g>
       {hasNote && (
         <Text x={x} y={y + h / 2 + 0.7 * em} align="middle" tone={isFilled ? 'on' : 'quiet'}>
-          {firstFittingLabel([notes[firstTrue({ undone: isUndone, now: isNow }, 'ts')]], em, w + 4)}
+          {firstFittingLabel([notes[firstTrueKey({ undone: isUndone, now: isNow }, 'ts')]], em, w + 4)}
         </Text>
       )}
     </g>

@@ -10,7 +10,7 @@ const KEY_PX = 20;
 const ROW_MAX_PX = 92;
 
 /** The stand-alone picture of a Region's Raft log, with a row for each store. */
-export function LogPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
+export function RaftLogPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { hasLabels } = sheet;
   const hidesTerms = useIsSpoilerHidden('terms');
   const hasKey = hasLabels && !hidesTerms;

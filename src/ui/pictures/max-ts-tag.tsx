@@ -1,5 +1,5 @@
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { rect } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortTs } from '../strings/format.ts';
@@ -7,13 +7,13 @@ import { say } from '../strings/index.ts';
 import { Text, boldTextWidth } from './drawing.tsx';
 import type { TimestampClock } from '../subjects/clocks.ts';
 
-type Tag = NonNullable<ReturnType<typeof layoutTag>>;
+type Tag = NonNullable<ReturnType<typeof layoutMaxTsTag>>;
 
 /** The width reserved for the stores' names left of the clocks, in em. */
 const NAMES_EM = 5.6;
 
 /** Lays out a max-ts tag, which points at its timestamp from the left. A tag without a timestamp is placed at the left edge. */
-export function layoutTag(
+export function layoutMaxTsTag(
   { tag, ts: clockTs }: TimestampClock,
   x: (ts: Ts) => number,
   y: number,
@@ -48,7 +48,7 @@ export function layoutTag(
  * True if a replica's max-ts tag should be drawn. Its label must fit and, in a narrow row, must not cover the reading of a clock that is
  * behind, which matters more.
  */
-export function isTagVisible(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
+export function isMaxTsTagVisible(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
   return tag !== null && tag.lines[0] !== '' && (tag.isBelow || clockTs >= tag.ts || readingEnd <= tag.x);
 }
 
@@ -77,7 +77,7 @@ export function MaxTsTag({
           y={y + h / 2 + (i - (lines.length - 1) / 2) * 1.2 * px}
           size={px / em}
           isBold={i === 0}
-          tone={firstTrue({ accent: ts === TS_ZERO, on: leads }, 'water')}
+          tone={firstTrueKey({ accent: ts === TS_ZERO, on: leads }, 'water')}
         >
           {line}
         </Text>

@@ -1,9 +1,14 @@
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { formatAge, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import type { ReplicaCellState, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
+import type {
+  ReplicaCellState,
+  ClusterPicture,
+  ResolvedTsPicture,
+  MaterializedViewsPicture,
+} from '../subjects/outlines.ts';
 import { Box, SvgFigure, processTitle, Text } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import type { ColourRole } from './drawing.tsx';
@@ -18,7 +23,13 @@ const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, ColourRole>> = {
 };
 
 /** A simplified drawing of the cluster, with a row for each store and a column for each Region. */
-export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sheet: DrawingArea }) {
+export function SimplifiedClusterPicture({
+  picture,
+  sheet,
+}: {
+  picture: ClusterPicture;
+  sheet: DrawingArea;
+}) {
   const height = Math.min(sheet.h, picture.stores.length * 6 * sheet.em);
   return (
     <SvgFigure sheet={sheet} name={say.pictures.cluster}>
@@ -44,7 +55,7 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
         <Text x={0} y={band.y + band.h / 2} tone={isTroubled ? 'accent' : 'ink'}>
           {processTitle(`store-${id}`)}
         </Text>
-        <Box {...band} tone={firstTrue({ dead: health !== 'up', pale: isTroubled }, 'band')} />
+        <Box {...band} tone={firstTrueKey({ dead: health !== 'up', pale: isTroubled }, 'band')} />
         {health !== 'down' &&
           cells.map(
             (cell, column) =>
@@ -83,7 +94,13 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
  * A simplified resolved-ts view (tide) below the stores, with age increasing downwards. Each column is filled up to its Region's resolved
  * ts, and is dark below the checkpoint.
  */
-export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: DrawingArea }) {
+export function SimplifiedResolvedTsPicture({
+  picture,
+  sheet,
+}: {
+  picture: ResolvedTsPicture;
+  sheet: DrawingArea;
+}) {
   const { columns, checkpointAgeMs } = picture;
   const { h, em } = sheet;
   const words = say.story.stage;
@@ -154,11 +171,11 @@ export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: D
 }
 
 /** A bar for the age of each materialized view, and a group of bars for each streaming cluster. */
-export function ViewAgeBarsOutline({
+export function SimplifiedViewAgeBars({
   picture: { clusters },
   sheet,
 }: {
-  picture: ViewsPicture;
+  picture: MaterializedViewsPicture;
   sheet: DrawingArea;
 }) {
   const { w, h, em, hasLabels } = sheet;

@@ -1,6 +1,6 @@
-import type { UndoRow } from '../../model/frame.ts';
-import { balanceOf, shortSql } from '../../model/short-sql.ts';
-import { firstTrue } from '../base/first-true.ts';
+import type { UndoRecoveryRow } from '../../model/frame.ts';
+import { parseAccountBalance, shortSql } from '../../model/short-sql.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { clamp, type Point, type Rect } from '../base/geometry.ts';
 import { say, tell } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
@@ -14,7 +14,7 @@ interface Props {
   readonly box: Rect;
 }
 
-type Inverse = UndoRow['inverses'][number];
+type Inverse = UndoRecoveryRow['inverses'][number];
 
 const ROWS_MAX = 5;
 
@@ -34,7 +34,7 @@ export function RecoveryCards(props: Props) {
   const notes = { waits: words.waits, reads: words.reads, none: '' };
   const note =
     refusal === null
-      ? notes[firstTrue({ waits: way === null, reads: undo?.phase === 'reads' }, 'none')]
+      ? notes[firstTrueKey({ waits: way === null, reads: undo?.phase === 'reads' }, 'none')]
       : say.story.failed(tell(refusal));
   return (
     <>
@@ -126,7 +126,7 @@ function WayBack({ picture: { way, undo }, layout: { commits, commitY, commitH, 
   });
 }
 
-function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRow }) {
+function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRecoveryRow }) {
   const { em, commits, band } = layout;
   const perLine = mode === 'reverse' ? 1 : columnsIn(box.w / inverses.length, em);
   const needed = Math.max(...inverses.map(({ count }) => Math.ceil(count / perLine)));
@@ -221,7 +221,7 @@ function Card({
     y: y + (3 + 1.5 * Math.floor(i / columns)) * em,
   });
   const tone = state === 'running' ? 'accent' : 'ink';
-  const valueOf = (value: string | null = null) => balanceOf(value) ?? (value === null ? '∅' : '…');
+  const valueOf = (value: string | null = null) => parseAccountBalance(value) ?? (value === null ? '∅' : '…');
   return (
     <>
       <Box {...{ x, y, w }} h={(2.6 + 1.5 * used) * em} tone="card" round={8} />
@@ -232,7 +232,7 @@ function Card({
         x={x + w - pad}
         y={y + 1.2 * em}
         align="end"
-        tone={firstTrue({ ok: state === 'done', accent: state === 'running' }, 'quiet')}
+        tone={firstTrueKey({ ok: state === 'done', accent: state === 'running' }, 'quiet')}
       >
         {words.states[state]}
       </Text>

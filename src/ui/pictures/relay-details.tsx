@@ -5,7 +5,7 @@ import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { ReplicationRoutePicture as Picture } from '../subjects/relay.ts';
 import { Box, Text, boldTextWidth } from './drawing.tsx';
-import { layoutRelay, RelayPicture } from './relay-picture.tsx';
+import { layoutReplicationRoutes, ReplicationRouteDiagram } from './relay-picture.tsx';
 
 interface Props {
   readonly picture: Picture;
@@ -28,13 +28,13 @@ const CARD_ROOM_EM = 8.4;
  * The picture of log replication between zones, with one card: the leader's table of zones, or what passes through the agent of the first
  * other zone.
  */
-export function RelayDetails({ picture: measured, frame, sheet, detail }: Props) {
+export function ReplicationRouteDetails({ picture: measured, frame, sheet, detail }: Props) {
   const relaying = frame.replication?.relaying;
   const picture = relaying === undefined ? measured : withPresentWork(measured, relaying);
   const { w, h } = sheet;
   const isNarrow = w < 46 * sheet.em;
   const headEm = isNarrow ? CARD_ROOM_EM : 0.4;
-  const { stores, areas } = layoutRelay(picture, sheet, headEm);
+  const { stores, areas } = layoutReplicationRoutes(picture, sheet, headEm);
   const boxOf = (store = 0) => stores.get(store) ?? rect(0, 0, 0, 0);
   const note =
     relaying &&
@@ -54,7 +54,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
     ? { x: clamp((note?.at.x ?? 0) - cardW / 2, 2, w - cardW - 2), y: 2 }
     : corners[detail];
   return (
-    <RelayPicture picture={picture} sheet={sheet} headEm={headEm} hasBill={false}>
+    <ReplicationRouteDiagram picture={picture} sheet={sheet} headEm={headEm} hasBill={false}>
       {note && (
         <>
           {!isNarrow && (
@@ -82,7 +82,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
           </g>
         </>
       )}
-    </RelayPicture>
+    </ReplicationRouteDiagram>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { usd } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -17,7 +17,11 @@ import { roleOrHealthText } from './status.ts';
 const BYTES_PER_EM = 160_000;
 
 /** Lays out zones and stores, with the leader's zone on the left. In the other zones, the agent or a voter is placed nearest to the leader. */
-export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: DrawingArea, headEm = 1.7) {
+export function layoutReplicationRoutes(
+  { zones }: Picture,
+  { w, h, em, hasLabels }: DrawingArea,
+  headEm = 1.7,
+) {
   const [top, bottom] = hasLabels ? [headEm * em, h - 3 * em] : [0, h - 2.6 * em];
   const storeW = Math.min(5.6 * em, Math.max(w * 0.17, Math.min(3.8 * em, w * 0.2)));
   const farH = (bottom - top + 4) / Math.max(1, zones.length - 1);
@@ -62,11 +66,19 @@ interface Props {
  * Draws a ribbon for each stream of Raft log between stores; magenta ribbons cross zones and are billed. `against` is the monthly cost to
  * compare with.
  */
-export function RelayPicture({ picture, sheet, title, against, headEm, hasBill = true, children }: Props) {
+export function ReplicationRouteDiagram({
+  picture,
+  sheet,
+  title,
+  against,
+  headEm,
+  hasBill = true,
+  children,
+}: Props) {
   const { zones, copies, usdPerMonth } = picture;
   const { w, h, em } = sheet;
   const words = say.pictures.relay;
-  const { areas, stores } = layoutRelay(picture, sheet, headEm);
+  const { areas, stores } = layoutReplicationRoutes(picture, sheet, headEm);
   const all = zones.flatMap((zone) => zone.stores);
   const isAgent = (store: number) => all.some(({ id, role }) => id === store && role === 'relay');
   const paid = copies.filter(({ isPaid }) => isPaid);
@@ -184,7 +196,7 @@ function Store({
     <g data-parts={`relay:${id} relay:${health} role:${role}`}>
       <Box
         {...box}
-        tone={firstTrue(
+        tone={firstTrueKey(
           { dead: health !== 'up', ink: role === 'leader', shallow: role === 'relay' },
           'hollow',
         )}

@@ -1,24 +1,24 @@
 import { useMemo } from 'react';
 import { usd } from '../strings/format.ts';
-import { applyClick } from '../state/apply-click.ts';
+import { applyClickedAction } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { replicationRoutePictureAt } from '../subjects/relay.ts';
 import type { ReplicationRoutePicture as Picture } from '../subjects/relay.ts';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { DragHandle } from './drag-handle.tsx';
-import { layoutRelay, RelayPicture } from './relay-picture.tsx';
+import { layoutReplicationRoutes, ReplicationRouteDiagram } from './relay-picture.tsx';
 import { SizedContainer } from './subject-picture.tsx';
 import type { Frame } from '../../model/frame.ts';
 import type { PaneOptions } from '../../scenario/library/staging.ts';
-import { RelayDetails } from './relay-details.tsx';
+import { ReplicationRouteDetails } from './relay-details.tsx';
 import type { DesignComparison } from '../subjects/sides.ts';
 
 /**
  * Shows this run and, except on a phone, the same run with the other replication mode beside it. The leader can be dragged to another
  * voter, which affects both runs.
  */
-export function RelayStage({
+export function ReplicationRouteComparison({
   picture: alone,
   compared,
 }: {
@@ -43,18 +43,18 @@ export function RelayStage({
   const own = (
     <SizedContainer key="own">
       {(sheet) => {
-        const boxes = layoutRelay(picture, sheet).stores;
+        const boxes = layoutReplicationRoutes(picture, sheet).stores;
         const box = boxes.get(leader?.id ?? 0);
         const destinations = stores.flatMap(({ id, role, health }) => {
           const to = boxes.get(id);
           if (to === undefined || health !== 'up' || (role !== 'relay' && role !== 'follower')) return [];
           const take = () =>
-            void applyClick(controller, { do: 'transferLeader', region: picture.region, store: id });
+            void applyClickedAction(controller, { do: 'transferLeader', region: picture.region, store: id });
           return { box: to, name: words.to(id), take };
         });
         return (
           <>
-            <RelayPicture
+            <ReplicationRouteDiagram
               {...{ picture, sheet, against }}
               title={isPhone && against !== null ? words.against(title, usd(against)) : title}
             />
@@ -70,7 +70,12 @@ export function RelayStage({
         other === null ? (
           <p className="tool-empty chart-voice absolute inset-0 content-center">{say.waiting.twin}</p>
         ) : (
-          <RelayPicture picture={other} sheet={sheet} title={otherTitle} against={picture.usdPerMonth} />
+          <ReplicationRouteDiagram
+            picture={other}
+            sheet={sheet}
+            title={otherTitle}
+            against={picture.usdPerMonth}
+          />
         )
       }
     </SizedContainer>
@@ -79,7 +84,7 @@ export function RelayStage({
 }
 
 /** The replication picture in a lesson, which counts log copies instead of dollars. A narrow page stacks the two runs. */
-export function LessonRelayPicture({
+export function LessonReplicationRoutes({
   picture,
   frame,
   baseline,
@@ -94,12 +99,16 @@ export function LessonRelayPicture({
   if (ribbons === 'zones' || ribbons === 'messages')
     return (
       <SizedContainer>
-        {(sheet) => <RelayDetails picture={picture} frame={frame} sheet={sheet} detail={ribbons} />}
+        {(sheet) => (
+          <ReplicationRouteDetails picture={picture} frame={frame} sheet={sheet} detail={ribbons} />
+        )}
       </SizedContainer>
     );
   const half = (drawn: Picture | undefined, title: string) => (
     <SizedContainer>
-      {(sheet) => drawn && <RelayPicture picture={drawn} sheet={sheet} title={title} hasBill={false} />}
+      {(sheet) =>
+        drawn && <ReplicationRouteDiagram picture={drawn} sheet={sheet} title={title} hasBill={false} />
+      }
     </SizedContainer>
   );
   return (

@@ -1,9 +1,14 @@
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { formatCount, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import type { SinkPicture as Picture, SinkTarget, ArrivalSequence, ArrivedItem } from '../subjects/sink.ts';
+import type {
+  SinkPicture as Picture,
+  SinkTarget,
+  SinkOutputSequence,
+  SinkOutputItem,
+} from '../subjects/sink.ts';
 import { Arrow, Box, SvgFigure, firstFittingLabel, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import type { ColourRole } from './drawing.tsx';
@@ -120,7 +125,7 @@ function Sender({
   const state = roleOrHealthText(health, waiting > 0 ? words.waiting(formatCount(waiting)) : '');
   return (
     <>
-      <Box {...box} tone={firstTrue({ dead: health !== 'up', ink: sends }, 'hollow')} />
+      <Box {...box} tone={firstTrueKey({ dead: health !== 'up', ink: sends }, 'hollow')} />
       {sends && waiting > BACKLOG_HIGH && (
         <Box {...box} w={box.w * Math.min(1, waiting / BACKLOG_FULL)} tone="accent" />
       )}
@@ -134,7 +139,7 @@ function Sender({
 
 interface TapeProps {
   readonly target: SinkTarget;
-  readonly tape: ArrivalSequence;
+  readonly tape: SinkOutputSequence;
   readonly box: Rect;
   readonly sheet: DrawingArea;
   readonly followed: string | null;
@@ -154,7 +159,7 @@ function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps
     ...before.map((tile, index) => ({ tile, x: cut - (before.length - index) * step })),
     ...after.map((tile, index) => ({ tile, x: cut + (index + 1) * step })),
   ];
-  const middleOf = (is: ArrivedItem['is']) => {
+  const middleOf = (is: SinkOutputItem['is']) => {
     const xs = placed.filter(({ tile }) => tile.is === is).map(({ x }) => x + step / 2);
     return xs.length === 0 ? null : xs.reduce((sum, x) => sum + x, 0) / xs.length;
   };
@@ -180,7 +185,7 @@ function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps
   );
 }
 
-const TONES: Readonly<Record<ArrivedItem['is'], ColourRole>> = {
+const TONES: Readonly<Record<SinkOutputItem['is'], ColourRole>> = {
   new: 'shallow',
   original: 'pale',
   repeat: 'accent',
@@ -194,7 +199,7 @@ function TileMark({
   isFollowed,
   em,
 }: {
-  tile: ArrivedItem;
+  tile: SinkOutputItem;
   box: Rect;
   isFiles: boolean;
   isFollowed: boolean;

@@ -1,13 +1,13 @@
 import type { TargetRow } from '../../model/frame.ts';
 import type { SentCommit, SorterView } from '../../model/sorter-view.ts';
 import type { Ts } from '../../model/ts.ts';
-import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
+import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/refuted.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import { fitTextToWidth } from '../base/text-width.ts';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { formatCount, shortTs, valueWithoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
-import { CaptureHandles } from './capture-handles.tsx';
+import { CaptureClickTargets } from './capture-handles.tsx';
 import { Arrow, Box, SvgFigure, firstFittingLabel, SqlText, Text } from './drawing.tsx';
 import { layoutSorter, rowName, type SorterLayout } from './layout-sorter.ts';
 import { SizedContainer } from './subject-picture.tsx';
@@ -18,7 +18,7 @@ interface Props {
 }
 
 /** Shows one capture's sorter: each Region's resolved ts, and the commits that wait, pass the watermark and are sent. */
-export function SorterStagePicture({
+export function CaptureSorterPicture({
   axis,
   layout: stage,
   frame,
@@ -33,7 +33,8 @@ export function SorterStagePicture({
   const balances = conceals.includes('sum') ? null : (target?.balances ?? null);
   const { outcome } = frame;
   const isComplete =
-    !isResolvedTsRefuted(outcome) && outcome.delivery.every((each) => isCompleteToCheckpoint(outcome, each));
+    !isResolvedTsProvenWrong(outcome) &&
+    outcome.delivery.every((each) => isCompleteToCheckpoint(outcome, each));
   return (
     <SizedContainer>
       {(sheet) => {
@@ -74,7 +75,7 @@ export function SorterStagePicture({
               )}
             </SvgFigure>
             {frame.captures.length === 1 && (
-              <CaptureHandles
+              <CaptureClickTargets
                 frame={frame}
                 boxOf={() => rect(2, 0, left - (layout.hasShortLabels ? 4 : 6) * em, 3.4 * em)}
                 mendOf={() => rect(left + em, em, 0, 24)}

@@ -1,4 +1,4 @@
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { formatCount, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -116,7 +116,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
           Math.ceil((inFlight - 8) / 8),
           (target.y - floor - 10) / (0.95 * em),
         );
-        const tone = firstTrue({ accent: isShared, water: squares >= 1 }, 'quiet');
+        const tone = firstTrueKey({ accent: isShared, water: squares >= 1 }, 'quiet');
         return (
           (health === 'up' || squares >= 1) && (
             <g key={row}>
@@ -196,7 +196,7 @@ interface HeldProps {
 /** A span's box in a capture's lane, solid while that capture can write the span. */
 function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
   const isSolid = mayWriteSpan(holding);
-  const solid = firstTrue({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
+  const solid = firstTrueKey({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
   const outlined = holding === 'orphan' ? 'pale' : 'hollow';
   return (
     <g data-parts={`spans:held spans:${holding}`}>

@@ -1,16 +1,16 @@
 import type { Frame } from '../../model/frame.ts';
-import { applyClick } from '../state/apply-click.ts';
+import { applyClickedAction } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
-import { CaptureHandles } from './capture-handles.tsx';
+import { CaptureClickTargets } from './capture-handles.tsx';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { SpansPicture } from './spans-picture.tsx';
 import { SizedContainer } from './subject-picture.tsx';
 
 /** The interactive picture of a changefeed's spans: a capture can be selected, and a span dragged to another capture. */
-export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame }) {
+export function InteractiveSpansPicture({ picture, frame }: { picture: Picture; frame: Frame }) {
   const { controller } = usePage();
   const { changefeed, captures, columns } = picture;
   const words = say.story.stage;
@@ -21,7 +21,7 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
         return (
           <>
             <SpansPicture picture={picture} sheet={sheet} />
-            <CaptureHandles
+            <CaptureClickTargets
               frame={frame}
               boxOf={(row) => ({ ...lane(row), x: -4, w: lane(row).x })}
               mendOf={(row) => ({ ...lane(row), x: lane(row).x + 6 })}
@@ -35,7 +35,8 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
                   : {
                       box: cell(row, column),
                       name: say.pictures.spans.to(say.story.process(to)),
-                      take: () => void applyClick(controller, { do: 'moveSpan', changefeed, key, to }),
+                      take: () =>
+                        void applyClickedAction(controller, { do: 'moveSpan', changefeed, key, to }),
                     },
               );
               const name = say.pictures.spans.move(table ?? words.range(startWords, endWords));

@@ -1,23 +1,23 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import type { ConcealableDetail } from '../../scenario/library/staging.ts';
+import type { DetailHiddenInLesson } from '../../scenario/library/staging.ts';
 import { pictureDataAt } from '../subjects/picture.ts';
-import { withoutThroughput } from '../subjects/spans.ts';
-import { CaptureHandles } from './capture-handles.tsx';
-import { DdlGateStage } from './gate-stage.tsx';
-import { HistoriesPicture } from './histories-picture.tsx';
+import { spansPictureWithoutThroughput } from '../subjects/spans.ts';
+import { CaptureClickTargets } from './capture-handles.tsx';
+import { InteractiveDdlBarrierDiagram } from './gate-stage.tsx';
+import { CommitHistoriesDiagram } from './histories-picture.tsx';
 import { CaptureList, RegionList } from './lists.tsx';
-import { LessonRelayPicture, RelayStage } from './relay-stage.tsx';
+import { LessonReplicationRoutes, ReplicationRouteComparison } from './relay-stage.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
-import { SpansStage } from './spans-stage.tsx';
-import { SizedContainer, SubjectPicture } from './subject-picture.tsx';
-import { ReceiptView } from '../causes/receipt-mark.tsx';
-import { bankReceiptAt } from '../causes/receipt.ts';
+import { InteractiveSpansPicture } from './spans-stage.tsx';
+import { SizedContainer, StoryDiagram } from './subject-picture.tsx';
+import { ExpectedVersusFoundView } from '../causes/receipt-mark.tsx';
+import { bankTotalEvidenceAt } from '../causes/receipt.ts';
 import type { StageRowProps } from '../stage/stage-button.tsx';
-import { currentComparison } from '../state/baseline.ts';
+import { currentBaselineComparison } from '../state/baseline.ts';
 
 /** The picture that a story has chosen for its topic, such as clocks, accounts or spans, with its click and drag targets. */
-export function StageSubject({
+export function InteractiveStoryDiagram({
   subject,
   changefeed,
   frame,
@@ -31,15 +31,16 @@ export function StageSubject({
     [subject, frame, records, changefeed],
   );
   const receipt = useMemo(
-    () => (subject.is === 'accounts' && subject.isDownstream !== true ? bankReceiptAt(frame, records) : null),
+    () =>
+      subject.is === 'accounts' && subject.isDownstream !== true ? bankTotalEvidenceAt(frame, records) : null,
     [subject, frame, records],
   );
-  const compared = currentComparison(state);
+  const compared = currentBaselineComparison(state);
   if (picture.is === 'relay')
     return ribbons === undefined ? (
-      <RelayStage picture={picture} compared={compared} />
+      <ReplicationRouteComparison picture={picture} compared={compared} />
     ) : (
-      <LessonRelayPicture
+      <LessonReplicationRoutes
         picture={picture}
         frame={frame}
         baseline={compared?.baseline?.frame}
@@ -48,14 +49,14 @@ export function StageSubject({
     );
   return (
     <>
-      {receipt !== null && <ReceiptView receipt={receipt} />}
+      {receipt !== null && <ExpectedVersusFoundView receipt={receipt} />}
       {lists === 'regions' && picture.is !== 'log' && (
         <RegionList frame={frame} followed={picture.is === 'clocks' ? picture.key : null} />
       )}
       {lists === 'captures' && <CaptureList frame={frame} />}
       {picture.is === 'histories' ? (
         <SizedContainer>
-          {(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}
+          {(sheet) => <CommitHistoriesDiagram picture={picture} sheet={sheet} left={layout.header.x} />}
         </SizedContainer>
       ) : (
         <WithHandles picture={picture} frame={frame} conceals={conceals} />
@@ -71,20 +72,20 @@ function WithHandles({
 }: {
   picture: ReturnType<typeof pictureDataAt>;
   frame: Frame;
-  conceals: readonly ConcealableDetail[];
+  conceals: readonly DetailHiddenInLesson[];
 }) {
   switch (picture.is) {
     case 'spans':
       return (
-        <SpansStage
-          picture={conceals.includes('throughput') ? withoutThroughput(picture) : picture}
+        <InteractiveSpansPicture
+          picture={conceals.includes('throughput') ? spansPictureWithoutThroughput(picture) : picture}
           frame={frame}
         />
       );
     case 'gate':
-      return <DdlGateStage picture={picture} frame={frame} />;
+      return <InteractiveDdlBarrierDiagram picture={picture} frame={frame} />;
     case 'sink':
-      if (conceals.includes('captures')) return <SubjectPicture picture={{ ...picture, senders: [] }} />;
+      if (conceals.includes('captures')) return <StoryDiagram picture={{ ...picture, senders: [] }} />;
       return (
         <SizedContainer>
           {(sheet) => {
@@ -96,13 +97,13 @@ function WithHandles({
             return (
               <>
                 <SinkPicture picture={picture} sheet={sheet} />
-                <CaptureHandles frame={frame} boxOf={sender} mendOf={mendOf} />
+                <CaptureClickTargets frame={frame} boxOf={sender} mendOf={mendOf} />
               </>
             );
           }}
         </SizedContainer>
       );
     default:
-      return <SubjectPicture picture={picture} />;
+      return <StoryDiagram picture={picture} />;
   }
 }

@@ -8,11 +8,15 @@ import { ClocksPicture } from './clocks-picture.tsx';
 import { ReplicatedKeysPicture } from './copies-picture.tsx';
 import { drawingAreaOf } from '../base/drawing-area.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { DdlGatePicture } from './gate-picture.tsx';
-import { HistoriesPicture } from './histories-picture.tsx';
-import { LogPicture } from './log-picture.tsx';
-import { ClusterOutline, TideOutline, ViewAgeBarsOutline } from './outline-pictures.tsx';
-import { RelayPicture } from './relay-picture.tsx';
+import { DdlBarrierDiagram } from './gate-picture.tsx';
+import { CommitHistoriesDiagram } from './histories-picture.tsx';
+import { RaftLogPicture } from './log-picture.tsx';
+import {
+  SimplifiedClusterPicture,
+  SimplifiedResolvedTsPicture,
+  SimplifiedViewAgeBars,
+} from './outline-pictures.tsx';
+import { ReplicationRouteDiagram } from './relay-picture.tsx';
 import { SinkPicture } from './sink-picture.tsx';
 import { SpansPicture } from './spans-picture.tsx';
 import './drawing.css';
@@ -22,7 +26,7 @@ import './subject.css';
  * Draws the picture that a story has chosen for its topic, filling its parent. Used in the main view, in each half of the "Now break it"
  * screen, and as a thumbnail.
  */
-export function SubjectPicture({ picture, hasLabels = true }: { picture: PictureData; hasLabels?: boolean }) {
+export function StoryDiagram({ picture, hasLabels = true }: { picture: PictureData; hasLabels?: boolean }) {
   return <SizedContainer hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</SizedContainer>;
 }
 
@@ -47,28 +51,28 @@ function drawn(picture: PictureData, sheet: DrawingArea): ReactNode {
     case 'accounts':
       return <AccountsPicture picture={picture} />;
     case 'log':
-      return <LogPicture picture={picture} sheet={sheet} />;
+      return <RaftLogPicture picture={picture} sheet={sheet} />;
     case 'clocks':
       return <ClocksPicture picture={picture} sheet={sheet} />;
     case 'sink':
       return <SinkPicture picture={picture} sheet={sheet} />;
     case 'gate':
-      return <DdlGatePicture picture={picture} sheet={sheet} />;
+      return <DdlBarrierDiagram picture={picture} sheet={sheet} />;
     case 'spans':
       return <SpansPicture picture={picture} sheet={sheet} />;
     case 'relay':
-      return <RelayPicture picture={picture} sheet={sheet} />;
+      return <ReplicationRouteDiagram picture={picture} sheet={sheet} />;
     case 'alerts':
       return <AlertsPicture gauges={picture.gauges} sheet={sheet} />;
     case 'copies':
       return <ReplicatedKeysPicture picture={picture} sheet={sheet} />;
     case 'histories':
-      return <HistoriesPicture picture={picture} sheet={sheet} />;
+      return <CommitHistoriesDiagram picture={picture} sheet={sheet} />;
     case 'cluster':
-      return <ClusterOutline picture={picture} sheet={sheet} />;
+      return <SimplifiedClusterPicture picture={picture} sheet={sheet} />;
     case 'tide':
-      return <TideOutline picture={picture} sheet={sheet} />;
+      return <SimplifiedResolvedTsPicture picture={picture} sheet={sheet} />;
     case 'views':
-      return <ViewAgeBarsOutline picture={picture} sheet={sheet} />;
+      return <SimplifiedViewAgeBars picture={picture} sheet={sheet} />;
   }
 }

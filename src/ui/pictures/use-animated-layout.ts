@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { Ts } from '../../model/ts.ts';
 import { useUi } from '../state/context.ts';
-import { openLessonOf } from '../state/lesson.ts';
-import { PAGE_HOST } from '../state/page-host.ts';
+import { lessonIfOpen } from '../state/lesson.ts';
+import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-host.ts';
 import { interpolateLayouts, type CommitHistoriesLayout } from './layout-histories.ts';
 
 const GLIDE_MS = 800;
@@ -12,22 +12,22 @@ const GLIDE_MS = 800;
  * follow the syncpoint's line.
  */
 export function useAnimatedLayout(layout: CommitHistoriesLayout, syncpoint: Ts): CommitHistoriesLayout {
-  const isWanted = useUi((state) => !state.reducedMotion && openLessonOf(state) !== null);
+  const isWanted = useUi((state) => !state.reducedMotion && lessonIfOpen(state) !== null);
   const last = useRef({ layout, syncpoint });
   const [glide, setGlide] = useState<{ from: CommitHistoriesLayout; share: number } | null>(null);
   useLayoutEffect(() => {
     if (!isWanted || syncpoint <= last.current.syncpoint) return undefined;
     const from = last.current.layout;
-    const start = PAGE_HOST.now();
+    const start = BROWSER_PAGE_ENVIRONMENT.now();
     let request = 0;
     const step = () => {
-      const part = (PAGE_HOST.now() - start) / GLIDE_MS;
+      const part = (BROWSER_PAGE_ENVIRONMENT.now() - start) / GLIDE_MS;
       setGlide(part < 1 ? { from, share: part * part * (3 - 2 * part) } : null);
-      if (part < 1) request = PAGE_HOST.requestFrame(step);
+      if (part < 1) request = BROWSER_PAGE_ENVIRONMENT.requestFrame(step);
     };
     step();
     return () => {
-      PAGE_HOST.cancelFrame(request);
+      BROWSER_PAGE_ENVIRONMENT.cancelFrame(request);
       setGlide(null);
     };
   }, [isWanted, syncpoint]);

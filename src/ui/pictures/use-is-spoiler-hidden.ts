@@ -1,4 +1,4 @@
-import type { ConcealableDetail } from '../../scenario/library/staging.ts';
+import type { DetailHiddenInLesson } from '../../scenario/library/staging.ts';
 import { effectiveDisplayOptions } from '../state/composition.ts';
 import { useUi } from '../state/context.ts';
 
@@ -6,7 +6,7 @@ import { useUi } from '../state/context.ts';
  * True if the open lesson hides this detail from its pictures, such as Raft terms or timestamps. It also applies to two pictures side by
  * side.
  */
-export function useIsSpoilerHidden(spoiler: ConcealableDetail): boolean {
+export function useIsSpoilerHidden(spoiler: DetailHiddenInLesson): boolean {
   return useUi(
     (state) =>
       state.scenario !== null &&

@@ -12,21 +12,21 @@ import {
 } from '../base/pen.ts';
 import type { TextStyle } from '../base/pen.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
-import type { Ease } from '../chart/easing.ts';
+import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { columnGapFor } from '../stage/layout.ts';
 import { paintArrowhead } from '../stage/paint-writes.ts';
 import { xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { paintCauseLine } from '../tide/paint-cause-line.ts';
+import { paintLineToRootCause } from '../tide/paint-cause-line.ts';
 import { timestampAgeUs, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-tide.ts';
-import { requestedStalenessUs, hasReadJustEnded, readClientsAt, readClientShownInTide } from './readers.ts';
+import { requestedStalenessUs, hasReadJustEnded, readClientsAt, readClientOfSafeTsView } from './readers.ts';
 import type { ShownReadClient } from './readers.ts';
-import { causeLineOfSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-ts-columns.ts';
+import { lineToCauseOfStuckSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-ts-columns.ts';
 import type { SafeTsColumn } from './safe-ts-columns.ts';
 import type { Ts } from '../../model/ts.ts';
-import { hatch } from '../base/canvas.ts';
+import { drawHatching } from '../base/canvas.ts';
 
 /** A column's resolved ts and safe ts as y coordinates; null for a timestamp that the column lacks. */
 interface Levels extends SafeTsColumn {
@@ -38,10 +38,10 @@ interface Levels extends SafeTsColumn {
  * Paints the resolved-ts view (tide) for reads: the light fill reaches the leaders' resolved ts, and the dark fill the safe ts in one read
  * client's zone. A stale read within the dark fill can be answered in that zone.
  */
-export function paintSafeTsTide(context: PaintContext, depthUs: number, ease: Ease): void {
+export function paintSafeTsView(context: PaintContext, depthUs: number, ease: EaseTowardsTarget): void {
   const { layout, frame, state, axis, colours, now } = context;
   const box = layout.tide;
-  const reader = readClientShownInTide(readClientsAt(frame, state.journal, now), state.reader);
+  const reader = readClientOfSafeTsView(readClientsAt(frame, state.journal, now), state.reader);
   if (box === null || reader === undefined) return;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const waters = safeTsColumns(frame, axis.columns, reader.az).map((water): Levels => {
@@ -59,7 +59,8 @@ export function paintSafeTsTide(context: PaintContext, depthUs: number, ease: Ea
     paintCollected(context, box, yOf(timestampAgeUs(reader.gcSafePoint, context)));
   const stuck = waters
     .flatMap((water) => {
-      const hold = water.replica && !water.column.isBin ? causeLineOfSafeTs(frame, water.replica) : null;
+      const hold =
+        water.replica && !water.column.isBin ? lineToCauseOfStuckSafeTs(frame, water.replica) : null;
       return hold === null || water.safeY === null ? [] : [{ ...water, hold, y: water.safeY }];
     })
     .sort((a, b) => (a.replica?.ts ?? 0) - (b.replica?.ts ?? 0));
@@ -69,7 +70,7 @@ export function paintSafeTsTide(context: PaintContext, depthUs: number, ease: Ea
   );
   const tags: Rect[] = [];
   for (const start of causes.slice(0, CAUSE_LINES_MAX))
-    paintCauseLine(context, box, [start], start.hold, tags);
+    paintLineToRootCause(context, box, [start], start.hold, tags);
   const askedUs = requestedStalenessUs(reader);
   if (askedUs !== null) paintStaleReads(context, box, reader, waters, yOf(askedUs), askedUs);
   paintNames(context, box, reader, waters, askedUs === null ? null : yOf(askedUs));
@@ -107,7 +108,7 @@ function paintCollected(context: PaintContext, box: Rect, y: number): void {
   if (floor.h < 1) return;
   ctx.fillStyle = colours.paper;
   withOpacity(context, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
-  hatch(ctx, floor, 0, colours.hatch);
+  drawHatching(ctx, floor, 0, colours.hatch);
   horizontalLine(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
   const lettering = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
   if (floor.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);

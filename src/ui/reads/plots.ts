@@ -7,7 +7,7 @@ import type { Rect } from '../base/geometry.ts';
 import { penTextWidth } from '../base/pen.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
-import type { Ease } from '../chart/easing.ts';
+import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
 import type { Scale } from '../chart/scales.ts';
@@ -26,7 +26,7 @@ import {
   isReadClientUnanswered,
   readPolicyName,
   readClientsAt,
-  readClientShownInTide,
+  readClientOfSafeTsView,
   readLatencyUs,
 } from './readers.ts';
 import type { ShownReadClient } from './readers.ts';
@@ -41,7 +41,7 @@ const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
  * safe ts in the time window.
  */
 export function readAgeAxisDepth({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
-  const reader = readClientShownInTide(readClientsAt(frame, state.journal, now), state.reader);
+  const reader = readClientOfSafeTsView(readClientsAt(frame, state.journal, now), state.reader);
   const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
   const askedUs = reader === undefined ? 0 : (requestedStalenessUs(reader) ?? 0);
   return roundUpToNiceNumber(1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), askedUs, ...ages), STEPS);
@@ -51,11 +51,11 @@ export function readLatencyAndAgePlots(
   context: PaintContext,
   axis: TimeAxis,
   depth: Scale,
-  ease: Ease,
+  ease: EaseTowardsTarget,
 ): Plot[] {
   const { frame, state, layout, now } = context;
   const readers = readClientsAt(frame, state.journal, now);
-  const shown = readClientShownInTide(readers, state.reader);
+  const shown = readClientOfSafeTsView(readers, state.reader);
   const age =
     layout.lag === null || shown === undefined ? [] : [agePlot(context, axis, layout.lag, depth, shown)];
   return [latencyPlot(context, axis, readers, ease), ...age];
@@ -81,7 +81,7 @@ function latencyPlot(
   context: PaintContext,
   axis: TimeAxis,
   readers: readonly ShownReadClient[],
-  ease: Ease,
+  ease: EaseTowardsTarget,
 ): Plot {
   const { layout, colours, state, unit } = context;
   const box = layout.latency;

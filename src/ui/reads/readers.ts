@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
-import type { JournalWindow } from '../../model/journal.ts';
+import type { WriteAndLagWindow } from '../../model/journal.ts';
 import { readOutageThresholdUs } from '../../model/read-rows.ts';
 import type { ReadClientHistory, ReadClientRow, ReadRow } from '../../model/read-rows.ts';
 import { US_PER_S } from '../../model/time.ts';
@@ -25,7 +25,11 @@ export interface ShownReadClient extends ReadClientRow {
   readonly history: ReadClientHistory | undefined;
 }
 
-export function readClientsAt(frame: Frame, journal: JournalWindow | null, now: SimTime): ShownReadClient[] {
+export function readClientsAt(
+  frame: Frame,
+  journal: WriteAndLagWindow | null,
+  now: SimTime,
+): ShownReadClient[] {
   const silentUs = readOutageThresholdUs(journal?.waitsUs ?? WAIT_THRESHOLD_US);
   return (frame.reads?.readers ?? []).map((row, i) => {
     const recent = row.ended.filter(({ until }) => now - (until ?? now) < RECENT_US);
@@ -76,7 +80,7 @@ export function isReadClientUnanswered({ state }: ShownReadClient): boolean {
  * Returns the read client whose zone the resolved-ts view (tide) shows: the chosen one, else the first that does stale reads, else the
  * first.
  */
-export function readClientShownInTide(
+export function readClientOfSafeTsView(
   readers: readonly ShownReadClient[],
   chosen: string | null,
 ): ShownReadClient | undefined {

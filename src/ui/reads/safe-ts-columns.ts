@@ -50,7 +50,7 @@ export function oldestSafeTsInZone(frame: Frame, reader: ReadClientRow): SafeTsR
 }
 
 /** Returns the line from a stuck safe ts to its cause; null if the safe ts is not stuck. */
-export function causeLineOfSafeTs(frame: Frame, { cause }: SafeTsRow): RootCauseLine | null {
+export function lineToCauseOfStuckSafeTs(frame: Frame, { cause }: SafeTsRow): RootCauseLine | null {
   return cause && lineToRootCause(frame, cause);
 }
 
@@ -60,5 +60,5 @@ export function causeLineOfSafeTs(frame: Frame, { cause }: SafeTsRow): RootCause
  */
 export function locksHoldingSafeTs(frame: Frame, { showsReads }: StageLayout): BlockingLock[] | undefined {
   if (!showsReads) return undefined;
-  return (frame.reads?.replicas ?? []).flatMap((row) => causeLineOfSafeTs(frame, row)?.lock ?? []);
+  return (frame.reads?.replicas ?? []).flatMap((row) => lineToCauseOfStuckSafeTs(frame, row)?.lock ?? []);
 }

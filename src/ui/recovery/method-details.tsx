@@ -1,4 +1,4 @@
-import type { DrillMethod, MissingTxn, DisasterForecast, DrillResult } from '../../model/drill.ts';
+import type { DrillRecoveryMethod, MissingTxn, DisasterForecast, DrillResult } from '../../model/drill.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { formatAge } from '../strings/format.ts';
@@ -16,7 +16,7 @@ export function RecoveryMethodDetails({
   prospect,
   rehearsal,
 }: {
-  way: DrillMethod;
+  way: DrillRecoveryMethod;
   prospect: DisasterForecast;
   rehearsal: DrillResult | null;
 }) {

@@ -1,5 +1,5 @@
-import { DRILL_METHODS } from '../../model/drill.ts';
-import type { DataLoss, DrillMethod, DisasterForecast, DrillResult } from '../../model/drill.ts';
+import { DRILL_RECOVERY_METHODS } from '../../model/drill.ts';
+import type { DataLoss, DrillRecoveryMethod, DisasterForecast, DrillResult } from '../../model/drill.ts';
 import { LegendLine } from '../chart/legend-line.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { formatAge, formatCount } from '../strings/format.ts';
@@ -15,8 +15,8 @@ export function RecoveryMethodsTable({
 }: {
   prospect: DisasterForecast;
   rehearsals: readonly DrillResult[];
-  chosen: DrillMethod;
-  onChoose: (way: DrillMethod) => void;
+  chosen: DrillRecoveryMethod;
+  onChoose: (way: DrillRecoveryMethod) => void;
 }) {
   const colours = useColours();
   const words = say.recovery;
@@ -33,7 +33,7 @@ export function RecoveryMethodsTable({
           </tr>
         </thead>
         <tbody>
-          {DRILL_METHODS.map((way) => (
+          {DRILL_RECOVERY_METHODS.map((way) => (
             <tr
               key={way}
               data-way={way}

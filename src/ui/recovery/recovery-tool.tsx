@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { must } from '../../base/assert.ts';
-import type { DrillMethod, DisasterForecast } from '../../model/drill.ts';
+import type { DrillRecoveryMethod, DisasterForecast } from '../../model/drill.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -63,7 +63,7 @@ function Ways({ prospects }: { prospects: readonly DisasterForecast[] }) {
           prospects.findLastIndex(({ at }) => at <= own.at),
         ),
   );
-  const [way, setWay] = useState<DrillMethod>(
+  const [way, setWay] = useState<DrillRecoveryMethod>(
     own?.do === 'switchover'
       ? own.do
       : (commands.find((command) => command.do === 'recover')?.way ?? 'nothing'),

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { DRILL_METHODS } from '../../model/drill.ts';
+import { DRILL_RECOVERY_METHODS } from '../../model/drill.ts';
 import type { DisasterForecast, DrillResult } from '../../model/drill.ts';
 import type { SimTime } from '../../model/time.ts';
 import { usePage } from '../state/context.ts';
@@ -25,7 +25,7 @@ export function useSimulatedRecoveries(at: SimTime): readonly DrillResult[] {
     let wanted = true;
     const rehearse = async (): Promise<void> => {
       const all: DrillResult[] = [];
-      for (const way of DRILL_METHODS) {
+      for (const way of DRILL_RECOVERY_METHODS) {
         const rehearsal = await engine.rehearse(at, way);
         if (!wanted || rehearsal === null) return;
         all.push(rehearsal);

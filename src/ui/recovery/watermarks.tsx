@@ -1,5 +1,5 @@
-import type { DrillMethod, DisasterForecast } from '../../model/drill.ts';
-import { WATERMARKS } from '../../model/drill.ts';
+import type { DrillRecoveryMethod, DisasterForecast } from '../../model/drill.ts';
+import { RECOVERY_WATERMARK_KINDS } from '../../model/drill.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { useColours } from '../chart/use-colours.ts';
@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { recoveryMethodStroke } from './method-stroke.ts';
 
 /** The recovery method that can restore data up to each watermark. The watermark's bar gets that method's colour. */
-const WAYS: Partial<Record<(typeof WATERMARKS)[number], DrillMethod>> = {
+const WAYS: Partial<Record<(typeof RECOVERY_WATERMARK_KINDS)[number], DrillRecoveryMethod>> = {
   durable: 'redo',
   syncpoint: 'undo',
 };
@@ -18,7 +18,7 @@ export function Watermarks({ prospect: { at, marks } }: { prospect: DisasterFore
   const nowMs = at / US_PER_MS;
   const rows = [
     { name: say.recovery.upstream, ms: nowMs, colour: colours.ink3 },
-    ...WATERMARKS.filter((mark) => marks[mark] > 0).map((mark) => ({
+    ...RECOVERY_WATERMARK_KINDS.filter((mark) => marks[mark] > 0).map((mark) => ({
       name: say.recovery.marks[mark],
       ms: Math.min(nowMs, physicalMs(marks[mark])),
       colour: recoveryMethodStroke(WAYS[mark] ?? 'nothing', colours).colour,

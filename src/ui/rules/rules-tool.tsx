@@ -1,13 +1,13 @@
 import { ChevronDown } from 'lucide-react';
 import { Switch as Toggle } from 'radix-ui';
 import { useState } from 'react';
-import { formatChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
+import { formatChanges, NO_VARIANT_CHANGES } from '../../scenario/document/variant.ts';
 import { ruleHolds, RULES, withRuleSwitched } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
 import { splitTerms } from '../glossary/split.ts';
-import { TermPieces } from '../glossary/term.tsx';
+import { TextPiecesWithTerms } from '../glossary/term.tsx';
 import { usePage, useUi } from '../state/context.ts';
-import { openHunt, showBrokenRule } from '../state/navigate.ts';
+import { openFailureHunt, showBrokenRule } from '../state/navigate.ts';
 import { rerun } from '../state/rerun.ts';
 import { ruleById } from '../state/rules.ts';
 import { stateWithToolOpen } from '../state/tools.ts';
@@ -111,7 +111,7 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
   const words = say.rules;
   const compare = () =>
     store.setState({
-      compared: formatChanges({ ...NO_CHANGES, [on ? 'off' : 'on']: [rule.id] }),
+      compared: formatChanges({ ...NO_VARIANT_CHANGES, [on ? 'off' : 'on']: [rule.id] }),
       ...stateWithToolOpen('variant'),
     });
   return (
@@ -125,7 +125,7 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
         <Toggle.Thumb className="block size-[11px] translate-x-[2px] rounded-full bg-ink-3 transition-transform data-[state=checked]:translate-x-[15px] data-[state=checked]:bg-panel" />
       </Toggle.Root>
       <span className={`min-w-0 flex-1 basis-[240px] ${on ? '' : 'text-warn'}`}>
-        <TermPieces pieces={pieces} />
+        <TextPiecesWithTerms pieces={pieces} />
       </span>
       <span className="ml-auto flex items-center gap-1">
         <span className="num mr-2 text-2xs text-ink-3">{rule.id}</span>
@@ -161,7 +161,7 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
                 {words.compareOne}
               </MenuItem>
               {rule.guards.length > 0 && (
-                <MenuItem className="menu-item" onSelect={() => openHunt(store, { rule: rule.id })}>
+                <MenuItem className="menu-item" onSelect={() => openFailureHunt(store, { rule: rule.id })}>
                   {say.header.hunt}
                 </MenuItem>
               )}

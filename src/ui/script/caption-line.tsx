@@ -5,24 +5,24 @@ import { formatTimeToMs, parseDuration } from '../../model/time.ts';
 import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { CaptionSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { asDisplayLine } from '../base/server-name.ts';
-import { withEditedCaption, withReboundCaption, type ScenarioTexts } from '../state/authoring.ts';
+import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { withEditedCaption, withCaptionTriggerChanged, type ScenarioTexts } from '../state/authoring.ts';
 import { playButtonLabel } from '../state/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isRunUnchanged, missedStops } from '../state/lesson.ts';
+import { isRunUnchanged, unreachedLessonStops } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
 import { TextField } from './text-field.tsx';
-import type { CaptionBindings, CaptionBindingOption } from './use-bindings.ts';
+import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-bindings.ts';
 
 interface Props {
   readonly beat: CaptionSpec;
   /** The following caption, to which this caption's button leads; undefined for the last caption. */
   readonly next: CaptionSpec | undefined;
   readonly number: number;
-  readonly bindings: CaptionBindings;
+  readonly bindings: CaptionTriggerOptions;
   readonly remove: () => void;
 }
 
@@ -44,12 +44,14 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
     (state) =>
       state.lesson !== null &&
       isRunUnchanged(state.lesson.run, state) &&
-      missedStops(state.lesson).some((stop) => stop.id === id),
+      unreachedLessonStops(state.lesson).some((stop) => stop.id === id),
   );
   const unreached = isMissed ? say.author.never : say.author.notYet;
   const nextAt = next === undefined ? null : captionTimeOf(next, marks);
   const toNext =
-    known === null || nextAt === null ? '' : asDisplayLine(withIds(playButtonLabel(commands, known, nextAt)));
+    known === null || nextAt === null
+      ? ''
+      : capitaliseWithServerNames(withIds(playButtonLabel(commands, known, nextAt)));
   return (
     <li className="flex items-start gap-3 border-t border-hairline py-2 max-sm:flex-wrap max-sm:justify-between max-sm:gap-1">
       <div className="flex w-[168px] shrink-0 flex-col gap-1 max-sm:w-[240px]">
@@ -126,11 +128,13 @@ function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' 
   const toggle = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const { moment, events, whyNot } = bindings;
-  const bind = async (offer: CaptionBindingOption) => {
+  const bind = async (offer: CaptionTriggerOption) => {
     setOpen(false);
     toggle.current?.focus();
     const { marks } = page.store.getState();
-    const done = await editStoryText(page, (telling) => ok(withReboundCaption(telling, id, offer, marks)));
+    const done = await editStoryText(page, (telling) =>
+      ok(withCaptionTriggerChanged(telling, id, offer, marks)),
+    );
     if (!done.ok) page.controller.toast('problem', done.error);
   };
   return (

@@ -1,5 +1,5 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { asDisplayLine } from '../base/server-name.ts';
+import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { captionTargetOf } from '../state/authoring.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -32,7 +32,7 @@ export function CaptionTargetField({ points, onChange }: Props) {
         <option value="">{say.author.nothing}</option>
         {choices.map((ref) => (
           <option key={ref} value={ref}>
-            {parts.get(ref) ?? asDisplayLine(withIds(nameOf(ref)))}
+            {parts.get(ref) ?? capitaliseWithServerNames(withIds(nameOf(ref)))}
           </option>
         ))}
       </select>

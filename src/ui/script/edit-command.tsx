@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import { formatAction } from '../../scenario/actions/index.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
 import { formStrings } from '../actions/form/fields.ts';
-import { applyClick } from '../state/apply-click.ts';
+import { applyClickedAction } from '../state/apply-click.ts';
 import { editCommand, removeCommand } from '../state/command-edits.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
@@ -43,7 +43,7 @@ export function EditCommand() {
         <button
           type="button"
           className="btn"
-          onClick={closing(() => applyClick(controller, { do: 'heal', id: active.id }))}
+          onClick={closing(() => applyClickedAction(controller, { do: 'heal', id: active.id }))}
         >
           {formStrings().healNow}
         </button>

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { CaptionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import {
-  moveCaptionsBeforeClicks,
+  moveCaptionsBeforeUserActions,
   editableCaptionsOf,
   withScenarioTexts,
   insertCaption,
@@ -51,7 +51,7 @@ export function editStoryText({ controller, engine, store }: Author, edit: Edit)
     const { removals = removalsOf(open), ...telling } = edited.value;
     const next = withScenarioTexts(open, {
       ...telling,
-      beats: moveCaptionsBeforeClicks(telling.beats, state),
+      beats: moveCaptionsBeforeUserActions(telling.beats, state),
     });
     if (!next.ok) return next;
     setDraftText(removedCaptionsKey(open), null);

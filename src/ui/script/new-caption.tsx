@@ -7,11 +7,11 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
-import type { CaptionBindings, CaptionBindingOption } from './use-bindings.ts';
+import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-bindings.ts';
 import { getDraftText, setDraftText, useDraftText } from './use-draft.ts';
 
 /** The form that adds a caption at the playhead's moment, pointing at the selection by default. */
-export function NewCaption({ story, bindings }: { story: string; bindings: CaptionBindings }) {
+export function NewCaption({ story, bindings }: { story: string; bindings: CaptionTriggerOptions }) {
   const page = usePage();
   const { controller, store } = page;
   const field = useRef<HTMLTextAreaElement>(null);
@@ -19,7 +19,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
   const draftKey = `${story}/new`;
   const caption = useDraftText(draftKey) ?? '';
   const { moment, events, whyNot } = bindings;
-  const [picked, pick] = useState<CaptionBindingOption['on'] | null>(null);
+  const [picked, pick] = useState<CaptionTriggerOption['on'] | null>(null);
   const bound = events.find(({ on }) => isDeepEqual(on, picked)) ?? moment;
   const { playing, selection } = useUi((state) => ({
     playing: state.playing,

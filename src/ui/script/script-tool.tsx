@@ -2,14 +2,14 @@ import { Redo2, Undo2 } from 'lucide-react';
 import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
-import { asDisplayLine } from '../base/server-name.ts';
+import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { captionsValidUntil } from '../narration/script.ts';
-import { openBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
+import { switchToAbandonedBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
 import { describeBranch, commandLabel } from '../state/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { flagsOf } from '../state/timeline-flags.ts';
+import { timelineFlagsOf } from '../state/timeline-flags.ts';
 import { divergenceTimeOf } from '../state/edit-history.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -106,21 +106,21 @@ function CommandList() {
   }));
   const withIds = useRealIds();
   const isMine = userAddedPredicate(original);
-  const flags = flagsOf({
+  const flags = timelineFlagsOf({
     marks,
     commands,
     draft: null,
     wordsOf: (command) => commandLabel(command, commands),
     refusedWords: say.timeline.refused,
   });
-  if (commands.every(isContinueRun)) return <p className="text-ink-3">{say.script.none}</p>;
+  if (commands.every(isContinueRunCommand)) return <p className="text-ink-3">{say.script.none}</p>;
   return (
     <ol aria-label={say.script.commands}>
       {commands.map((command, index) => {
         // Hide the command that the page adds automatically when a run continues past its end.
-        if (isContinueRun(command)) return null;
+        if (isContinueRunCommand(command)) return null;
         const flag = flags.find((each) => each.command === index);
-        const words = asDisplayLine(
+        const words = capitaliseWithServerNames(
           withIds(withZoneNames(flag?.words ?? commandLabel(command, commands), { azs })),
         );
         return (
@@ -189,7 +189,7 @@ function Branches() {
                 type="button"
                 className="btn min-h-[24px]"
                 aria-label={say.timeline.branch(words, fork)}
-                onClick={() => void openBranch(controller, branch)}
+                onClick={() => void switchToAbandonedBranch(controller, branch)}
               >
                 {say.script.switchTo}
               </button>

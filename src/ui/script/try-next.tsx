@@ -3,9 +3,9 @@ import { useMemo } from 'react';
 import { withDisplayNames } from '../../model/log.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { actionStatement } from '../../model/actions/index.ts';
-import { useCheckedOffers } from '../actions/check-offers.ts';
-import { offer } from '../offers/offer.ts';
-import { actKeepingScript } from '../state/apply-click.ts';
+import { useCheckedOfferedActions } from '../actions/check-offers.ts';
+import { offerOneClickAction } from '../offers/offer.ts';
+import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -14,9 +14,9 @@ export function SuggestedActionButton({ text }: { text: string }) {
   const { controller } = usePage();
   const offers = useMemo(() => {
     const action = parseAction(text);
-    return action.ok ? [offer('data', action.value, text, [])] : [];
+    return action.ok ? [offerOneClickAction('data', action.value, text, [])] : [];
   }, [text]);
-  const suggested = useCheckedOffers(offers)?.find(
+  const suggested = useCheckedOfferedActions(offers)?.find(
     ({ words, impossible }) => words === text && impossible === '',
   );
   if (suggested === undefined) return null;
@@ -25,7 +25,7 @@ export function SuggestedActionButton({ text }: { text: string }) {
       type="button"
       className="btn max-w-full text-left whitespace-normal"
       title={text}
-      onClick={() => void actKeepingScript(controller, suggested.action)}
+      onClick={() => void applyActionKeepingScript(controller, suggested.action)}
     >
       <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
       <span className="text-ink-3">{say.timeline.tryNext}</span>

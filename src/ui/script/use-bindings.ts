@@ -4,26 +4,26 @@ import { formatTimeToMs } from '../../model/time.ts';
 import {
   captionAnchorsAtPlayhead,
   type CaptionAnchor,
-  type CaptionBinding,
+  type CaptionTrigger,
   type NoAnchorReason,
 } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, eventLogText } from '../strings/index.ts';
 
-export interface CaptionBindingOption extends CaptionBinding {
+export interface CaptionTriggerOption extends CaptionTrigger {
   readonly words: string;
 }
 
-export interface CaptionBindings {
+export interface CaptionTriggerOptions {
   /** The option that binds a caption to the playhead's time. */
-  readonly moment: CaptionBindingOption;
-  readonly events: readonly CaptionBindingOption[];
+  readonly moment: CaptionTriggerOption;
+  readonly events: readonly CaptionTriggerOption[];
   /** Why there is no event to bind a caption to; null if there are some. */
   readonly whyNot: NoAnchorReason | null;
 }
 
 /** Returns the time and the events to which a caption can be bound at the playhead. Events are looked up only while the run is paused. */
-export function useCaptionBindings(): CaptionBindings {
+export function useCaptionTriggerOptions(): CaptionTriggerOptions {
   const { engine, store } = usePage();
   const { at, isMoving, selection, commands } = useUi((state) => ({
     at: Math.floor(state.shownAt),

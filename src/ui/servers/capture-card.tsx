@@ -4,7 +4,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { formatAge, formatCount } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
-import { isRealTs, tsMs } from '../base/timestamps.ts';
+import { isNonSentinelTs, tsMs } from '../base/timestamps.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
@@ -42,10 +42,12 @@ function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
     scenario === null ? 1 : (SPAN_SCALE * scenario.config.cdc.minTsIntervalUs) / US_PER_MS,
   );
   const share = (ts: CaptureSpanRow['resolvedTs']) =>
-    isRealTs(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / scaleMs)) : 0;
+    isNonSentinelTs(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / scaleMs)) : 0;
   const table = useUi((state) => nameOfSpan(state.shown?.tables?.catalogue, span.span));
   const scanning = span.regionsInitialized < span.regions;
-  const resolvedAge = isRealTs(span.resolvedTs) ? formatAge(Math.max(0, nowMs - tsMs(span.resolvedTs))) : '–';
+  const resolvedAge = isNonSentinelTs(span.resolvedTs)
+    ? formatAge(Math.max(0, nowMs - tsMs(span.resolvedTs)))
+    : '–';
   return (
     <span
       className="flex flex-[1_1_240px] items-center gap-2 sm:max-w-[244px]"

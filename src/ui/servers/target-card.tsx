@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { Frame, SinkTargetPart, TargetRow } from '../../model/frame.ts';
+import type { Frame, SinkPartitionProgress, TargetRow } from '../../model/frame.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { formatAge, formatCount } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
@@ -98,7 +98,7 @@ function Sum({ sum, expected }: NonNullable<TargetRow['balances']>) {
   );
 }
 
-function amount({ kind }: TargetRow, part: SinkTargetPart): string {
+function amount({ kind }: TargetRow, part: SinkPartitionProgress): string {
   return UNITS[kind]()(formatCount(part.count));
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { splitScriptAndDemoActions } from './demo-actions.ts';
-import type { RunWithClicks } from './demo-actions.ts';
+import type { RunWithUserCommands } from './demo-actions.ts';
 
 const SCRIPTED: ScenarioCommand = { at: 1_000, do: 'kill', process: 'store-3' };
 const CONTINUE: ScenarioCommand = { at: 5_000, do: 'continueRun' };
@@ -11,7 +11,7 @@ const SPLIT_WRITE = { at: 7_000, do: 'put', key: 'm-test999', value: 'test-of-re
 const MERGE_WRITE = { at: 9_000, do: 'put', key: 'm-test999', value: 'test-of-merge-4' } as const;
 
 /** Splits `commands`, and returns the script and the name of the driver's method for each action. */
-function split(commands: readonly ScenarioCommand[], run: Partial<RunWithClicks> = {}) {
+function split(commands: readonly ScenarioCommand[], run: Partial<RunWithUserCommands> = {}) {
   const isClick = (command: ScenarioCommand) => command !== SCRIPTED;
   const { script, actions } = splitScriptAndDemoActions({
     commands,

@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import {
   isTestWrite,
@@ -15,7 +15,7 @@ import type { JsonObject } from '../../scenario/document/sparse.ts';
  */
 
 /** A call of the Playwright driver's method for one of the four main action buttons, with its arguments. */
-export interface VerbCall {
+export interface DriverActionCall {
   readonly method: 'split' | 'merge' | 'moveLeader' | 'killCapture';
   readonly target: JsonObject;
 }
@@ -23,10 +23,10 @@ export interface VerbCall {
 export interface DemoAction {
   readonly command: ScenarioCommand;
   /** The Playwright driver's call that clicks the action's button; null if the action has to be typed as text. */
-  readonly verb: VerbCall | null;
+  readonly verb: DriverActionCall | null;
 }
 
-export interface RunWithClicks {
+export interface RunWithUserCommands {
   readonly commands: readonly ScenarioCommand[];
   /** True for a command that the user gave and the run accepted. The Playwright driver throws on a refused command. */
   readonly isClick: (command: ScenarioCommand) => boolean;
@@ -40,12 +40,12 @@ export interface RunWithClicks {
  * Splits a run's commands into a `script` and `actions`, such that performing the actions in a run with that script gives exactly the
  * original list.
  */
-export function splitScriptAndDemoActions(run: RunWithClicks): {
+export function splitScriptAndDemoActions(run: RunWithUserCommands): {
   script: ScenarioCommand[];
   actions: DemoAction[];
 } {
   const { commands, isClick, continues } = run;
-  const continuation = commands.findIndex(isContinueRun);
+  const continuation = commands.findIndex(isContinueRunCommand);
   // A command before the `continueRun` command was not a user's click. If the demo clicked it, the run would be continued too early.
   const isContinued = (index: number) => !continues || (continuation >= 0 && index > continuation);
   const actions = new Map<ScenarioCommand, DemoAction>();
@@ -56,7 +56,7 @@ export function splitScriptAndDemoActions(run: RunWithClicks): {
     // replayed as such actions.
     const isLast = next?.at !== command.at || given.has(next);
     if (!isLast || isTestWrite(command, commands)) continue;
-    if (isContinueRun(command)) {
+    if (isContinueRunCommand(command)) {
       if (continues && next?.at === command.at) given.add(command);
     } else if (isClick(command) && isContinued(index)) {
       const verb = verbOf(command, run);
@@ -69,7 +69,7 @@ export function splitScriptAndDemoActions(run: RunWithClicks): {
   return { script: commands.filter((each) => !given.has(each)), actions: [...actions.values()].reverse() };
 }
 
-function verbOf(command: ScenarioCommand, run: RunWithClicks): VerbCall | null {
+function verbOf(command: ScenarioCommand, run: RunWithUserCommands): DriverActionCall | null {
   if (command.do === 'kill' && command.process.startsWith('capture-'))
     return { method: 'killCapture', target: { capture: command.process } };
   if (!isSplitMergeOrTransfer(command) || !hasButtonsTestWrite(command, run)) return null;
@@ -87,7 +87,10 @@ function verbOf(command: ScenarioCommand, run: RunWithClicks): VerbCall | null {
  * True if clicking the action button for `operation` would send the same test write that the run has with this command, or no test write if
  * the run has none.
  */
-function hasButtonsTestWrite(operation: ScenarioCommand, { commands, freezes }: RunWithClicks): boolean {
+function hasButtonsTestWrite(
+  operation: ScenarioCommand,
+  { commands, freezes }: RunWithUserCommands,
+): boolean {
   const write = testWriteOf(operation, commands);
   if (freezes === null || write === undefined) return freezes === null && write === undefined;
   const start = write.key.replace(/-test\d+$/, '');

@@ -1,12 +1,12 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isAddedCaption, captionTimeOf } from '../../scenario/document/captions.ts';
-import { userAddedPredicate, commandAbsentFrom } from '../../scenario/document/commands.ts';
+import { userAddedPredicate, absentCommandPredicate } from '../../scenario/document/commands.ts';
 import type { CaptionSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import { needsTestWrite } from '../actions/take-verb.ts';
+import { storyNeedsTestWrite } from '../actions/take-verb.ts';
 import { expectedRecoveryTime } from '../narration/episode.ts';
 import { BASE_TRACE_FILTER } from '../state/pane-queries.ts';
 import type { UiState } from '../state/store.ts';
@@ -28,7 +28,7 @@ export async function planDemo(
   const isAuthored = beats.some(isAddedCaption);
   // Adding a caption makes the user's earlier actions part of the scenario, but the demo script should still perform them as clicks.
   const isVisitors = isAuthored
-    ? commandAbsentFrom(libraryDoc(scenario.id)?.commands ?? [])
+    ? absentCommandPredicate(libraryDoc(scenario.id)?.commands ?? [])
     : userAddedPredicate(original);
   const refused = new Set(
     marks.flatMap(({ kind, command }) => (kind === 'refused' ? [commands[command ?? -1]] : [])),
@@ -37,7 +37,7 @@ export async function planDemo(
     commands,
     isClick: (command) => isVisitors(command) && !refused.has(command),
     continues: !isImportedScenario(scenario),
-    freezes: needsTestWrite(state) ? await freezesIn(engine, state.newest) : null,
+    freezes: storyNeedsTestWrite(state) ? await freezesIn(engine, state.newest) : null,
   });
   const captions = (isAuthored ? beats : []).flatMap((beat) => {
     const at = captionTimeOf(beat, marks);

@@ -2,7 +2,7 @@ import { isDeepEqual } from '../../base/same.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../../scenario/actions/index.ts';
-import { commandAbsentFrom } from '../../scenario/document/commands.ts';
+import { absentCommandPredicate } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { cloneAsJson, omitDefaults } from '../../scenario/document/sparse.ts';
 import type { JsonObject } from '../../scenario/document/sparse.ts';
@@ -88,7 +88,7 @@ function scriptStop(
   whole: readonly ScenarioCommand[],
   { scenario, actions }: DemoPlan,
 ): DemoAction | undefined {
-  if (!whole.some(commandAbsentFrom(scenario.commands))) return undefined;
+  if (!whole.some(absentCommandPredicate(scenario.commands))) return undefined;
   return actions.find(({ command }) =>
     isDeepEqual(
       whole.filter(({ at }) => at <= command.at),

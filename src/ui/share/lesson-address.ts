@@ -1,8 +1,8 @@
 import { runAddress, type PageAddress } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { moveCaptionsBeforeClicks, editableCaptionsOf } from '../state/authoring.ts';
+import { moveCaptionsBeforeUserActions, editableCaptionsOf } from '../state/authoring.ts';
 import type { Page } from '../state/page.ts';
-import { viewChoicesForLink } from '../state/viewpoint.ts';
+import { displayChoicesForLink } from '../state/viewpoint.ts';
 
 /** Returns the address that opens the current run as a lesson of its captions, with the display options that its author chose. */
 export async function addressAsLesson({
@@ -12,11 +12,11 @@ export async function addressAsLesson({
   const state = store.getState();
   const run = {
     ...(await engine.document()),
-    beats: moveCaptionsBeforeClicks(editableCaptionsOf(state), state),
+    beats: moveCaptionsBeforeUserActions(editableCaptionsOf(state), state),
   };
   return runAddress(
     run,
-    { ...NO_VIEWPOINT, look: 'lesson', ...viewChoicesForLink(state) },
+    { ...NO_VIEWPOINT, look: 'lesson', ...displayChoicesForLink(state) },
     await engine.print(state.newest),
   );
 }

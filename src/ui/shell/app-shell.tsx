@@ -14,7 +14,7 @@ import { say } from '../strings/index.ts';
 import { prefetchWhenIdle, lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { CrashAlert, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
-import { openLessonOf } from '../state/lesson.ts';
+import { lessonIfOpen } from '../state/lesson.ts';
 
 // The command palette is prefetched, so that it receives the keys typed right after Ctrl K.
 const Palette = lazyWithPrefetch(async () => (await import('../actions/palette.tsx')).CommandPalette);
@@ -100,7 +100,7 @@ function CurrentScreen() {
   const screen = useUi((state) => state.screen);
   const { hasLesson, isFramed } = useUi((state) => ({
     hasLesson: state.lesson !== null,
-    isFramed: openLessonOf(state) !== null,
+    isFramed: lessonIfOpen(state) !== null,
   }));
   const isDown = useUi((state) => state.crash !== null);
   // After a crash, unmount the screens that have their own workers, so that the workers start again at the next mount.

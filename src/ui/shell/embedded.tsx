@@ -1,6 +1,6 @@
 import { lazy } from 'react';
 import { Dock } from '../dock/dock.tsx';
-import { Tool } from '../dock/tool.tsx';
+import { DockToolPane } from '../dock/tool.tsx';
 import { usePage, useUi } from '../state/context.ts';
 import type { EmbedView } from '../state/tools.ts';
 import { hasDock, toolOfView } from '../state/tools.ts';
@@ -13,7 +13,7 @@ import { HeaderNotes } from '../widgets/notes.tsx';
 import { CrashAlert, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
-import { openLessonOf } from '../state/lesson.ts';
+import { lessonIfOpen } from '../state/lesson.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import { pageTitleOf } from '../state/title.ts';
 import './embedded.css';
@@ -31,7 +31,7 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
   const screen = useUi((state) => state.screen);
   const rule = view === 'story' ? brokenRuleOf(screen) : null;
   const hasLesson = useUi(({ lesson }) => lesson !== null);
-  const isFramed = useUi((state) => openLessonOf(state) !== null) || rule !== null;
+  const isFramed = useUi((state) => lessonIfOpen(state) !== null) || rule !== null;
   const alone =
     rule === null ? <LessonView /> : <BreakScreen key={rule} rule={rule} header={false} onward={false} />;
   const own = screen.kind === 'path' ? <Path screen={screen} /> : alone;
@@ -48,7 +48,7 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
             <StoryView>
               {tool !== null && (
                 <div className="embedded-tool">
-                  <Tool id={tool} />
+                  <DockToolPane id={tool} />
                 </div>
               )}
             </StoryView>

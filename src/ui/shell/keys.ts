@@ -1,6 +1,6 @@
 import { tinykeys } from 'tinykeys';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
-import { openLessonOf } from '../state/lesson.ts';
+import { lessonIfOpen } from '../state/lesson.ts';
 import { showBrokenRule } from '../state/navigate.ts';
 import { brokenRuleOf, screenHidesRun } from '../state/screen.ts';
 import type { Page } from '../state/page.ts';
@@ -28,7 +28,7 @@ export function installKeyboardShortcuts(page: Page): () => void {
   };
   // Shortcuts wrapped in `free` are off while a lesson is shown, where a stray key must not open the full interface.
   const free = (action: () => void) => (event: KeyboardEvent) => {
-    if (openLessonOf(store.getState()) === null) always(action)(event);
+    if (lessonIfOpen(store.getState()) === null) always(action)(event);
   };
   return tinykeys(window, {
     Space: free(() => controller.toggle()),

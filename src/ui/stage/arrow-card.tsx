@@ -3,10 +3,10 @@ import { Popover } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import type { RaftMessageContent } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { takeOffer } from '../actions/take-offer.ts';
+import { runActionOrOpenForm } from '../actions/take-offer.ts';
 import { refTo } from '../base/refs.ts';
-import { offersFor, readyOffersOfKind } from '../offers/offers.ts';
-import { applyClick } from '../state/apply-click.ts';
+import { offeredActionsFor, oneClickActionsOfKind } from '../offers/offers.ts';
+import { applyClickedAction } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import {
   frameWithMessage,
@@ -31,9 +31,12 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
   const offers =
     frame === null
       ? []
-      : [...readyOffersOfKind(frame, ref, 'dropMessage'), ...readyOffersOfKind(frame, ref, 'delayMessage')];
+      : [
+          ...oneClickActionsOfKind(frame, ref, 'dropMessage'),
+          ...oneClickActionsOfKind(frame, ref, 'delayMessage'),
+        ];
   const asking =
-    frame && offersFor(frame, ref).find(({ asks, impossible }) => asks !== null && impossible === '');
+    frame && offeredActionsFor(frame, ref).find(({ asks, impossible }) => asks !== null && impossible === '');
   const close = () => store.getState().openArrow === key && store.setState({ openArrow: null });
   const words = say.arrow;
   return (
@@ -61,7 +64,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
                 type="button"
                 onClick={() => {
                   controller.select(null);
-                  void applyClick(controller, action);
+                  void applyClickedAction(controller, action);
                 }}
               >
                 {action.do === 'delayMessage'
@@ -74,7 +77,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
               type="button"
               onClick={() => {
                 close();
-                takeOffer(page, asking);
+                runActionOrOpenForm(page, asking);
               }}
             >
               {words.delay('…')}

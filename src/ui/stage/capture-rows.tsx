@@ -2,8 +2,8 @@ import { Fragment } from 'react';
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { isCheckpointRefuted } from '../../model/refuted.ts';
-import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
+import { isCheckpointProvenWrong } from '../../model/refuted.ts';
+import { rawKvExtraLagUs } from '../../scenario/document/raw-delays.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
 import {
@@ -113,7 +113,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
           (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from,
         );
         const box = rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad);
-        const hasWords = lane.h >= 16 && followedRowsInSpan(props, own).length === 0;
+        const hasWords = lane.h >= 16 && followedTxnRowsInSpan(props, own).length === 0;
         return (
           <Fragment key={span.span}>
             <StageButton
@@ -199,7 +199,7 @@ export function drawnSpansOfCapture(props: StageRowProps, capture: CaptureRow) {
 }
 
 /** Returns the followed transaction's rows in a span. The rows replace the span's label, unless the label reports trouble. */
-export function followedRowsInSpan(
+export function followedTxnRowsInSpan(
   props: StageRowProps,
   { span, how }: ReturnType<typeof drawnSpansOfCapture>[number],
 ) {
@@ -311,10 +311,10 @@ function lagWords({
     return [words.behind(lagUs), overtaken + words.waitsFor(describeCause(delivery.cause.says, frame))];
   if (awaitsFirstCheckpoint(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
-  if (isCheckpointRefuted(frame.outcome, delivery))
+  if (isCheckpointProvenWrong(frame.outcome, delivery))
     return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : overtaken];
   if (overtaken !== '') return [words.behind(lagUs), overtaken];
-  const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
+  const { cachedUs, safeIntervalUs } = rawKvExtraLagUs(scenario);
   const isMostlyRawKv =
     Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;
   return [words.behind(lagUs), isMostlyRawKv ? words.rawKvAdds(cachedUs, safeIntervalUs) : words.behindMeans];

@@ -10,7 +10,7 @@ import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
 import { StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
-import { ReplicaCellMarkView, describeMark } from '../causes/cell-mark.tsx';
+import { ReplicaCellMarkView, describeReplicaCellMark } from '../causes/cell-mark.tsx';
 import { markForReplicaCell } from '../causes/cells.ts';
 import type { BlockingLock } from '../causes/cells.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -74,7 +74,7 @@ export function ReplicaCell(props: CellProps) {
     <StageButton
       target={ref}
       name={`Region ${peer.region}, ${say.map.storeName(peer.store)}, ${spokenRole(state, words)}`}
-      description={mark === null ? undefined : describeMark(mark)}
+      description={mark === null ? undefined : describeReplicaCellMark(mark)}
       className="stage-cell"
       state={state}
       isLit={isLit || peer.own !== undefined}

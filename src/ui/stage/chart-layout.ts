@@ -1,6 +1,6 @@
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { StageParts, KeyRowsLayout, LayoutSpace, StageLayout } from './layout.ts';
+import type { StageContentOptions, KeyRowsLayout, LayoutSpace, StageLayout } from './layout.ts';
 
 /** Lays out the chart's plots and its table, beside the cluster diagram or below it. */
 
@@ -24,29 +24,33 @@ export function widthBesideChart(w: number): number {
 }
 
 /** The share of the height for a chart below the cluster diagram. */
-export function stackedChartHeightShare({ hasBoard, hidesCluster }: StageParts): number {
+export function stackedChartHeightShare({ hasBoard, hidesCluster }: StageContentOptions): number {
   if (hasBoard === true) return 0.3;
   return hidesCluster === true ? 0.5 : 0.25;
 }
 
-export function layoutChart(room: LayoutSpace, present: KeyRowsLayout, parts: StageParts): ChartLayout {
+export function layoutChart(
+  room: LayoutSpace,
+  present: KeyRowsLayout,
+  parts: StageContentOptions,
+): ChartLayout {
   if (parts.only === 'latency')
     return chartBeside(
       { ...room, stageW: 0 },
       { ...present, rows: { ...present.rows, tide: null } },
       { ...parts, chart: 'latency' },
     );
-  const charted: StageParts = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
+  const charted: StageContentOptions = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
   return room.isStacked || parts.only !== null
     ? chartBelow(room, charted)
     : chartBeside(room, present, charted);
 }
 
-export function hasTide({ hasChangefeed, showsReads = false }: StageParts): boolean {
+export function hasResolvedTsView({ hasChangefeed, showsReads = false }: StageContentOptions): boolean {
   return hasChangefeed || showsReads;
 }
 
-export function leastTableHeight({ hasRange = false, hasTable = false }: StageParts): number {
+export function minTableHeight({ hasRange = false, hasTable = false }: StageContentOptions): number {
   if (hasRange) return RANGE_TABLE_PX;
   return hasTable ? TABLE_LEAST_PX : 0;
 }
@@ -61,19 +65,19 @@ export function addRangeTableBelow<S>(layout: StageLayout<S>, width: number): St
   return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };
 }
 
-function chartBelow({ w, h, chartH }: LayoutSpace, parts: StageParts): ChartLayout {
+function chartBelow({ w, h, chartH }: LayoutSpace, parts: StageContentOptions): ChartLayout {
   const area = rect(46, h - chartH, w - 46, chartH);
   return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
 }
 
-function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StageParts): ChartLayout {
+function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StageContentOptions): ChartLayout {
   const { w, h, stageW, px } = room;
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
   const titleH = px(32, 22);
   const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
   const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
-  const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, leastTableHeight(parts))) : 0;
+  const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, minTableHeight(parts))) : 0;
   // If the resolved-ts view is shown, the lag plot gets the same position and scale, so that the checkpoint line continues into the lag
   // curve. The latency plot then gets the height of the zones' rows.
   const [latencyH, trackH, tableH] =
@@ -93,18 +97,18 @@ function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StagePart
  * Divides the chart's area into an upper plot, the timeline and a lower plot. The plots are latency and, if the resolved-ts view is shown,
  * lag; or else a design's main metric and latency. Without `fixedH` the upper plot is a little taller.
  */
-function plotsIn(area: Rect, trackH: number, parts: StageParts, fixedH: number | null) {
+function plotsIn(area: Rect, trackH: number, parts: StageContentOptions, fixedH: number | null) {
   const { chart = 'latency' } = parts;
   const plotsH = area.h - trackH;
   const share = {
-    latency: hasTide(parts) ? 0.54 : 1,
+    latency: hasResolvedTsView(parts) ? 0.54 : 1,
     'view-age': 0.5,
     lag: 0.6,
     // With the cluster hidden no write is visible, so the plot of data at risk takes the whole chart.
     rpo: parts.hidesCluster === true ? 1 : 0.6,
     'cross-zone-traffic': 0.6,
   }[chart];
-  const upperH = (hasTide(parts) ? fixedH : null) ?? Math.round(plotsH * share);
+  const upperH = (hasResolvedTsView(parts) ? fixedH : null) ?? Math.round(plotsH * share);
   const row = (offset: number, h: number) => rect(area.x, area.y + offset, area.w, h);
   const [upper, timeline, lower] = [
     row(0, upperH),
@@ -112,7 +116,7 @@ function plotsIn(area: Rect, trackH: number, parts: StageParts, fixedH: number |
     row(upperH + trackH, plotsH - upperH),
   ];
   if (chart === 'latency')
-    return { chart, panels: [], latency: upper, timeline, lag: hasTide(parts) ? lower : null };
+    return { chart, panels: [], latency: upper, timeline, lag: hasResolvedTsView(parts) ? lower : null };
   return {
     chart,
     panels: chart === 'view-age' ? [upper, lower] : [upper],

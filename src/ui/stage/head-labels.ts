@@ -10,7 +10,7 @@ export interface RegionHeaderLabel {
 }
 
 /** How far each label moves sideways so that none overlap; null for one that is left out. Earlier labels have priority. */
-export function labelShiftsOf(labels: readonly RegionHeaderLabel[]): (number | null)[] {
+export function shiftsToAvoidLabelOverlap(labels: readonly RegionHeaderLabel[]): (number | null)[] {
   const placed: { x: number; w: number }[] = [];
   return labels.map(({ x, w, isNamed }) => {
     const isFree = (by: number) => placed.every((other) => Math.abs(x + by - other.x) >= (w + other.w) / 2);

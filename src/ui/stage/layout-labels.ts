@@ -4,7 +4,7 @@ import { zoneName } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import type { ZoneBand, StoreRowLayout, StageLayout } from './layout.ts';
 
-export interface StoreBoxes {
+export interface StoreLabelBoxes {
   readonly name: Rect;
   /** The box of the store's clock; null if there is no room. */
   readonly clock: Rect | null;
@@ -12,7 +12,7 @@ export interface StoreBoxes {
 
 interface LabelBoxes {
   readonly zone: Rect;
-  readonly ofLine: (line: StoreRowLayout<unknown>) => StoreBoxes;
+  readonly ofLine: (line: StoreRowLayout<unknown>) => StoreLabelBoxes;
   /** The box of the hint that explains timestamps, below the first clock; null if it is not shown. */
   readonly hint: Rect | null;
 }

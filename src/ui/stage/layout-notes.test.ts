@@ -5,7 +5,7 @@ import { overlaps, rect } from '../base/geometry.ts';
 import { testFrame } from '../base/testing.ts';
 import { statusNotesInFrame } from '../causes/notes.ts';
 import { keyAxisOf } from './key-axis.ts';
-import { layoutNotes } from './layout-notes.ts';
+import { layoutStatusNotes } from './layout-notes.ts';
 import { layoutStage } from './layout.ts';
 
 function laidOut(faults: readonly FaultStatement[], w = 1_376, h = 640, hasChangefeed = true) {
@@ -34,7 +34,7 @@ function laidOut(faults: readonly FaultStatement[], w = 1_376, h = 640, hasChang
   const cells = layout.bands.flatMap(({ lines }) =>
     lines.map(({ cellY, cellH }) => rect(layout.header.x, cellY, layout.header.w, cellH)),
   );
-  return { notes, cells, placed: layoutNotes(notes, layout, axis, (end) => end) };
+  return { notes, cells, placed: layoutStatusNotes(notes, layout, axis, (end) => end) };
 }
 
 test('two delays of one link are one note, between its stores', () => {

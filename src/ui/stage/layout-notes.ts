@@ -11,7 +11,7 @@ const PILL_LEAST_PX = 14;
 const ICON_PX = 13;
 const STEP_PX = 12;
 
-export interface PlacedNote {
+export interface PlacedStatusNote {
   readonly note: StatusNote;
   readonly box: Rect;
   /** The note's text; '' if there is room only for the icon. */
@@ -43,14 +43,14 @@ export interface ProcessNoteRow {
  * capture's notes go in its lane. Any other note goes below the zones, with the names of its ends, as does the text of a note that has room
  * only for its icon.
  */
-export function layoutNotes(
+export function layoutStatusNotes(
   notes: readonly StatusNote[],
   layout: StageLayout,
   axis: KeyAxis,
   nameOf: (end: ProcessId) => string,
   taken: readonly Rect[] = [],
   lanes: readonly ProcessNoteRow[] = [],
-): PlacedNote[] {
+): PlacedStatusNote[] {
   const room: Room = { layout, axis, taken: [...taken, ...lanes.flatMap((lane) => lane.taken)] };
   const spanOf = ({ ends }: StatusNote) => {
     const [a, b] = ends.map((end) => lineOf(layout, end)?.y);
@@ -81,7 +81,7 @@ interface Room {
 const pillHeight = ({ unit }: StageLayout): number => Math.max(17, 20 * unit);
 
 /** Places a note at its store or link. Null if none of the note's ends has a row, or not even its icon has room. */
-function inPlace(room: Room, note: StatusNote, named: string): PlacedNote | null {
+function inPlace(room: Room, note: StatusNote, named: string): PlacedStatusNote | null {
   const { layout, axis } = room;
   const { header } = layout;
   const lines = layout.bands.flatMap((band) => band.lines);
@@ -112,7 +112,7 @@ function inLane(
   note: StatusNote,
   named: string,
   lane: ProcessNoteRow | undefined,
-): PlacedNote | null {
+): PlacedStatusNote | null {
   if (lane === undefined) return null;
   const isOwn = note.ends.every((end) => end === lane.process);
   return put(room, note, isOwn ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
@@ -122,7 +122,7 @@ function inLane(
  * Places only the icon of a status note whose text fits nowhere. An icon does not name its process, so it goes in that process's lane, even
  * if it has to cover a span.
  */
-function iconOf(room: Room, note: StatusNote, lane: ProcessNoteRow | undefined): PlacedNote | null {
+function iconOf(room: Room, note: StatusNote, lane: ProcessNoteRow | undefined): PlacedStatusNote | null {
   if (lane === undefined) return put(room, note, '', freeStripBelowZones(room.layout), 0);
   const { strip } = lane;
   const free = put(room, note, '', strip, strip.x);
@@ -140,7 +140,7 @@ function put(
   words: string,
   strip: Rect,
   x: number,
-): PlacedNote | null {
+): PlacedStatusNote | null {
   const h = words === '' ? ICON_PX : Math.min(pillHeight(layout), strip.h);
   const w = words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36;
   if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w || (layout.bands.length === 0 && strip.h < h))

@@ -1,12 +1,12 @@
 import { clamp, rect } from '../base/geometry.ts';
 import type { Frame, ProcessRow, StoreRow, ZoneRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
-import type { StagePart } from '../state/tools.ts';
+import type { EmbeddableStagePart } from '../state/tools.ts';
 import {
   stackedChartHeightShare,
-  hasTide,
+  hasResolvedTsView,
   layoutChart,
-  leastTableHeight,
+  minTableHeight,
   widthBesideChart,
   addRangeTableBelow,
 } from './chart-layout.ts';
@@ -26,7 +26,7 @@ const PHONE_BOARD_PX = 600;
 export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
 
 /** What the cluster diagram has to show besides Regions and stores. */
-export interface StageParts {
+export interface StageContentOptions {
   readonly hasChangefeed: boolean;
   readonly captures: number;
   readonly hasPd: boolean;
@@ -72,7 +72,7 @@ export interface StageParts {
   readonly hidesCluster?: boolean;
   readonly hidesRegions?: boolean;
   /** The only part of the cluster diagram and its chart to show, as in an embed; `present` means all but the chart. Null shows everything. */
-  readonly only: StagePart | 'present' | null;
+  readonly only: EmbeddableStagePart | 'present' | null;
 }
 
 /** What the layout needs to know of a store. Both a scenario's stores and a frame's have this field. */
@@ -169,7 +169,7 @@ export function layoutStage<S extends Placed>(
   size: Size,
   isPhone: boolean,
   pageUnit: number,
-  parts: StageParts,
+  parts: StageContentOptions,
 ): StageLayout<S> {
   const layout = fitStage(cluster, size, isPhone, pageUnit, parts);
   return parts.hasRange === true && layout.hasChart && layout.isStacked
@@ -182,7 +182,7 @@ function fitStage<S extends Placed>(
   size: Size,
   isPhone: boolean,
   pageUnit: number,
-  parts: StageParts,
+  parts: StageContentOptions,
 ): StageLayout<S> {
   const unit = unitOf(size, pageUnit, parts);
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
@@ -207,7 +207,7 @@ function fitStage<S extends Placed>(
 }
 
 /** Returns the scale factor of the cluster diagram. A picture that is embedded alone is scaled to its own size, if that makes it larger. */
-function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: StageParts): number {
+function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: StageContentOptions): number {
   return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
 }
 
@@ -227,7 +227,7 @@ function layoutBoard<S extends Placed>(
   size: Size,
   isPhone: boolean,
   unit: number,
-  parts: StageParts,
+  parts: StageContentOptions,
 ): StageLayout<S> {
   const leastH =
     parts.shrinks === true && parts.hasTallBoard === true ? PHONE_BOARD_PX : 2 * CHART_LEAST_PX + 40;
@@ -259,8 +259,8 @@ function layoutBoard<S extends Placed>(
  * Returns ever smaller sets of panes to try when height is short: first without the chart below the cluster diagram, then without the
  * sink's rows, then without the resolved-ts view. The zones and the story's picture always stay.
  */
-function fewerParts(parts: StageParts, isPhone: boolean): readonly StageParts[] {
-  const withoutChart: StageParts = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
+function fewerParts(parts: StageContentOptions, isPhone: boolean): readonly StageContentOptions[] {
+  const withoutChart: StageContentOptions = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
   const withoutSink = { ...withoutChart, hidesSink: true };
   const isAboutTide = parts.only === 'tide' || parts.only === 'latency';
   return [withoutChart, withoutSink, { ...withoutSink, hasChangefeed: isAboutTide && parts.hasChangefeed }];
@@ -271,7 +271,7 @@ function layoutParts<S extends Placed>(
   size: Size,
   isPhone: boolean,
   unit: number,
-  parts: StageParts,
+  parts: StageContentOptions,
 ): StageLayout<S> {
   const { w } = size;
   const { only } = parts;
@@ -319,7 +319,7 @@ function layoutParts<S extends Placed>(
   };
 }
 
-function hasSink({ hasChangefeed, hidesSink = false }: StageParts): boolean {
+function hasSink({ hasChangefeed, hidesSink = false }: StageContentOptions): boolean {
   return hasChangefeed && !hidesSink;
 }
 
@@ -329,19 +329,19 @@ function readersHeight({ px }: Pick<LayoutSpace, 'px'>, { hasReaders }: Group): 
 }
 
 /** The heights of the rows that do not grow with the cluster diagram. */
-function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, parts: StageParts) {
+function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, parts: StageContentOptions) {
   const { hasSubject, hasSwitch, captures, only } = parts;
   const laneH =
     parts.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
   // The zones share the remaining height with the resolved-ts view or the story's own picture, if there is one.
-  const isShared = only !== 'map' && (hasTide(parts) || hasSubject);
+  const isShared = only !== 'map' && (hasResolvedTsView(parts) || hasSubject);
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = parts;
   const sinkH = hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
   // If the chart is beside the resolved-ts view, its table of metrics is only as tall as the rows below that view. So make those rows tall
   // enough for the table.
-  const tableH = isShared && !hasSubject && !isStacked ? leastTableHeight(parts) : 0;
+  const tableH = isShared && !hasSubject && !isStacked ? minTableHeight(parts) : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
@@ -355,7 +355,10 @@ function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, 
   };
 }
 
-function topHeights(px: LayoutSpace['px'], { hidesCluster, hidesRegions, hasPd, isLost }: StageParts) {
+function topHeights(
+  px: LayoutSpace['px'],
+  { hidesCluster, hidesRegions, hasPd, isLost }: StageContentOptions,
+) {
   const clientH = hidesCluster === true ? 0 : px(28, 22);
   const headerH = hidesRegions === true ? 0 : px(32, 22);
   return { clientH, headerH, top: isLost === true ? -2 : clientH * (hasPd ? 2 : 1) + headerH };
@@ -365,7 +368,7 @@ function topHeights(px: LayoutSpace['px'], { hidesCluster, hidesRegions, hasPd, 
 function leastZonesHeight(
   room: Pick<LayoutSpace, 'isCrowded' | 'px'>,
   groups: readonly Group[],
-  { hasSubject, isTight = false }: StageParts,
+  { hasSubject, isTight = false }: StageContentOptions,
 ): number {
   const loneH = hasSubject || isTight ? 22 : 31;
   const storesH = ({ lines }: Group) => (room.isCrowded ? Math.max(1.4, lines.length) * 14 + 7 : loneH + 3);
@@ -375,7 +378,7 @@ function leastZonesHeight(
 function leastHeight(
   room: Omit<LayoutSpace, 'h' | 'chartH'>,
   groups: readonly Group[],
-  parts: StageParts,
+  parts: StageContentOptions,
 ): number {
   const { top, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, parts);
   const sharedH = parts.hasSubject
@@ -390,7 +393,7 @@ function leastHeight(
  * Returns the least height of the resolved-ts view. A safe ts adds a second level and the line of stale reads, and locks need room above
  * the resolved ts.
  */
-function leastTideHeight({ showsReads = false, hasLocks = false }: StageParts): number {
+function leastTideHeight({ showsReads = false, hasLocks = false }: StageContentOptions): number {
   if (showsReads) return 2 * TIDE_LEAST_PX;
   return hasLocks ? 1.5 * TIDE_LEAST_PX : TIDE_LEAST_PX;
 }
@@ -398,7 +401,7 @@ function leastTideHeight({ showsReads = false, hasLocks = false }: StageParts): 
 export type KeyRowsLayout = ReturnType<typeof layoutPresent<unknown>>;
 
 /** Lays out the rows that span the key axis. Also returns the heights that a chart beside them lines up with. */
-function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], parts: StageParts) {
+function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], parts: StageContentOptions) {
   const { h, stageW, chartH, isCompact, px } = room;
   const { clientH, headerH, top, laneH, targetH, footH, spareH, gap, isShared, ledgerH, stripH } =
     fixedHeights(room, parts);
@@ -451,14 +454,19 @@ function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], parts:
 
 function labelWidth(
   { isCompact, isCrowded, px }: LayoutSpace,
-  { hasSubject, hasLocks = false }: StageParts,
+  { hasSubject, hasLocks = false }: StageContentOptions,
 ): number {
   if (isCompact) return isCrowded || hasSubject || hasLocks ? px(96, 96) : px(80, 80);
   return isCrowded ? px(214, 180) : px(196, 172);
 }
 
 /** Returns the height of the zones: a share of the free height, and no more than the rows of stores can use. */
-function zonesHeight(room: LayoutSpace, groups: readonly Group[], parts: StageParts, free: number): number {
+function zonesHeight(
+  room: LayoutSpace,
+  groups: readonly Group[],
+  parts: StageContentOptions,
+  free: number,
+): number {
   const { isCrowded, px } = room;
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
   if (parts.hasSubject)
@@ -468,7 +476,7 @@ function zonesHeight(room: LayoutSpace, groups: readonly Group[], parts: StagePa
       count * (isCrowded ? px(21, 16) : px(parts.hasLocks === true ? 50 : 36, 28)) + 8,
     );
   const readersH = groups.reduce((sum, group) => sum + readersHeight(room, group), 0);
-  if (hasTide(parts) && parts.only !== 'map')
+  if (hasResolvedTsView(parts) && parts.only !== 'map')
     return Math.min(
       free * (parts.hasLocks === true ? 0.45 : 0.61),
       free - leastTideHeight(parts),
@@ -487,7 +495,7 @@ interface Group<S = unknown> {
 function groupsOf<S extends Placed>(
   zones: readonly ZoneRow[],
   upstream: readonly S[],
-  { openZone, readerZones = [] }: StageParts,
+  { openZone, readerZones = [] }: StageContentOptions,
 ): readonly Group<S>[] {
   return zones
     .filter(({ id }) => upstream.some(({ az }) => az === id) || readerZones.includes(id))

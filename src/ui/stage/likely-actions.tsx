@@ -1,18 +1,18 @@
 import { Popover } from 'radix-ui';
 import { useMemo } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import { useCheckedOffers } from '../actions/check-offers.ts';
-import { takeOffer } from '../actions/take-offer.ts';
-import { allButtonAndMenuVerbs, clientMenuVerbs, runVerbButtonAction } from '../actions/take-verb.ts';
+import { useCheckedOfferedActions } from '../actions/check-offers.ts';
+import { runActionOrOpenForm } from '../actions/take-offer.ts';
+import { allActionButtonVerbs, clientActionVerbs, runActionButtonVerb } from '../actions/take-verb.ts';
 import { isZoneRef, refTo, regionOfRef } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
-import { isButtonDisabled, nameOfVerb } from '../narration/verbs.ts';
-import type { Verb } from '../narration/verbs.ts';
-import { commonOffers } from '../offers/common-offers.ts';
+import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
+import type { ActionButtonVerb } from '../narration/verbs.ts';
+import { commonOfferedActions } from '../offers/common-offers.ts';
 import { isOneClickAction } from '../offers/offer.ts';
-import { offersFor } from '../offers/offers.ts';
-import { applyClick } from '../state/apply-click.ts';
+import { offeredActionsFor } from '../offers/offers.ts';
+import { applyClickedAction } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { showTool, showView } from '../state/tools.ts';
@@ -31,16 +31,16 @@ interface Props {
  * A popover of buttons for the likeliest actions, beside the clicked element. Unlike a menu it leaves the focus where it is, and the next
  * click may go to one of the main action buttons.
  */
-export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
+export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Props) {
   const page = usePage();
   const { controller, store } = page;
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
-  const judged = useCheckedOffers(
-    useMemo(() => (frame === null ? [] : offersFor(frame, target)), [frame, target]),
+  const judged = useCheckedOfferedActions(
+    useMemo(() => (frame === null ? [] : offeredActionsFor(frame, target)), [frame, target]),
   );
   // The buttons depend on the engine's verdicts on which actions are possible, so render nothing until those arrive.
   if (frame === null || judged === null) return null;
-  const offers = commonOffers(frame, judged);
+  const offers = commonOfferedActions(frame, judged);
   const verbs = verbsAbout(target, store.getState());
   const splitAt = judged.find((offer) => !isOneClickAction(offer) && offer.action.do === 'splitRegion');
   // Show a capture's zone here: a phone, and a story's picture, have no other room for it.
@@ -73,13 +73,13 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
               key={verb.id}
               type="button"
               title={verb.action === null ? undefined : verb.target}
-              onClick={closing(() => runVerbButtonAction(controller, verb.id))}
+              onClick={closing(() => runActionButtonVerb(controller, verb.id))}
             >
-              {nameOfVerb(verb)}
+              {actionButtonLabel(verb)}
             </button>
           ))}
           {splitAt !== undefined && (
-            <button type="button" onClick={closing(() => takeOffer(page, splitAt))}>
+            <button type="button" onClick={closing(() => runActionOrOpenForm(page, splitAt))}>
               {say.inspector.splitAt}
             </button>
           )}
@@ -88,7 +88,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
               key={label}
               type="button"
               title={words}
-              onClick={closing(() => applyClick(controller, action))}
+              onClick={closing(() => applyClickedAction(controller, action))}
             >
               {label}
             </button>
@@ -114,10 +114,10 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
 }
 
 /** Returns the action buttons (verbs) for a cluster diagram element: the client's own, or the main buttons that act on a Region. */
-function verbsAbout(target: EntityRef, state: UiState): readonly Verb[] {
-  if (target === CLIENT_REF) return clientMenuVerbs(state).filter((verb) => !isButtonDisabled(verb));
+function verbsAbout(target: EntityRef, state: UiState): readonly ActionButtonVerb[] {
+  if (target === CLIENT_REF) return clientActionVerbs(state).filter((verb) => !isButtonDisabled(verb));
   const region = regionOfRef(target);
-  return allButtonAndMenuVerbs(state).filter(
+  return allActionButtonVerbs(state).filter(
     ({ action }) => action !== null && 'region' in action && action.region === region,
   );
 }

@@ -18,7 +18,7 @@ const MEND_PX = 90;
  * Returns the captures' rows in which notes about faults and timers may be placed: those below the resolved-ts view, or those of the
  * picture of spans.
  */
-export function noteLanesOf(props: StageRowProps): ProcessNoteRow[] {
+export function captureRowsForStatusNotes(props: StageRowProps): ProcessNoteRow[] {
   const { layout, frame, shown, changefeed } = props;
   const { subject } = layout;
   if (subject === null || shown !== 'picture' || props.subject.is !== 'spans') return belowTide(props);

@@ -1,6 +1,6 @@
 import type { RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { hatch } from '../base/canvas.ts';
+import { drawHatching } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { hibernatingRegions, regionsById } from '../base/lookup.ts';
 import type { ActionHighlights } from '../narration/highlights.ts';
@@ -26,7 +26,7 @@ export function paintRegionBins(context: PaintContext): void {
   for (const { stores, cellY, cellH } of layout.bands.flatMap(({ lines }) => lines)) {
     const own = new Set(stores.flatMap(({ id, health }) => (health === 'down' ? [] : [id])));
     if (own.size === 0) {
-      hatch(ctx, rect(layout.header.x, cellY, layout.header.w, cellH), 0, colours.hatch);
+      drawHatching(ctx, rect(layout.header.x, cellY, layout.header.w, cellH), 0, colours.hatch);
       continue;
     }
     for (const { regions: ids, x, w } of bins) {

@@ -3,20 +3,20 @@ import type { LagCurve } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { Pen } from '../base/pen.ts';
+import type { CanvasPen } from '../base/pen.ts';
 import type { UiState } from '../state/store.ts';
-import { effectOnMetric, isWorse } from '../narration/effect.ts';
+import { effectOnMetric, isEffectForTheWorse } from '../narration/effect.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';
 import type { BlockingLock } from '../causes/cells.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { TxnDrawOptions, DrawnTxn } from '../subjects/transactions.ts';
-import type { StoryViewComposition } from '../state/composition.ts';
+import type { StoryViewContents } from '../state/composition.ts';
 import type { Rect } from '../base/geometry.ts';
 
 /** The cluster diagram's state as React computes it, a few times a second. The canvas adds the animated parts. */
-export interface StageRenderState extends StoryViewComposition {
+export interface StageRenderState extends StoryViewContents {
   readonly layout: StageLayout;
   readonly axis: KeyAxis;
   readonly narrative: Narrative;
@@ -44,7 +44,7 @@ export interface TxnRenderState extends Pick<TxnDrawOptions, 'lives' | 'followed
 }
 
 /** Everything that a function needs to paint one frame of the cluster diagram or its chart. */
-export interface PaintContext extends StageRenderState, Pen {
+export interface PaintContext extends StageRenderState, CanvasPen {
   readonly state: UiState;
   readonly frame: Frame;
   readonly now: SimTime;
@@ -75,7 +75,7 @@ export function highlightedWorstLagUs({
     isMarked && narrative.compares && experiment !== null && now >= (experiment.closedAt ?? Infinity)
       ? effectOnMetric(experiment, 'lag', changefeed)
       : undefined;
-  return isWorse(effect) ? effect.b * US_PER_MS : null;
+  return isEffectForTheWorse(effect) ? effect.b * US_PER_MS : null;
 }
 
 export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): number {

@@ -9,9 +9,11 @@ import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import type { StageRenderState } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
-import type { Verb } from '../narration/verbs.ts';
+import type { ActionButtonVerb } from '../narration/verbs.ts';
 
-const LikelyActions = lazyWithPrefetch(async () => (await import('./likely-actions.tsx')).LikelyActions);
+const LikelyActions = lazyWithPrefetch(
+  async () => (await import('./likely-actions.tsx')).QuickActionsPopover,
+);
 
 /** The props that every row of the cluster diagram receives. */
 export interface StageRowProps extends StageRenderState {
@@ -19,7 +21,7 @@ export interface StageRowProps extends StageRenderState {
   readonly frame: Frame;
   readonly scenario: ScenarioDoc;
   readonly lit: ReadonlySet<EntityRef>;
-  readonly previewed: Verb | undefined;
+  readonly previewed: ActionButtonVerb | undefined;
 }
 
 export function rectStyle({ x, y, w, h }: Rect): CSSProperties {

@@ -6,9 +6,9 @@ import { LogLegend } from '../causes/log-entries.tsx';
 import { endpointName, statusNotesInFrame } from '../causes/notes.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { zoneRoundTripTagOf } from './distance-tag.ts';
-import { layoutNotes, freeStripBelowZones } from './layout-notes.ts';
-import type { NetworkLinkLine, PlacedNote } from './layout-notes.ts';
-import { noteLanesOf } from './note-lanes.ts';
+import { layoutStatusNotes, freeStripBelowZones } from './layout-notes.ts';
+import type { NetworkLinkLine, PlacedStatusNote } from './layout-notes.ts';
+import { captureRowsForStatusNotes } from './note-lanes.ts';
 import { applyBacklogLabels, RegionRaftLog } from './open-log.tsx';
 import { rectStyle } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
@@ -31,7 +31,7 @@ const KEY_WITH_STRIPES_PX = 330;
 const RECONNECT_PX = { w: 160, h: 22 };
 
 /** The cluster diagram's marks outside the replicas' cells: an open Raft log, faults, and the timers of processes that have no cell. */
-export function StageMarks(props: StageRowProps) {
+export function FaultAndTimerOverlays(props: StageRowProps) {
   const { layout, axis, frame, state } = props;
   const withIds = useRealIds();
   const { openLog } = state;
@@ -51,7 +51,14 @@ export function StageMarks(props: StageRowProps) {
   );
   const tags = layout.bands.flatMap((band) => zoneRoundTripTagOf(props.scenario, layout, band)?.box ?? []);
   const taken = [...key, ...buttons, ...tags, ...backlogs.map(({ box }) => box)];
-  const placed = layoutNotes(statusNotesInFrame(frame), layout, axis, nameOf, taken, noteLanesOf(props));
+  const placed = layoutStatusNotes(
+    statusNotesInFrame(frame),
+    layout,
+    axis,
+    nameOf,
+    taken,
+    captureRowsForStatusNotes(props),
+  );
   return (
     <>
       {isOpen && <RegionRaftLog {...props} openLog={openLog} column={column} />}
@@ -75,7 +82,7 @@ export function StageMarks(props: StageRowProps) {
   );
 }
 
-function Pill({ note, box, words, sentence }: PlacedNote & { sentence: string }) {
+function Pill({ note, box, words, sentence }: PlacedStatusNote & { sentence: string }) {
   const Icon = ICONS[note.icon];
   const { controller } = usePage();
   const { fault } = note;

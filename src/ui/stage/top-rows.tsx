@@ -8,7 +8,7 @@ import { clamp, rect } from '../base/geometry.ts';
 import { regionsFrozenByMerge, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { waitingWritesIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
-import { labelShiftsOf } from './head-labels.ts';
+import { shiftsToAvoidLabelOverlap } from './head-labels.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
 import { pdMemberBoxes } from './layout.ts';
 import type { StageLayout } from './layout.ts';
@@ -21,7 +21,7 @@ import { usePage } from '../state/context.ts';
 import { shortKey } from '../base/short.ts';
 
 /** PD's members, the client with its writes, and the names of the Regions. */
-export function TopRows(props: StageRowProps) {
+export function StageHeaderRows(props: StageRowProps) {
   const { header } = props.layout;
   return (
     <>
@@ -108,7 +108,7 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
     return { column, index, region, id, isNew, isNamed, isChosen, rank, x, w, typedKey, keysW };
   });
   const wanted = heads.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
-  const shifts = labelShiftsOf(wanted);
+  const shifts = shiftsToAvoidLabelOverlap(wanted);
   return heads.map((head) => ({ ...head, shift: shifts[wanted.indexOf(head)] ?? null }));
 }
 

@@ -1,13 +1,13 @@
 import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
-import { userAddedPredicate, commandAbsentFrom } from '../../scenario/document/commands.ts';
+import { userAddedPredicate, absentCommandPredicate } from '../../scenario/document/commands.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import { runExtensionModeOf } from './continuation.ts';
 import type { Controller } from './controller.ts';
 import { seekToMessageFlight } from './messages.ts';
-import { isFirstScreen } from './first-screen.ts';
+import { isLandingScreen } from './first-screen.ts';
 import type { UiState } from './store.ts';
 import { isInDetailMode } from './tools.ts';
 
@@ -16,14 +16,14 @@ import { isInDetailMode } from './tools.ts';
  * confound the result, and plays the run. One undo brings them back. An imported cluster keeps its scripted commands, which are the
  * operator's plan.
  */
-export async function applyClick(
+export async function applyClickedAction(
   controller: Controller,
   action: Action,
   sendsTestWrite = false,
 ): Promise<Result<true, RefusalReason>> {
   const before = controller.store.getState();
   if ('message' in action) seekToMessageFlight(controller, action.message);
-  if (isInDetailMode(before)) return actKeepingScript(controller, action, sendsTestWrite);
+  if (isInDetailMode(before)) return applyActionKeepingScript(controller, action, sendsTestWrite);
   const acted = controller.act(action, {
     keeps: isImportedScenario(before.scenario) ? 'script' : 'nothing',
     continues: runExtensionModeOf(before),
@@ -35,20 +35,20 @@ export async function applyClick(
 }
 
 /** Carries out several actions as one click. All are queued before playback resumes, so they happen at the same moment. */
-export async function applyClickActions(
+export async function applyClickedActions(
   controller: Controller,
   action: Action,
   also: readonly Action[] = [],
   sendsTestWrite = false,
 ): Promise<void> {
   await Promise.all([
-    applyClick(controller, action, sendsTestWrite),
-    ...also.map((each) => actKeepingScript(controller, each)),
+    applyClickedAction(controller, action, sendsTestWrite),
+    ...also.map((each) => applyActionKeepingScript(controller, each)),
   ]);
 }
 
 /** Adds a user's action to the run's commands, keeps the scripted ones, and does not start playback. */
-export function actKeepingScript(
+export function applyActionKeepingScript(
   controller: Controller,
   action: Action,
   sendsTestWrite = false,
@@ -62,7 +62,7 @@ export function actKeepingScript(
 
 function tellIfScriptStopped(controller: Controller, before: UiState): void {
   const { commands, original } = controller.store.getState();
-  const dropped = before.commands.filter(commandAbsentFrom(commands));
-  if (dropped.every(userAddedPredicate(original)) || isFirstScreen(before)) return;
+  const dropped = before.commands.filter(absentCommandPredicate(commands));
+  if (dropped.every(userAddedPredicate(original)) || isLandingScreen(before)) return;
   controller.toast('info', say.story.scriptStopped);
 }

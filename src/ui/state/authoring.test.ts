@@ -5,12 +5,12 @@ import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import {
-  moveCaptionsBeforeClicks,
+  moveCaptionsBeforeUserActions,
   captionAnchorsAtPlayhead,
   editableCaptionsOf,
   withScenarioTexts,
   insertCaption,
-  withReboundCaption,
+  withCaptionTriggerChanged,
 } from './authoring.ts';
 import { INITIAL_UI_STATE } from './store.ts';
 
@@ -85,7 +85,7 @@ describe('captions', () => {
   it('keep their words when they are rebound, and take the place of their new moment', () => {
     const telling = { title: '', shows: '', beats: [early, bound, late] };
     const on = { at: 500 };
-    expect(withReboundCaption(telling, 'b', { on, at: 500 }, []).beats).toEqual([
+    expect(withCaptionTriggerChanged(telling, 'b', { on, at: 500 }, []).beats).toEqual([
       { ...bound, on },
       early,
       late,
@@ -101,7 +101,7 @@ describe('captions', () => {
     const commands = [{ at: 9_000, do: 'kill', process: 'store-1' } as const];
     expect(editableCaptionsOf({ ...state, commands })).toEqual([story.beats[0], late]);
     const after = { ...late, id: 'written-after-the-click' };
-    expect(moveCaptionsBeforeClicks([late, after], { ...state, commands })).toEqual([
+    expect(moveCaptionsBeforeUserActions([late, after], { ...state, commands })).toEqual([
       { ...late, on: { at: 8_999 } },
       after,
     ]);

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
-import { baselineOf, designOf } from '../../scenario/library/design-of.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
+import { baselineScenarioOf, publishedDesignOf } from '../../scenario/library/design-of.ts';
 import type { DesignComparison } from '../subjects/sides.ts';
 import { effectsHighlightedUntil, seriesWindowOf } from './chart-window.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
@@ -9,8 +9,8 @@ import type { RunStore } from './run-store.ts';
 import type { RunServices } from './run.ts';
 import type { UiState } from './store.ts';
 import { effectiveDisplayOptions } from './composition.ts';
-import { openLessonOf, type Lesson } from './lesson.ts';
-import { paneLessonPointsAt } from './pointed-pane.ts';
+import { lessonIfOpen, type Lesson } from './lesson.ts';
+import { paneHighlightedByLesson } from './pointed-pane.ts';
 
 const BUDGET_MS = 150;
 /**
@@ -25,14 +25,14 @@ const CORES_FOR_BOTH = 4;
 const IN_STEP_US = 1_000_000;
 
 /** Returns the comparison of the run with its baseline; null while the baseline is catching up. */
-export function currentComparison({ comparison, shown, rate }: UiState): DesignComparison | null {
+export function currentBaselineComparison({ comparison, shown, rate }: UiState): DesignComparison | null {
   const behindUs = Math.abs((shown?.at ?? 0) - (comparison?.own.frame.at ?? -Infinity));
   return behindUs < IN_STEP_US * Math.max(1, rate) ? comparison : null;
 }
 
 /** The inputs of a comparison with the baseline, which is made again when any of them changes. */
 type Wanted = Pick<UiState, 'commands' | 'shown'> & {
-  readonly design: DesignId;
+  readonly design: PublishedDesignId;
   readonly scenario: ScenarioDoc;
   readonly from: SimTime;
   /** The target time of a long seek in progress. The baseline run seeks there too, and is measured once the open run has arrived. */
@@ -40,22 +40,22 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 };
 
 /** True if the page can show the baseline run. In a lesson, only the chart and the drawing of cross-zone traffic can. */
-function drawsBaseline(state: Pick<UiState, 'lesson'>, design: DesignId): boolean {
-  const lesson = openLessonOf(state);
-  if (lesson === null || paneLessonPointsAt(state) === 'chart') return true;
+function drawsBaseline(state: Pick<UiState, 'lesson'>, design: PublishedDesignId): boolean {
+  const lesson = lessonIfOpen(state);
+  if (lesson === null || paneHighlightedByLesson(state) === 'chart') return true;
   const { ribbons = 'both', showsLog = false, hides = [] } = effectiveDisplayOptions(state, lesson.run);
   if (!hides.includes('chart')) return true;
   return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
 }
 
-export function firstBaselineOf(lesson: Lesson): ScenarioDoc | null {
-  const design = designOf(lesson.run);
-  return design !== null && drawsBaseline({ lesson }, design) ? baselineOf(design, lesson.run) : null;
+export function baselineScenarioOfLesson(lesson: Lesson): ScenarioDoc | null {
+  const design = publishedDesignOf(lesson.run);
+  return design !== null && drawsBaseline({ lesson }, design) ? baselineScenarioOf(design, lesson.run) : null;
 }
 
 function wantedBy(state: UiState): Wanted | null {
   const { scenario, commands, shown, episode, cursor, phase, pendingSeek } = state;
-  const design = designOf(scenario);
+  const design = publishedDesignOf(scenario);
   if (scenario === null || design === null || phase !== 'ready') return null;
   // While a trade-off plot is open, only the picture of follower replication needs a baseline run.
   if (state.tradeOff !== null && design !== 'follower-replication') return null;
@@ -122,7 +122,7 @@ export class BaselineTracker {
     const at = headsFor ?? frame?.at;
     if (at === undefined) return null;
     const scenario = { ...wanted.scenario, commands };
-    const other = baselineOf(design, scenario);
+    const other = baselineScenarioOf(design, scenario);
     const engine = other && (await this.engineWith(other, commands, at));
     const there = engine && (await engine.seek(at, BUDGET_MS)).frame;
     if (there !== null && there.at < at && there.run === 'running') return 'behind';

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import {
-  pastShownUs,
-  PLAYHEAD_SHARE,
+  visiblePastDurationUs,
+  PLAYHEAD_X_FRACTION,
   seriesWindowOf,
   defaultWindowUs,
   chartWindowAt,
@@ -16,7 +16,7 @@ const ZOOMED = { ...INITIAL_UI_STATE, zoom: { from: 4 * S, to: 5 * S } };
 
 test('a zoomed chart shows its range up to where the playhead usually stands, wherever in it the playhead is', () => {
   for (const now of [4 * S, 4.5 * S, 5 * S])
-    expect(chartWindowAt(ZOOMED, now)).toEqual({ from: 4 * S, to: 4 * S + S / PLAYHEAD_SHARE });
+    expect(chartWindowAt(ZOOMED, now)).toEqual({ from: 4 * S, to: 4 * S + S / PLAYHEAD_X_FRACTION });
 });
 
 test('outside its range it follows the playhead, at the same scale', () => {
@@ -39,7 +39,7 @@ test('the chart usually shows what 12 s of play cover, from 1 s to 30 s, and a d
 
 test('it stretches to keep an episode in sight, up to six times, and shrinks back when its mark has gone', () => {
   const shownAt = (now: number, closedAt: number | null) =>
-    pastShownUs(
+    visiblePastDurationUs(
       { ...INITIAL_UI_STATE, episode: { from: 10 * S }, experiment: { closedAt } } as UiState,
       now * S,
     ) / S;
@@ -49,7 +49,8 @@ test('it stretches to keep an episode in sight, up to six times, and shrinks bac
 
 test('a story’s end shows the whole run, unless that runs on beyond a minute', () => {
   const shownAt = (now: number, run: 'running' | 'ended') =>
-    pastShownUs({ ...INITIAL_UI_STATE, hasStoryEnded: true, frame: { run } } as UiState, now * S) / S;
+    visiblePastDurationUs({ ...INITIAL_UI_STATE, hasStoryEnded: true, frame: { run } } as UiState, now * S) /
+    S;
   expect([shownAt(50, 'running'), shownAt(70, 'running'), shownAt(70, 'ended')]).toEqual([50, 12, 70]);
 });
 

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
-import { designOf } from '../../scenario/library/design-of.ts';
+import { publishedDesignOf } from '../../scenario/library/design-of.ts';
 import type { UiState } from './store.ts';
 
 /**
@@ -17,7 +17,7 @@ const DESIGN_US = 12 * US_PER_S;
 /** The least simulated time that fetched series cover, unless the run is shorter or the chart shows the whole run. */
 const SERIES_US = 60 * US_PER_S;
 /** The playhead's position, as a fraction of the chart's width. The current values are printed to its right. */
-export const PLAYHEAD_SHARE = 0.74;
+export const PLAYHEAD_X_FRACTION = 0.74;
 
 export interface TimeWindow {
   readonly from: SimTime;
@@ -31,7 +31,7 @@ type Known = Pick<
 
 export function defaultWindowUs({ scenario }: Known): number {
   const usual = clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
-  const design = designOf(scenario);
+  const design = publishedDesignOf(scenario);
   return design === null || design === 'rawkv-cdc' ? usual : Math.max(usual, Math.min(4 * usual, DESIGN_US));
 }
 
@@ -49,7 +49,7 @@ export function effectsHighlightedUntil(known: Known): SimTime {
 }
 
 /** Returns how much past time the chart shows. The window grows to keep the latest commands in sight, and shrinks back afterwards. */
-export function pastShownUs(known: Known, now: SimTime): number {
+export function visiblePastDurationUs(known: Known, now: SimTime): number {
   if (known.zoom !== null) return known.zoom.to - known.zoom.from;
   const usual = defaultWindowUs(known);
   if (isWhole(known, now)) return Math.max(usual, now);
@@ -59,14 +59,22 @@ export function pastShownUs(known: Known, now: SimTime): number {
 }
 
 /** Returns the start of the chart's window, which may be before time 0. A zoomed chart does not scroll while the playhead is in its range. */
-export function chartWindowStart(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): SimTime {
+export function chartWindowStart(
+  known: Known,
+  now: SimTime,
+  pastUs = visiblePastDurationUs(known, now),
+): SimTime {
   const { zoom } = known;
   return (zoom !== null && zoom.from <= now && now <= zoom.to ? zoom.to : now) - pastUs;
 }
 
-export function chartWindowAt(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): TimeWindow {
+export function chartWindowAt(
+  known: Known,
+  now: SimTime,
+  pastUs = visiblePastDurationUs(known, now),
+): TimeWindow {
   const from = Math.max(0, chartWindowStart(known, now, pastUs));
-  return { from, to: from + pastUs / PLAYHEAD_SHARE };
+  return { from, to: from + pastUs / PLAYHEAD_X_FRACTION };
 }
 
 /**
@@ -75,8 +83,10 @@ export function chartWindowAt(known: Known, now: SimTime, pastUs = pastShownUs(k
  */
 export function seriesWindowOf(state: UiState): TimeWindow & { readonly points: number } {
   const { cursor, newest, scenario } = state;
-  const spanUs = isWhole(state, cursor) ? newest : Math.max(SERIES_US, 2 * pastShownUs(state, cursor));
+  const spanUs = isWhole(state, cursor)
+    ? newest
+    : Math.max(SERIES_US, 2 * visiblePastDurationUs(state, cursor));
   const from = Math.max(0, Math.min(cursor - spanUs / 2, newest - spanUs));
   const to = Math.max(from + 1, Math.min(newest, from + spanUs));
-  return { from, to, points: designOf(scenario) === null ? 200 : 601 };
+  return { from, to, points: publishedDesignOf(scenario) === null ? 200 : 601 };
 }

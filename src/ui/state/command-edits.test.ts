@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../model/command.ts';
-import { editCommand, moveCommand, openBranch, redo, removeCommand, undo } from './command-edits.ts';
+import {
+  editCommand,
+  moveCommand,
+  switchToAbandonedBranch,
+  redo,
+  removeCommand,
+  undo,
+} from './command-edits.ts';
 import { loadedTestPage } from './testing.ts';
 
 const S = 1_000_000;
@@ -26,12 +33,12 @@ describe('commands of a run', () => {
     await controller.seek(4 * S);
     const [branch] = store.getState().versions.branches;
     if (branch === undefined) throw new Error('no branch');
-    await openBranch(controller, branch);
+    await switchToAbandonedBranch(controller, branch);
     expect(store.getState()).toMatchObject({ commands: former, cursor: 4 * S });
     expect(store.getState().versions.branches.map((each) => each.commands)).toEqual([
       [{ at: 2 * S, ...KILL }],
     ]);
-    expect(await openBranch(controller, branch)).toMatchObject({ ok: false });
+    expect(await switchToAbandonedBranch(controller, branch)).toMatchObject({ ok: false });
   });
 
   it('a test write is moved and removed with its operation', async () => {

@@ -1,11 +1,11 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import { sortCommands, commandAbsentFrom, sameCommand } from '../../scenario/document/commands.ts';
+import { sortCommands, absentCommandPredicate, sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
-import type { Episode } from '../narration/episode.ts';
+import type { CommandEpisode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import type { AbandonedBranch, Commands } from './edit-history.ts';
@@ -19,16 +19,16 @@ export function undo(controller: Controller): Promise<Result<true, RefusalReason
 }
 
 /** Undoes a group of clicks at once. If the clicks replaced a story's script, the script comes back too. */
-export function undoEpisode(
+export function undoCommandEpisode(
   controller: Controller,
-  { commands: clicked }: Episode,
+  { commands: clicked }: CommandEpisode,
 ): Promise<Result<true, RefusalReason>> {
   return controller.rewrite('edit', ({ commands, versions }) => {
     const group = sortCommands([...clicked, ...clicked.flatMap((each) => testWriteOf(each, commands) ?? [])]);
-    const isOther = commandAbsentFrom(group);
+    const isOther = absentCommandPredicate(group);
     if (commands.every(isOther)) return fail(say.timeline.noCommand);
     const before = versions.undo.findLast((version) => version.every(isOther));
-    const isAdded = commandAbsentFrom(before ?? []);
+    const isAdded = absentCommandPredicate(before ?? []);
     const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0) || !isAdded(command));
     return ok(before !== undefined && isNewest ? before : commands.filter(isOther));
   });
@@ -41,7 +41,7 @@ export function redo(controller: Controller): Promise<Result<true, RefusalReason
 }
 
 /** Switches to a branch, a list of commands that was abandoned earlier. The present commands become a branch in its place. */
-export function openBranch(
+export function switchToAbandonedBranch(
   controller: Controller,
   branch: AbandonedBranch,
 ): Promise<Result<true, RefusalReason>> {

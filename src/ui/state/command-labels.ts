@@ -1,7 +1,7 @@
 import { findFault } from '../../faults/index.ts';
 import { actionStatement } from '../../model/actions/index.ts';
 import { formatTimeToMs, type SimTime } from '../../model/time.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say, tell } from '../strings/index.ts';
 import type { AbandonedBranch, Commands } from './edit-history.ts';
@@ -45,7 +45,9 @@ export function hasCustomLabel(command: ScenarioCommand): boolean {
 
 /** Returns the label of a button that plays from one moment to another: the first command in that range, if there is one. */
 export function playButtonLabel(commands: Commands, from: SimTime, to: SimTime): string {
-  const next = commands.find((command) => command.at > from && command.at <= to && !isContinueRun(command));
+  const next = commands.find(
+    (command) => command.at > from && command.at <= to && !isContinueRunCommand(command),
+  );
   return next === undefined ? say.lesson.go : commandLabel(next, commands);
 }
 

@@ -6,7 +6,7 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { effectsBetween } from './effects.ts';
+import { significantRunDifferences } from './effects.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 
 /** One of two compared runs, which have the same request arrivals and end at the same moment. */
@@ -62,7 +62,10 @@ export async function compareRuns(
     const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
     if (!a.ok) return a;
     if (!b.ok) return b;
-    const effects = must(await effectsBetween(engines[0], [compared(a.value), compared(b.value)]), 'effects');
+    const effects = must(
+      await significantRunDifferences(engines[0], [compared(a.value), compared(b.value)]),
+      'effects',
+    );
     return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
   };
   const sides = await compare().catch((error: unknown) =>

@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { composeStoryView } from './composition.ts';
+import { chooseStoryViewContents } from './composition.ts';
 import { INITIAL_UI_STATE, type UiState } from './store.ts';
 
 function composed(id: string, state: Partial<UiState>) {
   const scenario = must(libraryDoc(id), id);
-  return composeStoryView(scenario, null, { ...INITIAL_UI_STATE, scenario, tracedFrom: Infinity, ...state });
+  return chooseStoryViewContents(scenario, null, {
+    ...INITIAL_UI_STATE,
+    scenario,
+    tracedFrom: Infinity,
+    ...state,
+  });
 }
 
 test('the stage has a switch if it has a second view, unless an embed hides the switch', () => {

@@ -2,25 +2,30 @@ import type { Frame } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { designOf } from '../../scenario/library/design-of.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import { publishedDesignOf } from '../../scenario/library/design-of.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { displayOptionsOf } from '../../scenario/library/staging.ts';
-import type { Pane, PaneOptions, StageView, StoryDisplayOptions } from '../../scenario/library/staging.ts';
+import type {
+  StoryPaneId,
+  PaneOptions,
+  StageView,
+  StoryDisplayOptions,
+} from '../../scenario/library/staging.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
-import { shownChangefeed } from '../base/lookup.ts';
+import { shownChangefeedId } from '../base/lookup.ts';
 import { isUpstreamLost } from '../base/playable.ts';
-import { pictureHasTrait, hasOwnPicture, subjectFor } from '../subjects/for-story.ts';
-import type { Subject } from '../subjects/subject.ts';
-import { paneLessonPointsAt } from './pointed-pane.ts';
+import { pictureHasTrait, hasOwnPicture, diagramSubjectFor } from '../subjects/for-story.ts';
+import type { StoryDiagramSubject } from '../subjects/subject.ts';
+import { paneHighlightedByLesson } from './pointed-pane.ts';
 import type { UiState } from './store.ts';
 import { stagePartOfEmbed } from './tools.ts';
-import { txnStripOf, type TxnStrip } from './txn-strip.ts';
-import { drawnStop } from './lesson.ts';
+import { txnStripContentOf, type TxnStripContent } from './txn-strip.ts';
+import { lessonStopForDrawing } from './lesson.ts';
 
 /** What the story view shows now: its panes, its picture and its changefeed. */
-export interface StoryViewComposition {
+export interface StoryViewContents {
   readonly staging: StoryDisplayOptions;
-  readonly subject: Subject;
+  readonly subject: StoryDiagramSubject;
   readonly changefeed: ChangefeedId | null;
   /** True if the run has a changefeed at any time, so that the cluster diagram's layout does not change when one is created. */
   readonly hasChangefeed: boolean;
@@ -31,10 +36,10 @@ export interface StoryViewComposition {
   readonly own: 'board' | 'picture' | 'reads' | null;
   readonly shown: 'board' | 'picture' | 'reads' | 'sorter' | 'plain';
   readonly hasSwitch: boolean;
-  readonly hidden: ReadonlySet<Pane>;
+  readonly hidden: ReadonlySet<StoryPaneId>;
   /** The system design (such as TiCDC or follower replication) whose chart and table are drawn. */
-  readonly design: DesignId | null;
-  readonly txnStrip: TxnStrip | null;
+  readonly design: PublishedDesignId | null;
+  readonly txnStrip: TxnStripContent | null;
   readonly hasLocks: boolean;
   /** True if account balances get a row of their own, instead of replacing the resolved-ts view (tide). */
   readonly hasLedger: boolean;
@@ -57,19 +62,19 @@ export function initialStageView(scenario: ScenarioDoc | null, state?: Pick<UiSt
 
 function panesOf({ lesson }: Pick<UiState, 'lesson'>): PaneOptions | undefined {
   if (lesson?.isOpen !== true) return lesson?.panes.view && { view: lesson.panes.view };
-  const panes = { ...lesson.panes, ...drawnStop(lesson)?.panes };
+  const panes = { ...lesson.panes, ...lessonStopForDrawing(lesson)?.panes };
   return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
 }
 
 /** Decides what the story view shows. Before there is a frame, the scenario alone decides. `isPhone` affects only `hidden`. */
-export function composeStoryView(
+export function chooseStoryViewContents(
   scenario: ScenarioDoc,
   frame: Frame | null,
   state: UiState,
   isPhone = false,
-): StoryViewComposition {
+): StoryViewContents {
   const staging = effectiveDisplayOptions(state, scenario);
-  const subject = subjectFor(scenario, staging);
+  const subject = diagramSubjectFor(scenario, staging);
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 ||
     (frame === null ? scenario : state).commands.some((command) => command.do === 'createChangefeed');
@@ -79,7 +84,8 @@ export function composeStoryView(
   const own = isWhole
     ? ownOf(scenario, subject, txns.hasLedger || !drawsChosen(subject, frame, state))
     : null;
-  const usual = (state.stageView === 'own' && paneLessonPointsAt(state) !== 'tide' ? own : null) ?? 'plain';
+  const usual =
+    (state.stageView === 'own' && paneHighlightedByLesson(state) !== 'tide' ? own : null) ?? 'plain';
   const shown = isSorter ? 'sorter' : usual;
   const hidden = new Set([
     ...hiddenByStaging(staging, state, shown),
@@ -90,7 +96,7 @@ export function composeStoryView(
   return {
     staging,
     subject,
-    changefeed: frame && shownChangefeed(frame, scenario, state.changefeed),
+    changefeed: frame && shownChangefeedId(frame, scenario, state.changefeed),
     hasChangefeed,
     own,
     shown,
@@ -102,7 +108,11 @@ export function composeStoryView(
   };
 }
 
-function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): StoryViewComposition['own'] {
+function ownOf(
+  scenario: ScenarioDoc,
+  subject: StoryDiagramSubject,
+  needsTide: boolean,
+): StoryViewContents['own'] {
   if (isImportedScenario(scenario) || scenario.cluster.streaming !== undefined) return 'board';
   if (hasReadWorkloads(scenario)) return 'reads';
   return hasOwnPicture(subject) && !needsTide ? 'picture' : null;
@@ -112,7 +122,7 @@ function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): Sto
  * True if the story's picture can show the chosen changefeed. A picture of the downstream cluster cannot show a changefeed that writes to
  * another target, nor the reverse.
  */
-function drawsChosen(subject: Subject, frame: Frame | null, { changefeed }: UiState): boolean {
+function drawsChosen(subject: StoryDiagramSubject, frame: Frame | null, { changefeed }: UiState): boolean {
   if (frame === null || !frame.changefeeds.some(({ id }) => id === changefeed)) return true;
   const hasTarget = frame.targets.some((target) => target.changefeed === changefeed);
   return !pictureHasTrait(subject, hasTarget ? 'downstream' : 'targets');
@@ -122,21 +132,21 @@ function hasSeenSorter({ view }: StoryDisplayOptions, { sorter }: UiState): bool
   return view === 'sorter' || sorter !== null;
 }
 
-function showsDisaster({ is }: Subject, frame: Frame | null): boolean {
+function showsDisaster({ is }: StoryDiagramSubject, frame: Frame | null): boolean {
   return is === 'histories' && frame !== null && isUpstreamLost(frame);
 }
 
 /** Returns the design whose action buttons, chart and table the page shows. */
-export function shownDesign({ scenario, opening }: UiState): DesignId | null {
-  return designOf(opening?.scenario ?? scenario);
+export function designOfShownScenario({ scenario, opening }: UiState): PublishedDesignId | null {
+  return publishedDesignOf(opening?.scenario ?? scenario);
 }
 
 /**
  * Returns the system design whose chart and table are drawn. Null for TiCDC with several changefeeds, so that the default chart shows the
  * selected changefeed instead of the worst lag of all.
  */
-function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
-  const design = shownDesign(state);
+function chartedDesign(state: UiState, frame: Frame | null): PublishedDesignId | null {
+  const design = designOfShownScenario(state);
   return design === 'ticdc' && (frame?.changefeeds.length ?? 0) > 1 ? null : design;
 }
 
@@ -147,20 +157,20 @@ function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
 function hiddenByStaging(
   { hides = [] }: StoryDisplayOptions,
   state: UiState,
-  shown: StoryViewComposition['shown'],
-): readonly Pane[] {
-  const pointed = paneLessonPointsAt(state);
+  shown: StoryViewContents['shown'],
+): readonly StoryPaneId[] {
+  const pointed = paneHighlightedByLesson(state);
   return pointed === 'chart' || shown === 'plain' ? hides.filter((pane) => pane !== pointed) : hides;
 }
 
 function hiddenByEmbed(
   { embed }: UiState,
-  shown: StoryViewComposition['shown'],
-  { is }: Subject,
-): readonly Pane[] {
+  shown: StoryViewContents['shown'],
+  { is }: StoryDiagramSubject,
+): readonly StoryPaneId[] {
   if (embed === null || embed === 'story') return [];
   if (embed !== 'picture') return ['verbs'];
-  const around: Pane[] = ['verbs', 'chart', 'switch'];
+  const around: StoryPaneId[] = ['verbs', 'chart', 'switch'];
   if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
   // If the story has no picture of its own, its topic is drawn in the cluster diagram's rows, so those rows stay visible.
   return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
@@ -170,19 +180,19 @@ function hiddenByEmbed(
  * Returns the panes that a phone hides. An open tool or a trade-off plot replaces the chart. While a lesson points at the chart, the
  * servers are hidden to make room.
  */
-function hiddenOnPhone(state: UiState): readonly Pane[] {
+function hiddenOnPhone(state: UiState): readonly StoryPaneId[] {
   if (state.tool !== null) return ['chart', 'verbs'];
   if (state.tradeOff !== null) return ['chart'];
-  return paneLessonPointsAt(state) === 'chart' ? ['cluster', 'regions', 'sink'] : [];
+  return paneHighlightedByLesson(state) === 'chart' ? ['cluster', 'regions', 'sink'] : [];
 }
 
 function txnsOf(scenario: ScenarioDoc, staging: StoryDisplayOptions, state: UiState, hasRoom: boolean) {
-  const txnStrip = hasRoom && state.opening === null ? txnStripOf(state) : null;
+  const txnStrip = hasRoom && state.opening === null ? txnStripContentOf(state) : null;
   const hasLocks = txnStrip !== null || staging.showsLocks === true;
   const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReadWorkloads(scenario);
   return {
     txnStrip,
     hasLocks,
-    hasLedger: hasRoom && hasLocks && hasTide && subjectFor(scenario).is === 'accounts',
+    hasLedger: hasRoom && hasLocks && hasTide && diagramSubjectFor(scenario).is === 'accounts',
   };
 }

@@ -1,7 +1,7 @@
 import type { UserActionOptions } from '../../model/click.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isAddedCaption, captionTimeOf } from '../../scenario/document/captions.ts';
-import { headlessEndTime, isContinueRun } from '../../scenario/document/continuation.ts';
+import { headlessEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import type { UiState } from './store.ts';
@@ -22,7 +22,8 @@ export function hasAuthoredCommandsAhead({ scenario, commands, lesson, marks, cu
   const captions = scenario?.beats.filter(isAddedCaption) ?? [];
   if (lesson !== null || captions.length === 0) return false;
   return (
-    commands.some(isContinueRun) || captions.some((beat) => (captionTimeOf(beat, marks) ?? Infinity) > cursor)
+    commands.some(isContinueRunCommand) ||
+    captions.some((beat) => (captionTimeOf(beat, marks) ?? Infinity) > cursor)
   );
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyClick } from './apply-click.ts';
+import { applyClickedAction } from './apply-click.ts';
 import { loadedTestPage, flushPromises, TEST_RUN_END_US } from './testing.ts';
 
 describe('Controller', () => {
@@ -19,7 +19,7 @@ describe('Controller', () => {
     await controller.seek(engine.end);
     expect(controller.atEnd()).toBe(true);
     engine.end = TEST_RUN_END_US;
-    const acting = applyClick(controller, { do: 'kill', process: 'capture-a' });
+    const acting = applyClickedAction(controller, { do: 'kill', process: 'capture-a' });
     if (pauses) controller.pause();
     await acting;
     expect(store.getState().playing).toBe(!pauses);

@@ -10,8 +10,8 @@ import type { SimTime } from '../../model/time.ts';
 import { TXN_TIMELINE_FILTER } from '../../model/txn-timeline-reader.ts';
 import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
-import { nonDefaultChoices } from '../../scenario/link/choices.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
+import { nonDefaultDisplayChoices } from '../../scenario/link/choices.ts';
 import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
 import { UNKNOWN_LINK_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { EditReply, EngineCalls, LoadReply, RefusalReason } from '../../worker/protocol.ts';
@@ -20,7 +20,7 @@ import { say, tell } from '../strings/index.ts';
 import { traceKindsToKeep } from '../subjects/for-story.ts';
 import { runExtensionModeOf, hasAuthoredCommandsAhead } from './continuation.ts';
 import { stateWithOpenedRun, stateForEditedTexts } from './opening.ts';
-import type { OpenRunRequest, RunViewpoint } from './opening.ts';
+import type { OpenRunRequest, RunInitialViewState } from './opening.ts';
 import { fetchOriginalScenario } from './original.ts';
 import { logFocusAfterSelection } from './frame-publisher.ts';
 import { isPlayheadAtEnd, isPlaybackAdvancing, PAUSED } from './playback.ts';
@@ -73,7 +73,7 @@ export class Controller {
   /** Opens another run at its beginning, or at `at`. */
   load(
     scenario: ScenarioDoc,
-    viewpoint: RunViewpoint & { play?: boolean },
+    viewpoint: RunInitialViewState & { play?: boolean },
     origin: LinkOrigin = UNKNOWN_LINK_ORIGIN,
   ): Promise<Result<LoadReply>> {
     this.stop();
@@ -89,7 +89,7 @@ export class Controller {
       const planned = await plan(before, at);
       const state = this.store.getState();
       return planned.ok
-        ? ok({ ...planned.value, ...nonDefaultChoices(state), selection: state.selection })
+        ? ok({ ...planned.value, ...nonDefaultDisplayChoices(state), selection: state.selection })
         : planned;
     });
   }
@@ -443,7 +443,7 @@ export class Controller {
     this.refresh();
   }
 
-  toast(tone: 'info' | 'problem', text: RefusalReason, leadsTo?: DesignId): void {
+  toast(tone: 'info' | 'problem', text: RefusalReason, leadsTo?: PublishedDesignId): void {
     const id = this.nextToast++;
     this.store.setState((state) => ({
       toasts: [...state.toasts.slice(1 - TOASTS_MAX), { id, tone, text: tell(text), leadsTo }],

@@ -5,7 +5,7 @@ import { describeCause } from '../base/cause-text.ts';
 import { bytes, bytesPerS, formatCount, shortTs, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
-import { viewOfRef } from '../base/refs.ts';
+import { materializedViewOfRef } from '../base/refs.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 import { txnHasId } from '../../model/txn-timeline.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -124,7 +124,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
     case 'changefeed':
       return { name: say.cards.changefeed(id), lines: [] };
     case 'view': {
-      const found = viewOfRef(ref, frame);
+      const found = materializedViewOfRef(ref, frame);
       return found && { name: say.streams.view(found.view.name), lines: [found.view.sql] };
     }
     case 'txn': {

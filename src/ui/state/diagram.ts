@@ -1,5 +1,5 @@
 import { clusterOf, type RegionId } from '../../model/ids.ts';
-import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { messageOfRef, regionOfRef } from '../base/refs.ts';
@@ -19,7 +19,7 @@ const AHEAD = 0.1;
 export async function fetchSpaceTimeDiagram(
   engine: Pick<EngineCalls, 'spaceTime'>,
   state: UiState,
-): Promise<SpaceTime> {
+): Promise<SpaceTimeDiagramData> {
   const { diagram, cursor, playing, range } = state;
   const region = regionOfRef(activeFilterRef(state)) ?? 0;
   if (range !== null) return engine.spaceTime(range.from, range.to, region);
@@ -30,7 +30,7 @@ export async function fetchSpaceTimeDiagram(
   if (diagram.spanUs !== null || playing) return around(diagram.spanUs ?? LEAST_US.playing);
   // If no time span has a whole Raft exchange, use the shortest span that has any message. A cluster of one store has no Raft messages, and
   // the longest span would leave no room for labels.
-  let firstWithAny: SpaceTime | null = null;
+  let firstWithAny: SpaceTimeDiagramData | null = null;
   for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= LEAST_US.paused)) {
     const piece = await around(spanUs);
     if (piece.cut || hasExchange(piece, region, state)) return piece;
@@ -39,7 +39,7 @@ export async function fetchSpaceTimeDiagram(
   return firstWithAny ?? around(LEAST_US.paused);
 }
 
-function messagesOf({ items, pending }: SpaceTime): SpaceTimeMessage[] {
+function messagesOf({ items, pending }: SpaceTimeDiagramData): SpaceTimeMessage[] {
   return [...items.flatMap(({ message }) => message ?? []), ...pending];
 }
 
@@ -47,7 +47,7 @@ function messagesOf({ items, pending }: SpaceTime): SpaceTimeMessage[] {
  * True if the time range contains the selected message, a message that arrives at the playhead, or a Raft message between upstream stores
  * from start to end.
  */
-function hasExchange(piece: SpaceTime, region: RegionId, { cursor, selection }: UiState): boolean {
+function hasExchange(piece: SpaceTimeDiagramData, region: RegionId, { cursor, selection }: UiState): boolean {
   return messagesOf(piece).some((message) => {
     if (message.seq === messageOfRef(selection) || message.dueAt === cursor) return true;
     const isRaft = message.family === 'raft' && clusterOf(message.from) === 'upstream';

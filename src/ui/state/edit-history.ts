@@ -1,8 +1,8 @@
 import type { SimTime } from '../../model/time.ts';
 import { firstDifferingTime } from '../../scenario/document/commands.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { groupByClick } from '../narration/episode.ts';
+import { groupCommandsByUserClick } from '../narration/episode.ts';
 
 export type Commands = readonly ScenarioCommand[];
 
@@ -66,7 +66,7 @@ export function historyAfterEdit(
 
 /** True if the change only adds a command to an existing click, so that one undo takes back the whole click. */
 function addsToClick(former: Commands, now: Commands): boolean {
-  const clicks = (commands: Commands) => groupByClick(commands, (command) => command).length;
+  const clicks = (commands: Commands) => groupCommandsByUserClick(commands, (command) => command).length;
   return now.length === former.length + 1 && clicks(now) === clicks(former);
 }
 
@@ -81,7 +81,8 @@ export function firstBranchCommand(branch: AbandonedBranch, now: Commands): Scen
   const known = new Set(now.map((command) => JSON.stringify(command)));
   return (
     branch.commands.find(
-      (command) => command.at >= fork && !isContinueRun(command) && !known.has(JSON.stringify(command)),
+      (command) =>
+        command.at >= fork && !isContinueRunCommand(command) && !known.has(JSON.stringify(command)),
     ) ?? null
   );
 }

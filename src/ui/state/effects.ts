@@ -8,7 +8,7 @@ export type ComparedRun = Parameters<EngineCalls['compare']>[0];
 const BUDGET_MS = 30;
 
 /** Returns the differences between two runs that are beyond chance; null once `isWanted` returns false. */
-export async function effectsBetween(
+export async function significantRunDifferences(
   engine: Pick<EngineCalls, 'compare'>,
   [a, b]: readonly [ComparedRun, ComparedRun],
   isWanted: () => boolean = () => true,

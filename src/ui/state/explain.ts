@@ -2,14 +2,14 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
 import type { Controller } from './controller.ts';
-import { openLessonOf } from './lesson.ts';
+import { lessonIfOpen } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { stateWithToolOpen } from './tools.ts';
 
 /** True if a waterfall chart can be opened. It needs the tool panel, which lessons and the screen that explains a broken rule lack. */
 export function canOpenWaterfall(state: UiState): boolean {
-  return openLessonOf(state) === null && brokenRuleOf(state.screen) === null;
+  return lessonIfOpen(state) === null && brokenRuleOf(state.screen) === null;
 }
 
 /** Selects a write or a lag, and opens its waterfall chart in the inspector. */

@@ -2,11 +2,11 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { AdvanceReply } from '../../worker/protocol.ts';
 import { messageOfRef, txnOfRef } from '../base/refs.ts';
-import type { PageHost } from './page-host.ts';
+import type { PageEnvironment } from './page-host.ts';
 import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { playbackRateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
-import { openLessonOf } from './lesson.ts';
+import { lessonIfOpen } from './lesson.ts';
 
 /** The interval between updates of React's text and numbers: quick enough to follow, slow enough to read. */
 const SHOWN_EVERY_MS = 200;
@@ -28,7 +28,7 @@ export class FramePublisher {
 
   constructor(
     private readonly store: RunStore,
-    private readonly host: Pick<PageHost, 'now'>,
+    private readonly host: Pick<PageEnvironment, 'now'>,
   ) {}
 
   /**
@@ -86,7 +86,7 @@ export class FramePublisher {
  */
 function gapMsOf({ lesson, frame, shown, pace, cursor, rate }: UiState): number {
   const isAwaited = frame !== shown && playbackRateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
-  return isAwaited || openLessonOf({ lesson }) !== null ? FAST_UPDATE_MS : SHOWN_EVERY_MS;
+  return isAwaited || lessonIfOpen({ lesson }) !== null ? FAST_UPDATE_MS : SHOWN_EVERY_MS;
 }
 
 /**

@@ -2,12 +2,12 @@ import { isDeepEqual } from '../../base/same.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Question } from '../../scenario/library/lessons/questions.ts';
+import type { QuizQuestion } from '../../scenario/library/lessons/questions.ts';
 import type { LessonStop } from '../../scenario/library/lessons/step.ts';
 import type { PaneOptions } from '../../scenario/library/staging.ts';
-import { nonDefaultChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
+import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
 import type { SpeedRange } from '../narration/pace.ts';
-import { writtenCaptionTimes } from '../narration/reading.ts';
+import { authoredCaptionTimes } from '../narration/reading.ts';
 import type { RunStore } from './run-store.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
@@ -42,7 +42,7 @@ export interface Lesson {
    */
   readonly press: object | null;
   readonly pace: readonly SpeedRange[];
-  readonly question?: Question;
+  readonly question?: QuizQuestion;
   /** True while the lesson shows its question instead of its current sentence. */
   readonly isAsking: boolean;
   /** The answer that the user chose for the lesson's question. It is kept until they move on from where the right answer is revealed. */
@@ -60,7 +60,7 @@ export interface Lesson {
 }
 
 /** A point at which a lesson pauses, with its time. While `isKnown` is false, `at` is only the earliest possible time. */
-export interface TimedStop extends LessonStop {
+export interface TimedLessonStop extends LessonStop {
   readonly at: SimTime;
   readonly isKnown: boolean;
 }
@@ -71,7 +71,7 @@ export function createLesson(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stop
   return {
     run,
     stops,
-    times: writtenCaptionTimes(run),
+    times: authoredCaptionTimes(run),
     panes,
     isFromCaptions: given.stops === undefined,
     isOpen: true,
@@ -88,17 +88,21 @@ export function createLesson(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stop
 export function createAuthoredLesson(run: ScenarioDoc, chosen: PartialDisplayChoices): Lesson {
   const lesson = createLesson(run);
   const { stageView: view } = chosen;
-  return { ...lesson, panes: { ...lesson.panes, ...(view && { view }) }, chosen: nonDefaultChoices(chosen) };
+  return {
+    ...lesson,
+    panes: { ...lesson.panes, ...(view && { view }) },
+    chosen: nonDefaultDisplayChoices(chosen),
+  };
 }
 
 /** Returns a copy of the lesson that is moving to the stop named in a link, so that no other stop's sentence is shown first. */
-export function lessonMovingTo(lesson: Lesson, stop: number): Lesson {
-  const index = Math.max(0, Math.min(stop, stopsOf(lesson).length - 1));
+export function lessonMovingToStop(lesson: Lesson, stop: number): Lesson {
+  const index = Math.max(0, Math.min(stop, timedLessonStopsOf(lesson).length - 1));
   return { ...lesson, index, move: { to: index } };
 }
 
 /** Returns the points at which a lesson pauses (stops), in time order. A stop whose event never happens is left out, once that is known. */
-export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
+export function timedLessonStopsOf({ run, stops, times }: Lesson): TimedLessonStop[] {
   let before = 0;
   return stops
     .flatMap((stop) => {
@@ -112,33 +116,33 @@ export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
 }
 
 /** Returns the lesson's pause points (stops) that are known to be left out, because their events never happen. */
-export function missedStops(lesson: Lesson): LessonStop[] {
-  const found = new Set(stopsOf(lesson).map(({ id }) => id));
+export function unreachedLessonStops(lesson: Lesson): LessonStop[] {
+  const found = new Set(timedLessonStopsOf(lesson).map(({ id }) => id));
   return lesson.stops.filter(({ id }) => !found.has(id));
 }
 
 /** Returns the lesson's pause point (stop) whose sentence is shown; undefined while it is still unknown which stop a link refers to. */
-export function shownStop(lesson: Lesson): TimedStop | undefined {
-  const stops = stopsOf(lesson).slice(0, lesson.index + 1);
+export function lessonStopForText(lesson: Lesson): TimedLessonStop | undefined {
+  const stops = timedLessonStopsOf(lesson).slice(0, lesson.index + 1);
   return lesson.move?.isUnsure === true || stops.some(({ isKnown }) => !isKnown) ? undefined : stops.at(-1);
 }
 
 /** Returns the index of the pause point (stop) after which a lesson asks its question; negative without a question. */
 export function questionStopIndex(lesson: Lesson): number {
-  return stopsOf(lesson).findIndex(({ id }) => id === lesson.question?.before) - 1;
+  return timedLessonStopsOf(lesson).findIndex(({ id }) => id === lesson.question?.before) - 1;
 }
 
 /**
  * Returns the lesson's pause point (stop) that decides what is drawn. While the lesson moves, that is the stop it moves to, so that what it
  * reveals is already visible.
  */
-export function drawnStop(lesson: Lesson): TimedStop | undefined {
-  const stops = stopsOf(lesson);
+export function lessonStopForDrawing(lesson: Lesson): TimedLessonStop | undefined {
+  const stops = timedLessonStopsOf(lesson);
   return stops[lesson.move?.to ?? -1] ?? stops[lesson.index];
 }
 
 /** Returns the lesson if it is on screen; null if the full story view is shown instead. */
-export function openLessonOf({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
+export function lessonIfOpen({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
   return lesson?.isOpen === true ? lesson : null;
 }
 
@@ -147,7 +151,7 @@ export function isUserActingInLesson({ lesson }: Pick<UiState, 'lesson'>): boole
   return lesson !== null && lesson.press !== null;
 }
 
-export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<Lesson>): void {
+export function updateLessonState(store: Pick<RunStore, 'setState'>, change: Partial<Lesson>): void {
   store.setState(({ lesson }) => ({ lesson: lesson && { ...lesson, ...change } }));
 }
 
@@ -158,7 +162,7 @@ export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<
 export function lessonClosedAt(lesson: Lesson, at: SimTime): Lesson {
   const index = Math.max(
     0,
-    stopsOf(lesson).findLastIndex((stop) => stop.isKnown && stop.at <= at),
+    timedLessonStopsOf(lesson).findLastIndex((stop) => stop.isKnown && stop.at <= at),
   );
   return { ...lesson, isOpen: false, move: null, index };
 }

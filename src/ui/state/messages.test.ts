@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { flightRow, testFrame } from '../base/testing.ts';
+import { testInFlightMessage, testFrame } from '../base/testing.ts';
 import { adjacentMessage } from './messages.ts';
 
 const frame = {
   ...testFrame(),
   flights: [
-    flightRow({ id: 5, dueAt: 300 }),
-    flightRow({ id: 7, dueAt: 100, family: 'pd' }),
-    flightRow({ id: 6, dueAt: 200 }),
-    flightRow({ id: 6.25, dueAt: 200 }),
+    testInFlightMessage({ id: 5, dueAt: 300 }),
+    testInFlightMessage({ id: 7, dueAt: 100, family: 'pd' }),
+    testInFlightMessage({ id: 6, dueAt: 200 }),
+    testInFlightMessage({ id: 6.25, dueAt: 200 }),
   ],
 };
 

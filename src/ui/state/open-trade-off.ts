@@ -3,7 +3,7 @@ import { PAUSED } from './playback.ts';
 import type { TradeOffState, TradeOffServices } from './trade-off.ts';
 
 /** Opens the trade-off plot for the current scenario. Resolves when the run of its first point is shown. */
-export async function openTradeOff(
+export async function openTradeOffPlot(
   parts: TradeOffServices,
   { vary = '', point, at = null }: Partial<Viewpoint> = {},
 ): Promise<void> {

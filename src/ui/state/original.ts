@@ -1,7 +1,7 @@
 import { addedCommandIndexes } from '../../scenario/document/commands.ts';
 import type { OriginalScenario } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
+import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { UiState } from './store.ts';
 
@@ -13,7 +13,7 @@ export async function fetchOriginalScenario(
   scenario: ScenarioDoc,
   clicks?: readonly number[],
 ): Promise<OriginalScenario> {
-  if (scenario === aStoreDies) return scenario;
+  if (scenario === aStoreDiesStory) return scenario;
   return (await import('../../scenario/library/original.ts')).originalScenarioOf(scenario, clicks);
 }
 

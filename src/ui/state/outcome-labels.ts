@@ -1,8 +1,8 @@
 import { currentWaitsOf } from '../../model/cause.ts';
-import type { Wait } from '../../model/cause.ts';
+import type { WaiterWithCause } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import { isDisasterDamage } from '../../model/verdict.ts';
+import { isDisasterDataLoss } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -17,14 +17,14 @@ export function resultLabel(outcome: Outcome): string {
 }
 
 /** Returns the wait to show on the run's status badge while the result is still ok, since a short wait does not change the result. */
-export function waitForStatusBadge(outcome: Outcome): Wait | undefined {
+export function waitForStatusBadge(outcome: Outcome): WaiterWithCause | undefined {
   return outcome.result === 'ok' ? currentWaitsOf(outcome)[0] : undefined;
 }
 
 /** Returns a caveat's title: its kind, and the action that caused it. */
 export function caveatTitle({ kind, cause, says }: Caveat): string {
   if (kind === 'not-judged') return say.header.notJudged;
-  const damage = isDisasterDamage(says) ? say.header.lostInDisaster : say.header.damage;
+  const damage = isDisasterDataLoss(says) ? say.header.lostInDisaster : say.header.damage;
   return cause === null
     ? damage
     : `${damage} · ${say.header.causedAt(formatTimeToMs(cause.at))} · ${tell(cause.says)}`;

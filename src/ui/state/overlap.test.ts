@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { Action } from '../../model/command.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { applyClick } from './apply-click.ts';
+import { applyClickedAction } from './apply-click.ts';
 import { redo, removeCommand, undo } from './command-edits.ts';
 import { rerun } from './rerun.ts';
 import { NO_RUN } from './run-state.ts';
@@ -30,7 +30,7 @@ const REQUESTS = {
   step: ({ controller }) => controller.step('event'),
   act: ({ controller }, n) => controller.act(put(`k${n}`)),
   type: ({ controller }, n) => controller.actText(`put key=t${n} value=1`),
-  click: ({ controller }, n) => applyClick(controller, put(`c${n}`)),
+  click: ({ controller }, n) => applyClickedAction(controller, put(`c${n}`)),
   undo: ({ controller }) => undo(controller),
   redo: ({ controller }) => redo(controller),
   rate: async ({ controller }, n) => controller.setRate(n + 1),

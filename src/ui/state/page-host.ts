@@ -1,5 +1,5 @@
 /** The page's clock, animation frames and number of cores. Tests supply their own. */
-export interface PageHost {
+export interface PageEnvironment {
   cores(): number;
   now(): number;
   /** True while a video is recorded: the clock then moves only in steps, and each step waits for the engine. */
@@ -14,12 +14,12 @@ let offsetMs = 0;
 
 /** Stops the page's clock and moves it on by `ms`; null lets it run again. */
 export function stepPageClock(ms: number | null): void {
-  const now = PAGE_HOST.now();
+  const now = BROWSER_PAGE_ENVIRONMENT.now();
   heldMs = ms === null ? null : now + ms;
   offsetMs = now - performance.now();
 }
 
-export const PAGE_HOST: PageHost = {
+export const BROWSER_PAGE_ENVIRONMENT: PageEnvironment = {
   cores: () => navigator.hardwareConcurrency,
   now: () => heldMs ?? performance.now() + offsetMs,
   isHeld: () => heldMs !== null,

@@ -16,7 +16,7 @@ import type { Controller } from './controller.ts';
 import { isUserActingInLesson } from './lesson.ts';
 import { fetchOriginalScenario } from './original.ts';
 import type { UiStore } from './store.ts';
-import { lessonAddress, viewpointOf } from './viewpoint.ts';
+import { lessonAddress, viewStateForLink } from './viewpoint.ts';
 
 /** What every pane gets from the page: the store, the controller, the engine, and the actions that also need the browser. */
 export interface Page {
@@ -62,7 +62,7 @@ export interface Page {
 }
 
 /** Returns the link that the "Copy link" button copies, from `#` on. */
-export async function copiedLink({
+export async function linkForCopyButton({
   controller,
   engine,
   store,
@@ -81,7 +81,7 @@ export async function makeLink(
   more: Partial<Viewpoint> = {},
 ): Promise<Result<string>> {
   if (store.getState().scenario === null) return fail(say.errors.notReady);
-  const viewpoint = { ...viewpointOf(store.getState()), ...more };
+  const viewpoint = { ...viewStateForLink(store.getState()), ...more };
   const { runAddress, writeAddress } = await import('../../scenario/link/address.ts');
   const runner = store.getState().tradeOff?.runner;
   const scenario = runner?.scenario ?? (await engine.document());

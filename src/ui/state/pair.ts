@@ -1,4 +1,4 @@
-import { openLessonOf, stopsOf } from './lesson.ts';
+import { lessonIfOpen, timedLessonStopsOf } from './lesson.ts';
 import { brokenRuleOf, screenHidesRun } from './screen.ts';
 import type { UiState } from './store.ts';
 
@@ -6,8 +6,8 @@ import type { UiState } from './store.ts';
 export function awaitsBrokenRuleRuns(state: UiState): boolean {
   const { phase, screen, embed, pairedRule } = state;
   if (phase !== 'ready' || screenHidesRun(screen) || (embed ?? 'story') !== 'story') return false;
-  const lesson = openLessonOf(state);
-  const stop = lesson?.move === null ? stopsOf(lesson)[lesson.index] : undefined;
+  const lesson = lessonIfOpen(state);
+  const stop = lesson?.move === null ? timedLessonStopsOf(lesson)[lesson.index] : undefined;
   const rule = brokenRuleOf(screen) ?? stop?.pairOf ?? stop?.without;
   return rule !== undefined && rule !== pairedRule;
 }

@@ -2,8 +2,8 @@ import { isDeepEqual } from '../../base/same.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
-import { lagOfRef, processOfRef, regionOfRef, writeOfRef } from '../base/refs.ts';
-import { hasOwnPicture, subjectFor } from '../subjects/for-story.ts';
+import { lagSampleOfRef, processOfRef, regionOfRef, writeOfRef } from '../base/refs.ts';
+import { hasOwnPicture, diagramSubjectFor } from '../subjects/for-story.ts';
 import { say } from '../strings/index.ts';
 import { keyOfSorterToShow } from '../subjects/sorter-key.ts';
 import { seriesWindowOf } from './chart-window.ts';
@@ -16,9 +16,9 @@ import { regionsById } from '../base/lookup.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { regionsApplyingLate, regionsWaitingOnLog } from '../subjects/open-log.ts';
 import type { ExpandedRaftLog } from '../subjects/open-log.ts';
-import { composeStoryView } from './composition.ts';
+import { chooseStoryViewContents } from './composition.ts';
 import { FAST_UPDATE_MS } from './frame-publisher.ts';
-import { openLessonOf } from './lesson.ts';
+import { lessonIfOpen } from './lesson.ts';
 
 const QUERIES_EVERY_MS = 250;
 /** How many lines of the log are fetched. Fewer during playback, since nobody reads back in a log that scrolls by. */
@@ -81,7 +81,7 @@ export class PaneQueries {
 
   refreshSometimes(): void {
     const wall = this.now();
-    const gapMs = openLessonOf(this.store.getState()) === null ? QUERIES_EVERY_MS : FAST_UPDATE_MS;
+    const gapMs = lessonIfOpen(this.store.getState()) === null ? QUERIES_EVERY_MS : FAST_UPDATE_MS;
     if (wall - this.lastMs < gapMs) return;
     this.lastMs = wall;
     this.refresh();
@@ -155,7 +155,7 @@ export class PaneQueries {
 
   private async querySelection(selection: EntityRef): Promise<void> {
     const isWanted = () => !this.store.signal.aborted && this.store.getState().selection === selection;
-    const [write, lag] = [writeOfRef(selection), lagOfRef(selection)];
+    const [write, lag] = [writeOfRef(selection), lagSampleOfRef(selection)];
     if (lag !== null) {
       const waterfall = (await this.engine.lagWaterfall(lag)) ?? 'missing';
       if (isWanted()) this.store.setState({ waterfall });
@@ -182,10 +182,10 @@ export class PaneQueries {
   private async querySubject(): Promise<void> {
     const state = this.store.getState();
     const { scenario, frame, shownAt } = state;
-    const subject = scenario && composeStoryView(scenario, frame, state).subject;
+    const subject = scenario && chooseStoryViewContents(scenario, frame, state).subject;
     if (subject === null || !hasOwnPicture(subject)) return;
-    const { fetchSubjectRecords } = await import('../subjects/subject.ts');
-    const records = await fetchSubjectRecords(subject, Math.ceil(shownAt), (filter) =>
+    const { fetchRecordsForDiagram } = await import('../subjects/subject.ts');
+    const records = await fetchRecordsForDiagram(subject, Math.ceil(shownAt), (filter) =>
       this.engine.trace(filter),
     );
     this.store.setState({ subjectRecords: records });
@@ -194,7 +194,7 @@ export class PaneQueries {
   private async querySorter(): Promise<void> {
     const state = this.store.getState();
     const { scenario, frame, selection, sorter: known } = state;
-    const composed = scenario && composeStoryView(scenario, frame, state);
+    const composed = scenario && chooseStoryViewContents(scenario, frame, state);
     if (composed?.shown !== 'sorter' || frame === null) return;
     const changefeed = composed.changefeed ?? '';
     this.store.setState({
@@ -212,9 +212,9 @@ export class PaneQueries {
       if (state.openLog !== null) this.store.setState({ openLog: null });
       return;
     }
-    const { fetchSubjectRecords } = await import('../subjects/subject.ts');
+    const { fetchRecordsForDiagram } = await import('../subjects/subject.ts');
     const isLate = state.frame?.peers.some((peer) => peer.region === wanted.region && peer.isApplyLate);
-    const records = await fetchSubjectRecords(
+    const records = await fetchRecordsForDiagram(
       { is: 'log', region: wanted.region, line: null },
       Math.ceil(state.cursor),
       (filter) =>
@@ -269,14 +269,14 @@ function logToOpen(state: UiState): Omit<ExpandedRaftLog, 'records'> | null {
   const { scenario, frame, pinnedLog, openLog, cursor, playing, rate } = state;
   if (scenario === null || frame === null || (isImportedScenario(scenario) && pinnedLog === null))
     return null;
-  const subject = subjectFor(scenario);
-  const { shown, hasLocks } = composeStoryView(scenario, frame, state);
+  const subject = diagramSubjectFor(scenario);
+  const { shown, hasLocks } = chooseStoryViewContents(scenario, frame, state);
   const hasRoom = ['plain', 'reads'].includes(shown) && !hasLocks;
   const explaining = [...regionsWaitingOnLog(frame), ...(hasRoom ? regionsApplyingLate(frame) : [])];
   const region = [
     pinnedLog,
     subject.is === 'log' ? subject.region : null,
-    openLessonOf(state)?.panes.showsWrites ? 1 : null,
+    lessonIfOpen(state)?.panes.showsWrites ? 1 : null,
     explaining.find((id) => id === openLog?.region),
     ...explaining,
   ].find((id) => regionsById(frame.regions).has(id ?? 0));

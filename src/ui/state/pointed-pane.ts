@@ -1,9 +1,9 @@
-import type { Pane } from '../../scenario/library/staging.ts';
-import { drawnStop } from './lesson.ts';
+import type { StoryPaneId } from '../../scenario/library/staging.ts';
+import { lessonStopForDrawing } from './lesson.ts';
 import type { UiState } from './store.ts';
 
 /** Maps entity references to the pane of the cluster diagram that draws them. The first match counts. */
-const PANES: readonly (readonly [RegExp, Pane])[] = [
+const PANES: readonly (readonly [RegExp, StoryPaneId])[] = [
   [/^(stage:(chart|lag)$|chart:)/, 'chart'],
   [/^(stage:tide|tide:)/, 'tide'],
   [/^(stage:regions|region:)/, 'regions'],
@@ -15,7 +15,7 @@ const PANES: readonly (readonly [RegExp, Pane])[] = [
  * Returns the pane of the cluster diagram that the open lesson currently points at; null if it points into a story's own picture, or at
  * nothing.
  */
-export function paneLessonPointsAt({ lesson }: Pick<UiState, 'lesson'>): Pane | null {
-  const points = lesson?.isOpen === true ? (drawnStop(lesson)?.points ?? '') : '';
+export function paneHighlightedByLesson({ lesson }: Pick<UiState, 'lesson'>): StoryPaneId | null {
+  const points = lesson?.isOpen === true ? (lessonStopForDrawing(lesson)?.points ?? '') : '';
   return PANES.find(([pattern]) => pattern.test(points))?.[1] ?? null;
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
 import type { HuntJobResult, HuntJob } from '../../hunt/index.ts';
-import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
+import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 import { WorkerPool } from './pool.ts';
 
 const jobs = [0, 1, 2, 3].map((seed): HuntJob => ({
-  scenario: { ...aStoreDies, seed },
+  scenario: { ...aStoreDiesStory, seed },
   goal: { on: 'violation' },
   nemesis: false,
   control: null,

@@ -1,5 +1,5 @@
-import { designOfStory } from '../../scenario/library/designs.ts';
-import { FORMER_CHAPTERS } from '../../scenario/library/former-chapters.ts';
+import { publishedDesignOfStory } from '../../scenario/library/designs.ts';
+import { LEGACY_TUTORIAL_CHAPTERS } from '../../scenario/library/former-chapters.ts';
 import {
   LEARNING_PATH_IDS,
   stepsOfLearningPath,
@@ -23,8 +23,8 @@ export function markLessonFinished(part: Part): void {
 
 export function isLessonFinished(part: Part): boolean {
   const names = stored();
-  const covered = FORMER_CHAPTERS.filter(({ id }) => names.includes(id)).flatMap(({ design, covers }) =>
-    covers.map((step) => nameOf({ design, step })),
+  const covered = LEGACY_TUTORIAL_CHAPTERS.filter(({ id }) => names.includes(id)).flatMap(
+    ({ design, covers }) => covers.map((step) => nameOf({ design, step })),
   );
   return [...names, ...covered].includes(nameOf(part));
 }
@@ -47,7 +47,7 @@ export function lessonAfterPath(path: LearningPathId): PathStepRef | undefined {
 
 /** Returns the series of lessons (path) to suggest below a design's trade-off plot, if the user has finished that design's last lesson. */
 export function lessonAfterTradeOff({ tradeOff, scenario }: UiState): LearningPathId | undefined {
-  const design = tradeOff === null ? undefined : designOfStory(scenario?.id ?? '');
+  const design = tradeOff === null ? undefined : publishedDesignOfStory(scenario?.id ?? '');
   return design !== undefined && stepsOfLearningPath(design).slice(-1).every(isLessonFinished)
     ? lessonAfterPath(design)?.design
     : undefined;

@@ -1,4 +1,4 @@
-import { rangeBefore } from '../../model/range.ts';
+import { precedingTimeRange } from '../../model/range.ts';
 import type { RangeTable, TimeRange } from '../../model/range.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import type { Controller } from './controller.ts';
@@ -23,6 +23,6 @@ export async function fetchRangeTable(
   range: TimeRange,
 ): Promise<RangeTable> {
   const selected = await engine.measureRange(range);
-  const before = rangeBefore(selected);
+  const before = precedingTimeRange(selected);
   return { selected, before: before && (await engine.measureRange(before)) };
 }

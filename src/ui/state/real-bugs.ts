@@ -29,7 +29,7 @@ export function bugShownBy(story: string | undefined, rule: string): RealBug | n
 }
 
 /** Returns the next real bug, wrapping from the last to the first. */
-export function bugAfter(bug: RealBug): RealBug {
+export function nextRealBug(bug: RealBug): RealBug {
   return REAL_BUGS[(REAL_BUGS.indexOf(bug) + 1) % REAL_BUGS.length] ?? bug;
 }
 

@@ -2,7 +2,7 @@ import { isDeepEqual } from '../../base/same.ts';
 import { hasBrokenGuarantee } from '../../model/outcome.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
-import { RULES_WITH_FAILING_STORY, CHECKED_RULES, ruleHolds } from '../../scenario/rules/index.ts';
+import { RULES_WITH_FAILING_STORY, RULES_GUARDED_BY_CHECKS, ruleHolds } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { UiState } from './store.ts';
 
@@ -51,7 +51,7 @@ export function ruleRunWasOpenedFrom({
 
 /** Returns the safety rule with this id, if some check detects its absence; else null. */
 export function ruleById(id: string): RuleSpec | null {
-  return CHECKED_RULES.find((rule) => rule.id === id) ?? null;
+  return RULES_GUARDED_BY_CHECKS.find((rule) => rule.id === id) ?? null;
 }
 
 /** Returns the next safety rule to break: the next one of the same story, else the first one of the next story, wrapping around at the end. */

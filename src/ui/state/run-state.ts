@@ -7,41 +7,41 @@ import type { TimeAxisMark, SeriesWindow } from '../../model/series.ts';
 import type {
   CaptionTimes,
   ExperimentState,
-  FollowedWrite,
-  CommandWriteProgress,
+  WriteReplicationProgress,
+  UserWriteProgress,
 } from '../../model/experiment.ts';
-import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
-import type { HeatWindow } from '../../model/heat.ts';
+import type { WriteAndLagWindow, RaftMessageRow } from '../../model/journal.ts';
+import type { HeatMapWindow } from '../../model/heat.ts';
 import type { SorterView } from '../../model/sorter-view.ts';
-import type { SpaceTime } from '../../model/spacetime.ts';
+import type { SpaceTimeDiagramData } from '../../model/spacetime.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { OriginalScenario } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { DEFAULT_DISPLAY_CHOICES, type DisplayChoices } from '../../scenario/link/choices.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
 import type { RunComparison } from './comparison.ts';
 import type { ArrowHitArea } from './messages.ts';
 import type { DraggedCommand } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
-import type { Episode } from '../narration/episode.ts';
+import type { CommandEpisode } from '../narration/episode.ts';
 import type { SpeedRange } from '../narration/pace.ts';
 import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
 import type { Commands, EditHistory } from './edit-history.ts';
 import type { ExpandedRaftLog } from '../subjects/open-log.ts';
 import type { DesignComparison } from '../subjects/sides.ts';
 import type { TxnTimeline } from '../../model/txn-timeline.ts';
-import type { LagWaterfall, Waterfall } from '../../model/waterfall.ts';
-import type { FormRequest } from '../offers/offer.ts';
+import type { LagWaterfall, WriteLatencyWaterfall } from '../../model/waterfall.ts';
+import type { ActionFormRequest } from '../offers/offer.ts';
 
 export interface Toast {
   readonly id: number;
   readonly tone: 'info' | 'problem';
   readonly text: string;
   /** The design whose "How it works" lessons the toast links to, after its text. */
-  readonly leadsTo?: DesignId | undefined;
+  readonly leadsTo?: PublishedDesignId | undefined;
 }
 
 export type VariantProgress =
@@ -74,7 +74,7 @@ export interface RunState extends DisplayChoices {
   /** The index of the command whose action and time are being edited; else null. */
   readonly editing: number | null;
   /** The new action whose form is open. */
-  readonly asking: FormRequest | null;
+  readonly asking: ActionFormRequest | null;
   /** Newest keyframe at or before the cursor: where a crashed engine is restarted. */
   readonly keyframeAt: SimTime;
   readonly tryNext: string;
@@ -93,7 +93,7 @@ export interface RunState extends DisplayChoices {
   /** The selection's inspection before the last step, edit or start of playback, so that the inspector can show what changed. */
   readonly inspectionBefore: Inspection | null;
   /** The waterfall chart of the selected write or lag; null until it is computed, and `missing` if the run has no such write or lag. */
-  readonly waterfall: Waterfall | LagWaterfall | 'missing' | null;
+  readonly waterfall: WriteLatencyWaterfall | LagWaterfall | 'missing' | null;
   readonly series: SeriesWindow | null;
   /** The latest comparison of a design's run with its baseline. `isComparing` is true while one is being computed. */
   readonly comparison: DesignComparison | null;
@@ -103,9 +103,9 @@ export interface RunState extends DisplayChoices {
   /** The time range that is being dragged over the chart. `rangeTable` has the metrics of the selected range. */
   readonly draggedRange: TimeRange | null;
   readonly rangeTable: RangeTable | null;
-  readonly heat: HeatWindow | null;
+  readonly heat: HeatMapWindow | null;
   /** The data of the time range that the space-time diagram draws. */
-  readonly spaceTime: SpaceTime | null;
+  readonly spaceTime: SpaceTimeDiagramData | null;
   readonly log: LogWindow | null;
   /** The trace records with the answers that the console shows. */
   readonly console: TraceWindow | null;
@@ -121,13 +121,13 @@ export interface RunState extends DisplayChoices {
   /** The times at which the written captions appear; null until they have been looked up. */
   readonly captionTimes: CaptionTimes | null;
   /** The commands that the story view's sentence is about. `experiment` compares the run with and without them. */
-  readonly episode: Episode | null;
+  readonly episode: CommandEpisode | null;
   /** A group of commands that the narration keeps describing until its effects are measured, even if the story's next command comes first. */
-  readonly heldEpisode: Episode | null;
+  readonly heldEpisode: CommandEpisode | null;
   readonly experiment: ExperimentState | null;
-  readonly followed: FollowedWrite | null;
+  readonly followed: WriteReplicationProgress | null;
   /** The progress of the user's newest `put` or `delete`. */
-  readonly ownWrite: CommandWriteProgress | null;
+  readonly ownWrite: UserWriteProgress | null;
   /** The name or start ts of the transaction that was selected last. It stays followed while other entities are selected. */
   readonly followedTxn: string | null;
   readonly txnLives: readonly TxnTimeline[];
@@ -135,7 +135,7 @@ export interface RunState extends DisplayChoices {
   readonly ownCaption: string | null;
   /** The action of the button that was just clicked, until the engine has answered. */
   readonly clicked: Action | null;
-  readonly journal: JournalWindow | null;
+  readonly journal: WriteAndLagWindow | null;
   readonly delivered: readonly RaftMessageRow[];
   /** The message arrows of the cluster diagram that can be clicked while paused. `openArrow` is the key of the arrow whose popover is open. */
   readonly arrows: readonly ArrowHitArea[];

@@ -13,10 +13,10 @@ export type HuntRequest =
  * The request to search generated scenarios for a failing run. Progress is kept per request object, so sharing this one lets a user leave
  * the search and resume it.
  */
-export const DRAWN_HUNT: HuntRequest = { drawn: true };
+export const RANDOM_SCENARIO_HUNT: HuntRequest = { drawn: true };
 
 /** What the scenario builder starts from. `address` means the scenario of a link, which is still being opened. */
-export type BuilderStart = 'new' | 'open-run' | 'address';
+export type BuilderStartingPoint = 'new' | 'open-run' | 'address';
 
 /**
  * The screen that fills the page: a run, the course, the explanation of a broken rule, the scenario builder, the comparison of layouts, or
@@ -30,7 +30,7 @@ export type Screen =
   | { readonly kind: 'break'; readonly rule: string }
   /** A step of the course. */
   | (PathStepRef & { readonly kind: 'path'; readonly brokenRule: string | null })
-  | { readonly kind: 'builder'; readonly from: BuilderStart }
+  | { readonly kind: 'builder'; readonly from: BuilderStartingPoint }
   /** The comparison of layouts. With a null request it shows the default presets; `address` means that a link's request is still being read. */
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }
   /** A search for a run with a violation. Leaving the search returns to the screen `behind`. */
@@ -44,7 +44,7 @@ export function brokenRuleOf(screen: Screen): string | null {
 }
 
 /** Returns the screen with `rule` shown as broken, or with no broken rule for null. A step of the course stays open either way. */
-export function withBrokenRule(screen: Screen, rule: string | null): Screen {
+export function withBrokenRuleScreen(screen: Screen, rule: string | null): Screen {
   if ('brokenRule' in screen) return { ...screen, brokenRule: rule };
   if (rule !== null) return { kind: 'break', rule };
   return screen.kind === 'break' ? RUN_SCREEN : screen;
@@ -54,11 +54,11 @@ export function withBrokenRule(screen: Screen, rule: string | null): Screen {
  * Returns the screen of a search for a failing run, on top of `screen`. An open search is replaced, not stacked, so that leaving takes one
  * step.
  */
-export function withHunt(screen: Screen, request: HuntRequest): Screen {
-  return { kind: 'hunt', request, behind: withoutHunt(screen) };
+export function withHuntScreen(screen: Screen, request: HuntRequest): Screen {
+  return { kind: 'hunt', request, behind: withoutHuntScreen(screen) };
 }
 
-export function withoutHunt(screen: Screen): Screen {
+export function withoutHuntScreen(screen: Screen): Screen {
   return screen.kind === 'hunt' ? screen.behind : screen;
 }
 
@@ -66,6 +66,6 @@ export function screenHidesRun({ kind }: Screen): boolean {
   return kind === 'hunt' || kind === 'builder' || kind === 'course' || kind === 'layouts';
 }
 
-export function withoutBrokenRule(screen: Screen): Screen {
-  return brokenRuleOf(screen) === null ? screen : withBrokenRule(screen, null);
+export function withoutBrokenRuleScreen(screen: Screen): Screen {
+  return brokenRuleOf(screen) === null ? screen : withBrokenRuleScreen(screen, null);
 }

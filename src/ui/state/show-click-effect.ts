@@ -1,7 +1,11 @@
 import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import { episodesOf, hasExperiment, partOfEpisode } from '../narration/episode.ts';
-import type { Episode } from '../narration/episode.ts';
+import {
+  groupCommandsIntoEpisodes,
+  shouldMeasureEpisodeEffects,
+  sliceCommandEpisode,
+} from '../narration/episode.ts';
+import type { CommandEpisode } from '../narration/episode.ts';
 import type { Controller } from './controller.ts';
 import { isInDetailMode } from './tools.ts';
 
@@ -11,27 +15,27 @@ const BUDGET_MS = 100;
  * Seeks to the measured effect of one click alone, even if it was narrated together with others. For any other command, and with the tool
  * panel open, seeks to the command's time.
  */
-export async function showClickEffect(controller: Controller, place: number): Promise<void> {
+export async function seekToEffectOfCommand(controller: Controller, place: number): Promise<void> {
   const state = controller.store.getState();
   const { original, scenario, commands } = state;
   const episodes =
     original === null || scenario === null || isInDetailMode(state)
       ? []
-      : episodesOf(original, scenario, commands);
+      : groupCommandsIntoEpisodes(original, scenario, commands);
   const group = episodes.find(({ isMine, spec }) => isMine && spec.commands.includes(place));
-  if (group === undefined || !hasExperiment(scenario, group)) {
+  if (group === undefined || !shouldMeasureEpisodeEffects(scenario, group)) {
     await controller.seek(commands[place]?.at ?? state.cursor);
     return;
   }
   const nth = group.spec.commands.indexOf(place);
-  const episode = partOfEpisode(group, nth, nth + 1);
+  const episode = sliceCommandEpisode(group, nth, nth + 1);
   const { run } = controller;
   if (!(await controller.seekFound((engine) => closeOf(episode, engine)))) return;
   run.store.setState({ heldEpisode: episode, experiment: null });
   controller.refresh();
 }
 
-async function closeOf({ spec, from }: Episode, engine: EngineCalls): Promise<SimTime | null> {
+async function closeOf({ spec, from }: CommandEpisode, engine: EngineCalls): Promise<SimTime | null> {
   for (;;) {
     const experiment = await engine.experiment(spec, from, Infinity, BUDGET_MS);
     if (experiment?.closedAt !== null) return experiment?.closedAt ?? null;

@@ -1,17 +1,20 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { clickCountOf, type Episode } from '../narration/episode.ts';
+import { countUserClicksInEpisode, type CommandEpisode } from '../narration/episode.ts';
 import { narrate, type Narrative } from '../narration/narrate.ts';
 import { slowMotionForSteps, STEP_DISPLAY_US, undoSlowMotion, type SpeedRange } from '../narration/pace.ts';
 import { storyProgressAt, fastForwardRanges, captionReadingPace } from '../narration/reading.ts';
 import { lessonSlowMotion, writeSlowMotion } from '../narration/slow-writes.ts';
-import { stopsOf } from './lesson.ts';
+import { timedLessonStopsOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 
 /** Returns the time ranges in which playback slows down, speeds up or waits. */
-export function playbackSpeedRangesOf(state: UiState, episodes: readonly Episode[]): readonly SpeedRange[] {
+export function playbackSpeedRangesOf(
+  state: UiState,
+  episodes: readonly CommandEpisode[],
+): readonly SpeedRange[] {
   const { holdAt, lesson, commands } = state;
   if (lesson?.isOpen === true) {
     const { showsWrites, showsElection } = lesson.panes;
@@ -22,7 +25,7 @@ export function playbackSpeedRangesOf(state: UiState, episodes: readonly Episode
   return [...hold, ...captionPace(state), ...stepPace(state, episodes)];
 }
 
-function stepPace(state: UiState, episodes: readonly Episode[]): readonly SpeedRange[] {
+function stepPace(state: UiState, episodes: readonly CommandEpisode[]): readonly SpeedRange[] {
   const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
   if (scenario === null || !isPaced(state, scenario)) return [];
   if (state.tracedFrom === Infinity) return writtenPace(state, scenario);
@@ -32,7 +35,7 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly SpeedR
   if (skipped) return stop;
   const undo = undoSlowMotion(frame?.undo);
   const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-  if (clickCountOf(episode) > 1 && !hasStepsOfWrite(told)) return [...stop, ...undo];
+  if (countUserClicksInEpisode(episode) > 1 && !hasStepsOfWrite(told)) return [...stop, ...undo];
   const slow = [...slowMotionForSteps(told.stepsFrom, told.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
   const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
@@ -48,7 +51,7 @@ function hasStepsOfWrite({ followed }: Narrative): boolean {
  * user left the lesson.
  */
 function captionsFrom({ lesson, cursor }: UiState): SimTime {
-  const at = (lesson && stopsOf(lesson)[lesson.index]?.at) ?? 0;
+  const at = (lesson && timedLessonStopsOf(lesson)[lesson.index]?.at) ?? 0;
   return at <= cursor ? at : 0;
 }
 

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/same.ts';
-import type { CommandWriteProgress } from '../../model/experiment.ts';
+import type { UserWriteProgress } from '../../model/experiment.ts';
 import { firstDifferingTime, sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -12,7 +12,7 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { EditReply, EngineCalls, AdvanceReply } from '../../worker/protocol.ts';
 import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
-import type { PageHost } from './page-host.ts';
+import type { PageEnvironment } from './page-host.ts';
 import { createUiStore } from './store.ts';
 import type { Commands } from './edit-history.ts';
 
@@ -242,7 +242,7 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
-  followCommand(write: CommandWriteProgress['write']) {
+  followCommand(write: UserWriteProgress['write']) {
     return Promise.resolve({ write, attempts: [], failedAt: null, endedAt: write.at, reached: write.at });
   }
 
@@ -337,7 +337,7 @@ class FakeEngine implements EngineCalls {
 }
 
 /** A fake clock and animation frames, which advance only when the test says so. */
-class FakeHost implements PageHost {
+class FakeHost implements PageEnvironment {
   time = 0;
   waiting: (() => void) | null = null;
   requests = 0;

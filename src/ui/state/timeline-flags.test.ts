@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { flagsOf } from './timeline-flags.ts';
+import { timelineFlagsOf } from './timeline-flags.ts';
 
 describe('flagsOf', () => {
   const input = {
@@ -22,7 +22,7 @@ describe('flagsOf', () => {
   };
 
   it('has every command, done, refused or still to come, and what happened by itself', () => {
-    expect(flagsOf(input)).toEqual([
+    expect(timelineFlagsOf(input)).toEqual([
       { at: 1e6, kind: 'fault', words: 'store-1 crashes', command: 0, pending: false },
       { at: 2e6, kind: 'refused', words: 'no: store-9 is not there', command: 1, pending: false },
       { at: 9e6, kind: 'command', words: 'restart', command: 2, pending: true },
@@ -31,6 +31,9 @@ describe('flagsOf', () => {
   });
 
   it('shows a command that is being moved where it would be', () => {
-    expect(flagsOf({ ...input, draft: { command: 0, at: 5e6 } })[0]).toMatchObject({ at: 5e6, command: 0 });
+    expect(timelineFlagsOf({ ...input, draft: { command: 0, at: 5e6 } })[0]).toMatchObject({
+      at: 5e6,
+      command: 0,
+    });
   });
 });

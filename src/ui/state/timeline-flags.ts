@@ -1,6 +1,6 @@
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { tell } from '../strings/index.ts';
@@ -8,7 +8,7 @@ import { firstViolations } from '../base/violations.ts';
 import { hasCustomLabel } from './command-labels.ts';
 
 /** A flag above the timeline: a command, done or still to come, or an event that no command caused. */
-export interface Flag {
+export interface TimelineFlag {
   readonly at: SimTime;
   readonly kind: TimeAxisMark['kind'];
   readonly words: string;
@@ -24,7 +24,7 @@ export interface DraggedCommand {
   readonly at: SimTime;
 }
 
-export interface FlagInput {
+export interface TimelineFlagsInput {
   readonly marks: readonly TimeAxisMark[];
   readonly commands: readonly ScenarioCommand[];
   readonly draft: DraggedCommand | null;
@@ -36,11 +36,17 @@ export interface FlagInput {
  * Returns the timeline's flags: every command, in order, except test writes and those that only extend the run. Then come the marks that
  * belong to no command: each check's first violation, outages, and the end of a drained run.
  */
-export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagInput): readonly Flag[] {
+export function timelineFlagsOf({
+  marks,
+  commands,
+  draft,
+  wordsOf,
+  refusedWords,
+}: TimelineFlagsInput): readonly TimelineFlag[] {
   const done = new Map<number, TimeAxisMark>();
   for (const mark of marks)
     if (mark.command !== null && !done.has(mark.command)) done.set(mark.command, mark);
-  const flags = commands.map((command, index): Flag => {
+  const flags = commands.map((command, index): TimelineFlag => {
     const mark = done.get(index);
     const at = draft?.command === index ? draft.at : command.at;
     if (mark === undefined)
@@ -58,6 +64,6 @@ export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagI
     if (command === null) flags.push({ at, kind, words: tell(says), command, pending: false });
   return flags.filter(({ command }) => {
     const own = commands[command ?? -1];
-    return !isContinueRun(own) && !isTestWrite(own, commands);
+    return !isContinueRunCommand(own) && !isTestWrite(own, commands);
   });
 }

@@ -6,8 +6,13 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { omitDefaults } from '../../scenario/document/sparse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
-import { dialOf, DIALS } from '../../scenario/trade-off/dials.ts';
-import { nameOfPoint, planVary, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
+import { tradeOffDialOf, TRADE_OFF_DIALS } from '../../scenario/trade-off/dials.ts';
+import {
+  linkNameOfChartPoint,
+  planVary,
+  type PlannedChartPoint,
+  type VaryPlan,
+} from '../../scenario/trade-off/plan.ts';
 import { formatVary, parseVary, type VaryRequest } from '../../scenario/trade-off/request.ts';
 import { describeTradeOff } from '../narration/trade-off.ts';
 import { say } from '../strings/index.ts';
@@ -15,7 +20,12 @@ import { RECORDED_RESULTS } from '../subjects/recorded.ts';
 import { userCommandIndexesOf } from './original.ts';
 import { WorkerPool, workerCountForCores, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
-import { leaveTradeOff, offersTradeOff, type TradeOffState, type TradeOffServices } from './trade-off.ts';
+import {
+  leaveTradeOff,
+  isTradeOffPlotAvailable,
+  type TradeOffState,
+  type TradeOffServices,
+} from './trade-off.ts';
 import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
 import type { SimTime } from '../../model/time.ts';
 
@@ -29,7 +39,7 @@ export class TradeOffRunner {
   readonly clicks: readonly number[];
   private readonly recorded: VaryPlan | null;
   /** The point of the story's prerecorded trade-off plot whose run is already open when the plot opens. */
-  private readonly resumed: PlannedPoint | undefined;
+  private readonly resumed: PlannedChartPoint | undefined;
   private readonly staged = new WeakSet<ScenarioDoc>();
   private pool: WorkerPool<ScenarioDoc, PointResults> | null = null;
 
@@ -59,13 +69,13 @@ export class TradeOffRunner {
       } else if (this.isLeft(state, before)) leaveTradeOff(store);
       else if (state.language !== before.language) this.update({});
     });
-    if (store.getState().playing || !offersTradeOff(store.getState())) return leaveTradeOff(store);
+    if (store.getState().playing || !isTradeOffPlotAvailable(store.getState())) return leaveTradeOff(store);
     if (flags === '' && !this.hasDial) return;
 
     const request = parseVary(flags);
     const plan = request.ok ? this.plan(request.value) : request;
     if (!plan.ok) return store.setState({ tradeOff: null, banner: say.tradeOff.badLink(plan.error) });
-    const named = plan.value.points.find((each) => nameOfPoint(each) === point);
+    const named = plan.value.points.find((each) => linkNameOfChartPoint(each) === point);
     if (point !== undefined && named === undefined) store.setState({ banner: say.errors.ignored('point') });
     await this.run(plan.value, named, at);
   }
@@ -75,7 +85,7 @@ export class TradeOffRunner {
    * runs do not contain them.
    */
   get hasDial(): boolean {
-    return this.clicks.length === 0 && dialOf(this.scenario) !== null;
+    return this.clicks.length === 0 && tradeOffDialOf(this.scenario) !== null;
   }
 
   /** The view state that a link needs, besides `scenario`, to open this trade-off plot. */
@@ -84,7 +94,7 @@ export class TradeOffRunner {
     return {
       clicks: this.clicks,
       vary: plan ? formatVary(plan.request) : '',
-      ...(chosen && { point: nameOfPoint(chosen) }),
+      ...(chosen && { point: linkNameOfChartPoint(chosen) }),
     };
   }
 
@@ -114,7 +124,7 @@ export class TradeOffRunner {
   }
 
   /** Selects a point without loading its run, so that the sentence and the table follow the slider at once. */
-  choose(chosen: PlannedPoint): void {
+  choose(chosen: PlannedChartPoint): void {
     this.update({ chosen });
   }
 
@@ -122,11 +132,11 @@ export class TradeOffRunner {
    * Opens the run of one point of the plot, at the playhead's time or at a link's time `linkedAt`. That time may lie beyond the end of the
    * original run.
    */
-  async stage(point: PlannedPoint, linkedAt: SimTime | null = null): Promise<void> {
+  async stage(point: PlannedChartPoint, linkedAt: SimTime | null = null): Promise<void> {
     const { controller } = this.parts;
     const { run: scenario, clicks } = point;
     const dial = this.state?.plan?.dial;
-    const usualAt = dial ? DIALS[dial].showsAt : Math.floor(scenario.untilUs / 2);
+    const usualAt = dial ? TRADE_OFF_DIALS[dial].showsAt : Math.floor(scenario.untilUs / 2);
     this.choose(point);
     this.staged.add(scenario);
     const loaded = await controller.reopen(async ({ rate, commands, versions }, moment) => {
@@ -172,14 +182,17 @@ export class TradeOffRunner {
    * Returns the plot's point to select at first. That is the previously selected point; else the default point of a prerecorded plot, or
    * the point with the run's own setting; else the first.
    */
-  private firstPointOf({ points, dial, over }: VaryPlan): PlannedPoint {
+  private firstPointOf({ points, dial, over }: VaryPlan): PlannedChartPoint {
     const before = this.state?.chosen ?? this.resumed;
     const isSameSetting = isDeepEqual(over, (this.state?.plan ?? this.recorded)?.over);
     const same = points.find(
-      (each) => isSameSetting && before !== undefined && nameOfPoint(each) === nameOfPoint(before),
+      (each) =>
+        isSameSetting && before !== undefined && linkNameOfChartPoint(each) === linkNameOfChartPoint(before),
     );
     const own = points.find(({ run, value }) =>
-      dial ? value === DIALS[dial].opensOn : isSameRun(run, { ...this.scenario, untilUs: run.untilUs }),
+      dial
+        ? value === TRADE_OFF_DIALS[dial].opensOn
+        : isSameRun(run, { ...this.scenario, untilUs: run.untilUs }),
     );
     return must(same ?? own ?? points[0], 'a point');
   }

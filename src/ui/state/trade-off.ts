@@ -1,8 +1,8 @@
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { designOf } from '../../scenario/library/design-of.ts';
-import type { PlannedPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
-import type { PlanResults } from '../../scenario/trade-off/report.ts';
-import { openLessonOf } from './lesson.ts';
+import { publishedDesignOf } from '../../scenario/library/design-of.ts';
+import type { PlannedChartPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
+import type { TradeOffRunResults } from '../../scenario/trade-off/report.ts';
+import { lessonIfOpen } from './lesson.ts';
 import type { Page } from './page.ts';
 import type { UiState, UiStore } from './store.ts';
 import type { TradeOffRunner } from './trade-off-runner.ts';
@@ -13,9 +13,9 @@ export interface TradeOffState {
   readonly runner: TradeOffRunner | null;
   /** The runs to compute; null until there is a setting to vary. */
   readonly plan: VaryPlan | null;
-  readonly answers: PlanResults;
+  readonly answers: TradeOffRunResults;
   /** The point that the slider selects. */
-  readonly chosen: PlannedPoint | null;
+  readonly chosen: PlannedChartPoint | null;
   readonly sentence: string;
 }
 
@@ -30,7 +30,7 @@ export function leaveTradeOff(store: UiStore): void {
  * True if the switch to the trade-off plot is offered. Not in a series of lessons, which leads there from its last step, nor for an
  * imported cluster, which has no workload.
  */
-export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
+export function isTradeOffPlotAvailable({ screen, scenario, embed }: UiState): boolean {
   return (
     screen.kind === 'run' &&
     scenario !== null &&
@@ -44,8 +44,8 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
  * popover of the chart's title; `hasCard` says whether that popover exists.
  */
 export function showsTradeOffSwitch(state: UiState, hasCard: boolean): boolean {
-  if (!offersTradeOff(state) || openLessonOf(state) !== null) return false;
-  return !hasCard || state.tradeOff !== null || designOf(state.scenario) !== null;
+  if (!isTradeOffPlotAvailable(state) || lessonIfOpen(state) !== null) return false;
+  return !hasCard || state.tradeOff !== null || publishedDesignOf(state.scenario) !== null;
 }
 
 export function isComputingTradeOff({ tradeOff }: UiState): boolean {

@@ -1,22 +1,28 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PageAddress } from '../../scenario/link/address.ts';
-import { nonDefaultChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
+import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { initialStageView } from './composition.ts';
-import { openLessonOf, isUserActingInLesson, isRunUnchanged, stopsOf, type Lesson } from './lesson.ts';
+import {
+  lessonIfOpen,
+  isUserActingInLesson,
+  isRunUnchanged,
+  timedLessonStopsOf,
+  type Lesson,
+} from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
-import { hasFixedView } from './tools.ts';
+import { isSinglePaneEmbed } from './tools.ts';
 
 /**
  * Returns what a link to the run records of the page: the time, selection, tool and view choices. `usualView` is the view that the
  * recipient would get by default.
  */
-export function viewpointOf(state: UiState, usualView = initialStageView(state.scenario)): Viewpoint {
+export function viewStateForLink(state: UiState, usualView = initialStageView(state.scenario)): Viewpoint {
   const { cursor, selection, tool, compared, crash, screen } = state;
   const brokenRule = brokenRuleOf(screen);
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
-  const lesson = isUserActingInLesson(state) ? null : openLessonOf(state);
+  const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
   return {
     at: cursor === 0 ? null : Math.round(cursor),
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
@@ -27,7 +33,7 @@ export function viewpointOf(state: UiState, usualView = initialStageView(state.s
     ...wayBackOf(state),
     // In a lesson, put the lesson's own display choices in the link: the lesson may have switched to another changefeed just to point at
     // it.
-    ...viewChoicesForLink(
+    ...displayChoicesForLink(
       lesson === null ? state : { ...state, changefeed: null, ...lesson.chosen },
       usualView,
     ),
@@ -49,16 +55,16 @@ function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
  * Returns the display choices that differ from the defaults, for a link. In an embed of a single pane, the host page chooses the view, so
  * the view is left out.
  */
-export function viewChoicesForLink(
+export function displayChoicesForLink(
   state: UiState,
   usualView = initialStageView(state.scenario),
 ): PartialDisplayChoices {
-  return nonDefaultChoices(state, hasFixedView(state.embed) ? state.stageView : usualView);
+  return nonDefaultDisplayChoices(state, isSinglePaneEmbed(state.embed) ? state.stageView : usualView);
 }
 
 /** Returns the view choices to carry over to `next`: all of them if it is a variant of the open run, else none. */
-export function viewChoicesKeptFor(next: ScenarioDoc, state: UiState): PartialDisplayChoices {
-  return next.id === state.scenario?.id ? nonDefaultChoices(state) : {};
+export function displayChoicesToCarryOver(next: ScenarioDoc, state: UiState): PartialDisplayChoices {
+  return next.id === state.scenario?.id ? nonDefaultDisplayChoices(state) : {};
 }
 
 /**
@@ -68,7 +74,7 @@ export function viewChoicesKeptFor(next: ScenarioDoc, state: UiState): PartialDi
 function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
   return lesson.index === 0
     ? { at: null }
-    : { at: stopsOf(lesson)[lesson.index]?.at ?? null, stop: lesson.index + 1 };
+    : { at: timedLessonStopsOf(lesson)[lesson.index]?.at ?? null, stop: lesson.index + 1 };
 }
 
 /**
@@ -81,7 +87,7 @@ export function lessonAddress(state: UiState): PageAddress | null {
   if (!lesson.isOpen && !isRunUnchanged(lesson.run, state)) return null;
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
-    : viewpointOf(state, initialStageView(lesson.run, state));
+    : viewStateForLink(state, initialStageView(lesson.run, state));
   const asked = lesson.isOpen && lesson.isAsking && ({ isQuestion: true } as const);
   if (screen.kind === 'path')
     return { kind: 'path', design: screen.design, step: screen.step, viewpoint, ...asked };

@@ -8,7 +8,13 @@ import {
   type ExerciseButton,
 } from '../../scenario/library/lessons/switches.ts';
 import type { Controller } from './controller.ts';
-import { changeLesson, openLessonOf, isRunUnchanged, stopsOf, shownStop } from './lesson.ts';
+import {
+  updateLessonState,
+  lessonIfOpen,
+  isRunUnchanged,
+  timedLessonStopsOf,
+  lessonStopForText,
+} from './lesson.ts';
 import type { Page } from './page.ts';
 import type { UiState } from './store.ts';
 
@@ -22,7 +28,7 @@ const PLAYS_US = 20 * US_PER_S;
  * Returns the lesson's explanation of what the user's "Your turn" switches have caused in the frame shown; null before the first press of a
  * switch.
  */
-export function currentYourTurnFeedback({
+export function currentExerciseFeedback({
   lesson,
   shown,
   commands,
@@ -31,7 +37,7 @@ export function currentYourTurnFeedback({
 }: UiState): ExerciseFeedback | null {
   if (lesson === null || lesson.press === null || shown === null) return null;
   const records = (lesson.panes.showsWrites && openLog?.records) ?? subjectRecords;
-  return shownStop(lesson)?.answers?.of(shown, commandsUpTo(shown.at, commands), records) ?? null;
+  return lessonStopForText(lesson)?.answers?.of(shown, commandsUpTo(shown.at, commands), records) ?? null;
 }
 
 export async function canPressLessonSwitch({ engine, store }: Page, each: ExerciseButton): Promise<boolean> {
@@ -46,12 +52,12 @@ export async function canPressLessonSwitch({ engine, store }: Page, each: Exerci
 export async function pressLessonSwitch(controller: Controller, pressed: ExerciseButton): Promise<void> {
   const { store } = controller;
   const { frame, commands } = store.getState();
-  const lesson = openLessonOf(store.getState());
-  const stop = lesson?.move === null ? stopsOf(lesson)[lesson.index] : undefined;
+  const lesson = lessonIfOpen(store.getState());
+  const stop = lesson?.move === null ? timedLessonStopsOf(lesson)[lesson.index] : undefined;
   if (lesson === null || frame === null || stop?.switches?.includes(pressed) !== true) return;
   const press = {};
-  const isWanted = () => openLessonOf(store.getState())?.press === press;
-  changeLesson(store, { press });
+  const isWanted = () => lessonIfOpen(store.getState())?.press === press;
+  updateLessonState(store, { press });
   // Queue all requests at once, so that they take effect at the same moment.
   const given = Promise.all(
     'replays' in pressed
@@ -69,7 +75,7 @@ export async function pressLessonSwitch(controller: Controller, pressed: Exercis
   // If the first press of a switch was refused, the run is unchanged, and the lesson stays paused at its stop.
   if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isWanted);
   controller.pause();
-  changeLesson(store, { press: null });
+  updateLessonState(store, { press: null });
 }
 
 /**
@@ -82,11 +88,11 @@ function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const pace = () => {
     if (!isWanted()) return stop();
     const state = store.getState();
-    const rate = currentYourTurnFeedback(state)?.rate ?? 1;
+    const rate = currentExerciseFeedback(state)?.rate ?? 1;
     if (!state.playing) pausesAt = Infinity;
     if (state.cursor >= pausesAt) controller.pause();
     else if (rate !== state.lesson?.pace[0]?.rate)
-      changeLesson(store, { pace: [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate }] });
+      updateLessonState(store, { pace: [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate }] });
   };
   const stop: () => void = store.subscribe(pace);
   pace();

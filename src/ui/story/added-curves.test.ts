@@ -3,9 +3,9 @@ import { rect } from '../base/geometry.ts';
 import {
   testPaintContext,
   formatSamplesInMs,
-  MS,
+  ONE_MS_IN_US,
   textPositionsOf,
-  S,
+  ONE_SECOND_IN_US,
   testSeries,
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
@@ -19,11 +19,11 @@ const variant = { stage: 'done', sides: { b: { series: other } } } as const;
 
 test('a curve that is switched on is drawn in its own plot, from just before the window to the playhead', () => {
   const context = testPaintContext({ state: { series, seriesOn: ['write-p50', 'resolved-ts-lag'] } });
-  const layers = optionalCurveLayers(context, 'latency', 2 * S);
+  const layers = optionalCurveLayers(context, 'latency', 2 * ONE_SECOND_IN_US);
   expect(layers.map(({ samples }) => formatSamplesInMs(samples))).toEqual(['1500:2 2500:3 3500:4']);
-  expect(highestValueOf(layers)).toBe(4 * MS);
-  expect(layers[0]?.describe?.({ at: 1.5 * S, value: MS })).toContain(
-    formatTimeRange({ from: S, to: 2 * S }),
+  expect(highestValueOf(layers)).toBe(4 * ONE_MS_IN_US);
+  expect(layers[0]?.describe?.({ at: 1.5 * ONE_SECOND_IN_US, value: ONE_MS_IN_US })).toContain(
+    formatTimeRange({ from: ONE_SECOND_IN_US, to: 2 * ONE_SECOND_IN_US }),
   );
   expect(optionalCurveLayers(context, 'lag', 0).map(({ samples }) => formatSamplesInMs(samples))).toEqual([
     '500:700',

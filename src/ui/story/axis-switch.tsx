@@ -1,5 +1,5 @@
 import { usePage } from '../state/context.ts';
-import { openTradeOff } from '../state/open-trade-off.ts';
+import { openTradeOffPlot } from '../state/open-trade-off.ts';
 import { leaveTradeOff } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
@@ -14,7 +14,7 @@ export function TimeOrTradeOffSwitch({ isTradeOff }: { isTradeOff: boolean }) {
         label={words.axis}
         chosen={isTradeOff ? 'setting' : 'time'}
         onChoose={(id) =>
-          id === 'time' ? leaveTradeOff(page.store) : void openTradeOff(page).catch(page.crashed)
+          id === 'time' ? leaveTradeOff(page.store) : void openTradeOffPlot(page).catch(page.crashed)
         }
         choices={[
           { id: 'time', words: words.overTime },

@@ -6,7 +6,7 @@ import { TimerPresetButton } from '../widgets/run-timers.tsx';
 import { visibleRun } from './parts.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
-import { type StoryViewComposition } from '../state/composition.ts';
+import { type StoryViewContents } from '../state/composition.ts';
 
 const EpochLegend = lazyWithPrefetch(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
 const ImportedBoard = lazy(async () => ({
@@ -17,7 +17,7 @@ const ImportedBoard = lazy(async () => ({
 export function StoryBody({
   composed,
   ...props
-}: Omit<StageProps, 'composed'> & { composed: StoryViewComposition | null }) {
+}: Omit<StageProps, 'composed'> & { composed: StoryViewContents | null }) {
   const { scenario, frame } = visibleRun(props.state);
 
   const isOnBoard = scenario !== null && composed?.shown === 'board';

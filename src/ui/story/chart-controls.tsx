@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { Suspense, useState } from 'react';
 import type { ExperimentState } from '../../model/experiment.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import { CardButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/card-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { baselineOf } from '../../scenario/library/design-of.ts';
+import { baselineScenarioOf } from '../../scenario/library/design-of.ts';
 import { TimeOrTradeOffSwitch } from './axis-switch.tsx';
 import { chartTitleLayout } from './chart-notes.ts';
-import { DesignTable } from './design-table.tsx';
+import { DesignComparisonTable } from './design-table.tsx';
 import { medianAndSlowestLatency } from './latency-plot.ts';
 import { chartHitRadiusPx } from './painter.ts';
 import type { StagePainter } from './painter.ts';
@@ -18,8 +18,8 @@ import { ChartScrubber } from '../chart/seeker.tsx';
 import { rectStyle } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
-import { clickCountOf } from '../narration/episode.ts';
-import { clickComparisonRows } from '../narration/click-table.ts';
+import { countUserClicksInEpisode } from '../narration/episode.ts';
+import { withAndWithoutActionRows } from '../narration/click-table.ts';
 import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './parts.ts';
 import { canOpenWaterfall, openWaterfall, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
 import { refTo } from '../base/refs.ts';
@@ -27,11 +27,11 @@ import type { SimTime } from '../../model/time.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { selectRange } from '../state/range.ts';
-import { ReadoutTip } from './chart-readout.tsx';
+import { ChartValueTooltip } from './chart-readout.tsx';
 import { MetricRowHeader } from './metric-row-header.tsx';
 import { useCommandName } from './use-command-name.tsx';
 
-const CurvesCard = lazyWithPrefetch(async () => (await import('./curves-card.tsx')).CurvesCard);
+const CurvesCard = lazyWithPrefetch(async () => (await import('./curves-card.tsx')).OptionalCurvesPopover);
 const RangeButtons = lazyWithPrefetch(async () => (await import('./range-controls.tsx')).RangeButtons);
 const SelectedFigures = lazyWithPrefetch(
   async () => (await import('./range-controls.tsx')).SelectedRangeTable,
@@ -112,10 +112,10 @@ export function ChartControls({
         onSeek={(at) => void controller.seek(at)}
         onRelease={() => store.setState({ heldWindow: null })}
       />
-      {readout === null ? tip : <ReadoutTip readout={readout} box={box} />}
+      {readout === null ? tip : <ChartValueTooltip readout={readout} box={box} />}
       <RangeControls {...props} top={top} />
       {!layout.showsReads && (
-        <CardButton
+        <PopoverButton
           open={isChoosing}
           setOpen={setChoosing}
           card={(card) => <CurvesCard {...card} design={props.design} questions={questions} />}
@@ -125,7 +125,7 @@ export function ChartControls({
         >
           {title}
           <ChevronDown size={13} aria-hidden="true" />
-        </CardButton>
+        </PopoverButton>
       )}
       {isTradeOffSwitchOnTimeline(layout, state) && (
         <div
@@ -197,12 +197,12 @@ function Below({
   const hasSides =
     design !== null &&
     (design === 'partial-checkpoints' ||
-      baselineOf(design, { ...scenario, commands: state.commands }) !== null);
+      baselineScenarioOf(design, { ...scenario, commands: state.commands }) !== null);
   // Show the table that compares the design with its baseline. RawKV CDC is an exception, since its action buttons are unrelated to its
   // baseline: after an action, it compares the runs with and without that action. A lesson still shows the baseline, to which its text
   // refers.
   if (hasSides && (design !== 'rawkv-cdc' || state.screen.kind === 'path' || experiment === null))
-    return <DesignTable state={state} />;
+    return <DesignComparisonTable state={state} />;
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;
 }
 
@@ -215,7 +215,7 @@ function Comparison({ experiment, changefeed, state }: StageRowProps & { experim
   const heads =
     cursor - at > OUTDATED_US
       ? words.first(at - from)
-      : words.heads(episode?.isMine ?? true, clickCountOf(episode));
+      : words.heads(episode?.isMine ?? true, countUserClicksInEpisode(episode));
   return (
     <table className="stage-table">
       <thead>
@@ -226,7 +226,7 @@ function Comparison({ experiment, changefeed, state }: StageRowProps & { experim
         </tr>
       </thead>
       <tbody>
-        {clickComparisonRows(experiment, changefeed).map(
+        {withAndWithoutActionRows(experiment, changefeed).map(
           ({ id, lagOf, name, cells: [withIt, withoutIt], isLit }) => (
             <tr key={name}>
               {lagOf === undefined ? (

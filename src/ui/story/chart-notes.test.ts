@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { Pen } from '../base/pen.ts';
+import type { CanvasPen } from '../base/pen.ts';
 import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import {
-  AXIS,
+  TEST_TIME_AXIS,
   testPaintContext,
   LOWER_PLOT_BOX,
   textPositionsOf,
-  S,
+  ONE_SECOND_IN_US,
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
 import { say } from '../strings/index.ts';
@@ -32,7 +32,12 @@ function sideAt(at: number, ...notes: Rect[]) {
     offset: { x: -4, y: 0 },
   } as const;
   const plot = { box, scale: linearScale(2), layers: [{ ...label, sample: { at, value: 1 } }] };
-  const [fitted] = fitLabels({ unit: 1 } as Pen, plot, { box, window: { from: 0, to: 400 } }, notes).layers;
+  const [fitted] = fitLabels(
+    { unit: 1 } as CanvasPen,
+    plot,
+    { box, window: { from: 0, to: 400 } },
+    notes,
+  ).layers;
   return fitted?.is === 'label' ? fitted.align : null;
 }
 
@@ -54,10 +59,10 @@ test('a text’s box lies around its middle line, on the side that its alignment
 });
 
 test('a second label at the same point takes the other side, and a third is left out', () => {
-  const sample = { at: 3 * S, value: 1 };
+  const sample = { at: 3 * ONE_SECOND_IN_US, value: 1 };
   const label = { is: 'label', words: 'ab', sample, offset: { x: 5, y: 10 }, ...LETTERING } as const;
-  const fitted = fitLabels(PEN, { ...PLOT, layers: [label, label, label] }, AXIS, []);
-  expect(labelBoxes(PEN, fitted, AXIS)).toEqual([rect(305, 151, 22, 18), rect(273, 151, 22, 18)]);
+  const fitted = fitLabels(PEN, { ...PLOT, layers: [label, label, label] }, TEST_TIME_AXIS, []);
+  expect(labelBoxes(PEN, fitted, TEST_TIME_AXIS)).toEqual([rect(305, 151, 22, 18), rect(273, 151, 22, 18)]);
 });
 
 test('the title stands above the first plot, and on a phone inside it', () => {
@@ -93,8 +98,8 @@ test('a note moves right of the title or note that it would cover, unless it is 
 
 test('the buttons of a range cover the first plot’s corner, unless they have a row of their own', () => {
   const [range, zoom] = [
-    { from: S, to: 2 * S },
-    { from: 0, to: 3 * S },
+    { from: ONE_SECOND_IN_US, to: 2 * ONE_SECOND_IN_US },
+    { from: 0, to: 3 * ONE_SECOND_IN_US },
   ];
   const covered = (state: object, layout = {}) => rangeButtonBoxes(testPaintContext({ state, layout }));
   for (const state of [{ range }, { zoom }, { range, zoom: range }])

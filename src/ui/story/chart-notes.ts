@@ -2,10 +2,10 @@ import { isDeepEqual } from '../../base/same.ts';
 import { inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextHeight, penTextWidth } from '../base/pen.ts';
-import type { Pen } from '../base/pen.ts';
+import type { CanvasPen } from '../base/pen.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { yOfValue } from '../chart/plot.ts';
-import type { Shape, Text } from '../chart/shapes.ts';
+import type { Shape, TextShape } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { chartTitleOffset, type StageLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
@@ -36,7 +36,7 @@ export function chartTitleLayout(layout: StageLayout) {
  * that follow the playhead, which passes the titles early in a run. The returned `boxes` are the final positions of the title and the
  * texts.
  */
-export function separateOverlappingNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
+export function separateOverlappingNotes(pen: CanvasPen, layout: StageLayout, plots: readonly Plot[]) {
   const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
   const place = (note: Shape): Shape => {
     if (note.is !== 'text') return note;
@@ -53,7 +53,7 @@ export function separateOverlappingNotes(pen: Pen, layout: StageLayout, plots: r
  * Moves a label to the other side of its point if it would be clipped, or overlap a note or an earlier label. If it fits on neither side,
  * it is dropped.
  */
-export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
+export function fitLabels(pen: CanvasPen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
   const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
   const taken = [...notes];
   const fit = (layer: PlotLayer): PlotLayer | [] => {
@@ -84,11 +84,11 @@ export function rangeButtonBoxes({ layout, state: { range, zoom } }: PaintContex
   return [rect(x + w - coveredPx, y, coveredPx, RANGE_BUTTON.h)];
 }
 
-export function labelBoxes(pen: Pen, plot: Plot, axis: TimeAxis): Rect[] {
+export function labelBoxes(pen: CanvasPen, plot: Plot, axis: TimeAxis): Rect[] {
   return plot.layers.flatMap((layer) => (layer.is === 'label' ? labelBox(pen, layer, plot, axis) : []));
 }
 
-function labelBox(pen: Pen, label: PlotLayer & { is: 'label' }, plot: Plot, axis: TimeAxis): Rect {
+function labelBox(pen: CanvasPen, label: PlotLayer & { is: 'label' }, plot: Plot, axis: TimeAxis): Rect {
   const { sample, offset } = label;
   return textBoxOf(pen, {
     ...label,
@@ -98,7 +98,7 @@ function labelBox(pen: Pen, label: PlotLayer & { is: 'label' }, plot: Plot, axis
   });
 }
 
-function titleBox(pen: Pen, layout: StageLayout): Rect {
+function titleBox(pen: CanvasPen, layout: StageLayout): Rect {
   const { words, left, top, height } = chartTitleLayout(layout);
   // Use the font size that `--label` has in `story.css`.
   const lettering = { colour: pen.colours.ink, size: Math.max(12 / pen.unit, 15), weight: 600 };
@@ -106,7 +106,7 @@ function titleBox(pen: Pen, layout: StageLayout): Rect {
   return rect(left, top + (height - h) / 2, penTextWidth(pen, words, lettering) + CHEVRON_PX, h);
 }
 
-export function textBoxOf(pen: Pen, note: Text): Rect {
+export function textBoxOf(pen: CanvasPen, note: TextShape): Rect {
   const [w, h] = [penTextWidth(pen, note.words, note), penTextHeight(pen, note)];
   const before = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
   return rect(note.x - before, note.y - h / 2, w, h);

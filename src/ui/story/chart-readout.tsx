@@ -4,7 +4,7 @@ import { formatDuration, formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import { keyInSentence } from '../base/short.ts';
-import { writeEndSample } from '../chart/latency.ts';
+import { latencySampleOfWrite } from '../chart/latency.ts';
 import type { ChartTooltip } from '../chart/readout.ts';
 import { say } from '../strings/index.ts';
 
@@ -15,7 +15,7 @@ const TIP_PX = 54;
 export function writeTooltipText(write: WriteRow, now: SimTime): string {
   const words = say.range.write;
   const took = [
-    formatDuration(writeEndSample(write, now).value),
+    formatDuration(latencySampleOfWrite(write, now).value),
     words[fateOf(write, now)],
     `${write.op} ${keyInSentence(write.key)}`,
   ];
@@ -30,7 +30,7 @@ function fateOf(write: WriteRow, now: SimTime) {
 }
 
 /** A ring around the value under the pointer, and its tooltip, which stays inside `box`. */
-export function ReadoutTip({ readout: { x, y, words }, box }: { readout: ChartTooltip; box: Rect }) {
+export function ChartValueTooltip({ readout: { x, y, words }, box }: { readout: ChartTooltip; box: Rect }) {
   const isBelow = y + TIP_PX < box.y + box.h;
   const translate = `${(-100 * (x - box.x)) / box.w}% ${isBelow ? '12px' : 'calc(-100% - 12px)'}`;
   return (

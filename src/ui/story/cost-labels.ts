@@ -2,7 +2,7 @@ import { rootCausesOf } from '../../model/cause.ts';
 import { worstDisruptionsFirst } from '../../model/disruption.ts';
 import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { JournalWindow } from '../../model/journal.ts';
+import type { WriteAndLagWindow } from '../../model/journal.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -29,7 +29,7 @@ type Protection = Pick<ScenarioDoc['cluster']['changefeeds'][number], 'id' | 're
 
 interface Known {
   readonly scenario: { readonly cluster: { readonly changefeeds: readonly Protection[] } } | null;
-  readonly journal: Pick<JournalWindow, 'costs'> | null;
+  readonly journal: Pick<WriteAndLagWindow, 'costs'> | null;
   readonly series: SeriesWindow | null;
 }
 

@@ -7,14 +7,14 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { downwardLagScale } from '../chart/scales.ts';
 import {
-  AXIS,
+  TEST_TIME_AXIS,
   testPaintContext,
-  journalWith,
+  testJournalWindow,
   LOWER_PLOT_BOX,
   textPositionsOf,
-  S,
+  ONE_SECOND_IN_US,
   UPPER_PLOT_BOX,
-  outcomeWithWait,
+  testOutcomeWithWaitingWrite,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
@@ -27,16 +27,16 @@ const down = (process: string) => ['cause.down', process] as const;
 
 function spike(from: number, to: number, says: CauseStatement, isFailure = true): Disruption {
   return {
-    ...{ of: 'changefeed', id: 'cf-1', from: from * S, to: to * S },
-    peak: { at: to * S, us: 3 * S, usualUs: S },
-    causes: [{ says, chain: [], from: from * S, us: S, isFailure }],
+    ...{ of: 'changefeed', id: 'cf-1', from: from * ONE_SECOND_IN_US, to: to * ONE_SECOND_IN_US },
+    peak: { at: to * ONE_SECOND_IN_US, us: 3 * ONE_SECOND_IN_US, usualUs: ONE_SECOND_IN_US },
+    causes: [{ says, chain: [], from: from * ONE_SECOND_IN_US, us: ONE_SECOND_IN_US, isFailure }],
   };
 }
 
 test('each root has a label, and one that two costs share at a time is told once', () => {
   const both = spike(1, 3, ['cause.several', [down('pd-1'), ['cause.paused', 'pd-2']]]);
   const labels = disruptionCauseLabels([both, spike(2, 4, down('pd-1')), spike(8, 9, down('pd-1'))], FRAME);
-  expect(labels.map(({ words, from }) => [words, from / S])).toEqual([
+  expect(labels.map(({ words, from }) => [words, from / ONE_SECOND_IN_US])).toEqual([
     ['pd-1 is down', 1],
     ['pd-2 is paused', 1],
     ['pd-1 is down', 8],
@@ -47,15 +47,21 @@ test('data at risk is labelled only where a failure lifts it above its teeth', (
   const isLabelled = (cost: Disruption, riskMs: number, spec: object) => {
     const scenario = { cluster: { changefeeds: [{ id: 'cf-1', ...spec }] } };
     const series = {
-      t: Float64Array.of(2 * S),
+      t: Float64Array.of(2 * ONE_SECOND_IN_US),
       bucketUs: 1,
       values: { 'data-at-risk': Float64Array.of(riskMs) },
     } as SeriesWindow;
     return (
-      disruptionsOnPlot('rpo', 0, { scenario, series, journal: { costs: [cost] } }, FRAME, 9 * S).length > 0
+      disruptionsOnPlot(
+        'rpo',
+        0,
+        { scenario, series, journal: { costs: [cost] } },
+        FRAME,
+        9 * ONE_SECOND_IN_US,
+      ).length > 0
     );
   };
-  const [failure, syncpoints] = [spike(1, 3, down('pd-1')), { syncpointIntervalUs: 2 * S }];
+  const [failure, syncpoints] = [spike(1, 3, down('pd-1')), { syncpointIntervalUs: 2 * ONE_SECOND_IN_US }];
   expect([2_900, 4_000].map((ms) => isLabelled(failure, ms, syncpoints))).toEqual([false, true]);
   expect([900, 2_900].map((ms) => isLabelled(failure, ms, { ...syncpoints, redo: {} }))).toEqual([
     false,
@@ -74,11 +80,11 @@ function notesOn(
   taken: Rect[] = [],
   box = LOWER_PLOT_BOX,
 ) {
-  const context = testPaintContext({ state: { journal: journalWith({ costs }) }, ...parts });
+  const context = testPaintContext({ state: { journal: testJournalWindow({ costs }) }, ...parts });
   const notes = placeDisruptionLabels(
     context,
-    AXIS,
-    [{ box, scale: downwardLagScale(4 * S, 4 * S), layers: [] }],
+    TEST_TIME_AXIS,
+    [{ box, scale: downwardLagScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US), layers: [] }],
     taken,
   );
   const dots = notes.shapes.flatMap((shape) => (shape.is === 'circles' ? shape.points : []));
@@ -90,7 +96,7 @@ test('a spike has its cause in the top row from its start, and a dot; both lead 
   const { places, dots, spots } = notesOn([PD_1]);
   expect(places).toEqual({ 'pd-1 is down': [205, 309] });
   expect(dots).toEqual([{ x: 300, y: 450 }]);
-  const lag = { id: 'cf-1', at: 3 * S };
+  const lag = { id: 'cf-1', at: 3 * ONE_SECOND_IN_US };
   expect(spots).toEqual([
     { box: { x: 202, y: 302, w: expect.closeTo(88.5), h: 14 }, lag },
     { box: rect(288, 438, 24, 24), lag },
@@ -100,8 +106,8 @@ test('a spike has its cause in the top row from its start, and a dot; both lead 
 test('a spike out of view has no label, and a peak has no dot while it rises or is out of view', () => {
   expect(notesOn([spike(0, 0.5, down('pd-1')), spike(6, 7, down('pd-2'))]).shapes).toEqual([]);
   expect(notesOn([spike(2, 4, down('pd-1'))]).dots).toEqual([]);
-  for (const at of [0.5 * S, 6 * S])
-    expect(notesOn([{ ...PD_1, peak: { at, us: S, usualUs: 0 } }]).spots).toHaveLength(1);
+  for (const at of [0.5 * ONE_SECOND_IN_US, 6 * ONE_SECOND_IN_US])
+    expect(notesOn([{ ...PD_1, peak: { at, us: ONE_SECOND_IN_US, usualUs: 0 } }]).spots).toHaveLength(1);
 });
 
 test('a label whose place is taken ends with its spike, or else takes the next row', () => {
@@ -142,7 +148,7 @@ test('each plot has the costs of its own quantity', () => {
     ...spike(2, 3, down(of)),
     of,
   }));
-  const frame = { outcome: outcomeWithWait(2_000), streams: [{ id: 'x' }] };
+  const frame = { outcome: testOutcomeWithWaitingWrite(2_000), streams: [{ id: 'x' }] };
   const wordsOn = (box: Rect, layout: DeepPartial<PaintContext['layout']> = {}) =>
     Object.keys(notesOn(costs, { frame, layout }, [], box).places).join();
   expect([wordsOn(LOWER_PLOT_BOX), wordsOn(UPPER_PLOT_BOX)]).toEqual([
@@ -163,9 +169,9 @@ test('an outage is told from the start of its shade, by its failures if it has a
       'latency',
       0,
       { scenario: null, series: null, journal: { costs } },
-      { ...FRAME, outcome: outcomeWithWait(2_000) },
-      4 * S,
-    ).map(({ from, to }) => [from / S, to / S]);
+      { ...FRAME, outcome: testOutcomeWithWaitingWrite(2_000) },
+      4 * ONE_SECOND_IN_US,
+    ).map(({ from, to }) => [from / ONE_SECOND_IN_US, to / ONE_SECOND_IN_US]);
   const wait = outage(3, 4, ['cause.no-owner'], false);
   expect(told(outage(1, 3, down('pd-1')), wait)).toEqual([[2, 3]]);
   expect(told(outage(0, 1, down('pd-1')), wait)).toEqual([[3, 4]]);

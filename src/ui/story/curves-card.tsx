@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { RANGE_MIN_US, type RangeFigures } from '../../model/range.ts';
 import type { ChartLineId } from '../../model/series.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import { LegendLine } from '../chart/legend-line.tsx';
 import { optionalCurves, isViewAgeSeries } from '../chart/series-style.ts';
@@ -10,9 +10,9 @@ import { formatTimeRange } from '../narration/range-table.ts';
 import { chartWindowAt } from '../state/chart-window.ts';
 import { selectRange } from '../state/range.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { offersTradeOff, showsTradeOffSwitch } from '../state/trade-off.ts';
+import { isTradeOffPlotAvailable, showsTradeOffSwitch } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
-import type { CardAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
 import { RangeMetricsTable } from '../widgets/figures-table.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { TimeOrTradeOffSwitch } from './axis-switch.tsx';
@@ -25,13 +25,13 @@ interface Question {
 /** The gap beside the card, in pixels, that keeps the labels of the chart's axis visible. */
 const AXIS_PX = 56;
 
-interface Props extends CardAnchorProps {
-  readonly design: DesignId | null;
+interface Props extends PopoverAnchorProps {
+  readonly design: PublishedDesignId | null;
   readonly questions: readonly Question[];
 }
 
 /** A popup card with the metrics of the chart's visible range, and the optional curves that can be added. */
-export function CurvesCard({ design, questions, ...place }: Props) {
+export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
   const { store } = usePage();
   const colours = useColours();
   const { series, seriesOn, showsWholeRun } = useUi((state) => ({
@@ -39,7 +39,7 @@ export function CurvesCard({ design, questions, ...place }: Props) {
     seriesOn: state.seriesOn,
     showsWholeRun: state.showsWholeRun,
   }));
-  const hasTradeOff = useUi((state) => offersTradeOff(state) && !showsTradeOffSwitch(state, true));
+  const hasTradeOff = useUi((state) => isTradeOffPlotAvailable(state) && !showsTradeOffSwitch(state, true));
   const toggle = (id: ChartLineId) =>
     store.setState({
       seriesOn: seriesOn.includes(id) ? seriesOn.filter((other) => other !== id) : [...seriesOn, id],
@@ -96,7 +96,7 @@ export function CurvesCard({ design, questions, ...place }: Props) {
 }
 
 /** The metrics from the chart's left edge to the playhead, with a button that selects this range without a drag. */
-function ShownFigures({ design, onSelect }: { design: DesignId | null; onSelect: () => void }) {
+function ShownFigures({ design, onSelect }: { design: PublishedDesignId | null; onSelect: () => void }) {
   const { controller, crashed } = usePage();
   const { from, to } = useUi((state) => {
     const inMs = (at: number) => Math.floor(at / RANGE_MIN_US) * RANGE_MIN_US;

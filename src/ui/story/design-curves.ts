@@ -5,7 +5,7 @@ import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextWidth } from '../base/pen.ts';
 import type { PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
-import type { Ease } from '../chart/easing.ts';
+import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
@@ -21,7 +21,7 @@ import { highestValueOf } from './added-curves.ts';
 /** The width reserved for the chart's title, in pixels. */
 const TITLE_PX = 150;
 
-export interface DesignCurve {
+export interface DesignMetricCurve {
   readonly samples: readonly Sample[];
   /** Samples further apart than this are not joined by the line. */
   readonly gapUs?: number;
@@ -56,9 +56,9 @@ export function seriesSamples(
 export function valueAxisFor(
   { layout, colours }: PaintContext,
   box: Rect,
-  curves: readonly DesignCurve[],
+  curves: readonly DesignMetricCurve[],
   { least, label }: { readonly least: number; readonly label: (value: number) => string },
-  ease: Ease,
+  ease: EaseTowardsTarget,
 ): ValueAxis {
   const goal = roundUpToNiceNumber(Math.max(least, highestValueOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
   const top = ease('design', goal);
@@ -73,7 +73,7 @@ export function valueAxisFor(
   };
 }
 
-export function curveLayers(curves: readonly DesignCurve[]): PlotLayer[] {
+export function curveLayers(curves: readonly DesignMetricCurve[]): PlotLayer[] {
   return curves
     .toReversed()
     .flatMap(({ samples, gapUs = Infinity, colour, isFilled, describe }): PlotLayer[] => [
@@ -98,7 +98,7 @@ export function curveEndLabels(
   context: PaintContext,
   axis: TimeAxis,
   values: ValueAxis,
-  curves: readonly DesignCurve[],
+  curves: readonly DesignMetricCurve[],
 ): Shape[] {
   const { box } = values;
   const room = context.layout.isCompact ? 15 : Math.max(32, 42 * context.unit);

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import {
-  AXIS,
+  TEST_TIME_AXIS,
   testPaintContext,
   formatSamplesInMs,
-  journalWith,
-  layersOf,
-  MS,
+  testJournalWindow,
+  plotLayersOfKind,
+  ONE_MS_IN_US,
   NO_EASING,
   textPositionsOf,
   testLagPoints,
-  S,
+  ONE_SECOND_IN_US,
   testSeries,
   textsOf,
   UPPER_PLOT_BOX,
@@ -17,7 +17,7 @@ import {
 import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
-import { designPlot } from './design-plot.ts';
+import { designMetricPlot } from './design-plot.ts';
 
 const series = testSeries({ 'checkpoint-lag': [1_000, 2_000] });
 const side = (lagMs: number | null, recovery: object | null = null) => ({
@@ -30,13 +30,13 @@ const compared = (own: ReturnType<typeof side>, baseline: ReturnType<typeof side
   comparison: { design: 'ticdc', own, baseline } as const,
 });
 
-function drawn(parts: DeepPartial<PaintContext>, chart: Parameters<typeof designPlot>[2] = 'lag') {
+function drawn(parts: DeepPartial<PaintContext>, chart: Parameters<typeof designMetricPlot>[2] = 'lag') {
   const context = testPaintContext({
     ...parts,
     layout: { panels: [UPPER_PLOT_BOX], chart, ...parts.layout },
   });
-  const plot = designPlot(context, AXIS, chart, NO_EASING);
-  const curves = layersOf(plot, 'curve').map(
+  const plot = designMetricPlot(context, TEST_TIME_AXIS, chart, NO_EASING);
+  const curves = plotLayersOfKind(plot, 'curve').map(
     ({ colour, samples }) => `${colour} ${formatSamplesInMs(samples)}`,
   );
   return { plot, curves, notes: textPositionsOf(plot.notes), parts: context.parts };
@@ -69,9 +69,9 @@ test('what a disaster has cost stays level from the last sample on', () => {
 test('traffic breaks after two buckets without a write, and then has no figure', () => {
   const state = { series: testSeries({ 'cross-zone-bytes': [100, NaN, 200, NaN, NaN, 300] }) };
   const at = (now: number) => drawn({ state, now }, 'cross-zone-traffic');
-  expect(at(5 * S).curves).toEqual(['deep 0:0.1 2000:0.2', 'deep 5000:0.3']);
-  expect(at(2 * S).notes).toHaveProperty(['200 B']);
-  expect(at(4.5 * S).notes).not.toHaveProperty(['200 B']);
+  expect(at(5 * ONE_SECOND_IN_US).curves).toEqual(['deep 0:0.1 2000:0.2', 'deep 5000:0.3']);
+  expect(at(2 * ONE_SECOND_IN_US).notes).toHaveProperty(['200 B']);
+  expect(at(4.5 * ONE_SECOND_IN_US).notes).not.toHaveProperty(['200 B']);
 });
 
 test('a phone names the baseline in a line that the scale leaves free', () => {
@@ -84,7 +84,10 @@ test('a phone names the baseline in a line that the scale leaves free', () => {
 
 test('without a baseline, the lag without a click is drawn from the click on', () => {
   const lags = [{ changefeed: 'cf-1', points: testLagPoints([1_000, 900], [3_000, 900]), checkpoint: null }];
-  const state = { episode: { from: 2_000 * MS }, experiment: { without: journalWith({ lags }) } };
+  const state = {
+    episode: { from: 2_000 * ONE_MS_IN_US },
+    experiment: { without: testJournalWindow({ lags }) },
+  };
   expect(drawn({ state }).curves).toEqual(['ink3 3000:900']);
   expect(drawn({ state }, 'rpo').curves).toEqual([]);
   expect(drawn({ state, narrative: { compares: false } }).curves).toEqual([]);

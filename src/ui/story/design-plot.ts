@@ -3,25 +3,25 @@ import type { SeriesId, SeriesWindow } from '../../model/series.ts';
 import { formatDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
-import type { Ease } from '../chart/easing.ts';
+import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { lagSamplesUntil } from '../chart/lag.ts';
 import { comparisonLineStyle } from '../chart/latency.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
-import type { Shape, Text } from '../chart/shapes.ts';
+import type { Shape, TextShape } from '../chart/shapes.ts';
 import { eventMarkLayers } from '../chart/stage-notes.ts';
 import { comparisonSideName } from '../narration/design-table.ts';
 import type { ChartId } from '../stage/layout.ts';
 import { lagCurveOf } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { currentComparison } from '../state/baseline.ts';
+import { currentBaselineComparison } from '../state/baseline.ts';
 import { bytes, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { comparisonSidesOf } from '../subjects/sides.ts';
 import type { ComparisonSide } from '../subjects/sides.ts';
 import { textBoxOf } from './chart-notes.ts';
 import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
-import type { DesignCurve } from './design-curves.ts';
+import type { DesignMetricCurve } from './design-curves.ts';
 import type { FigureId } from '../../model/figure-table.ts';
 import type { SimTime } from '../../model/time.ts';
 
@@ -70,12 +70,17 @@ const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
 };
 
 /** Plots a design's main metric for its own run, and in grey for its baseline run. */
-export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, ease: Ease): Plot {
+export function designMetricPlot(
+  context: PaintContext,
+  axis: TimeAxis,
+  chart: Chart,
+  ease: EaseTowardsTarget,
+): Plot {
   const { state, colours, layout, now } = context;
   const quantity = QUANTITIES[chart];
-  const compared = currentComparison(state);
+  const compared = currentBaselineComparison(state);
   const [own, baseline] = compared === null ? [] : comparisonSidesOf(compared);
-  const curve = (side: ComparisonSide | undefined, isOwn: boolean): DesignCurve => {
+  const curve = (side: ComparisonSide | undefined, isOwn: boolean): DesignMetricCurve => {
     const series = isOwn ? state.series : (compared?.baseline?.series ?? null);
     const { samples, gapUs, value } = lineOf(quantity, series, side, axis.window.from, now);
     const meaning = side === undefined || baseline === undefined ? '' : comparisonSideName(side, 'short');
@@ -114,11 +119,11 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
 function nameBaseline(
   context: PaintContext,
   notes: readonly Shape[],
-  baseline: DesignCurve | undefined,
+  baseline: DesignMetricCurve | undefined,
 ): void {
   const { words, meaning } = baseline?.figure ?? {};
   // Find the baseline's value label by colour as well as text, since the main run's label can have the same text.
-  const isOfBaseline = (note: Text) =>
+  const isOfBaseline = (note: TextShape) =>
     note.words === meaning || (note.words === words && note.colour === baseline?.colour);
   const [top, bottom = top] = notes.flatMap((note) =>
     note.is === 'text' && isOfBaseline(note) ? textBoxOf(context, note) : [],

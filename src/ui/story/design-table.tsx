@@ -1,5 +1,9 @@
-import { designColumns, comparisonSideName, designTableRows } from '../narration/design-table.ts';
-import { currentComparison } from '../state/baseline.ts';
+import {
+  designComparisonColumns,
+  comparisonSideName,
+  designComparisonRows,
+} from '../narration/design-table.ts';
+import { currentBaselineComparison } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { usePage } from '../state/context.ts';
@@ -11,12 +15,12 @@ import { MetricRowHeader } from './metric-row-header.tsx';
  * A table of a design's metrics beside its baseline's: since the user's action, or else for the whole run. The baseline run lacks the
  * design, but has the same action.
  */
-export function DesignTable({ state }: { state: UiState }) {
+export function DesignComparisonTable({ state }: { state: UiState }) {
   const { controller } = usePage();
-  const compared = currentComparison(state);
+  const compared = currentBaselineComparison(state);
   if (compared === null)
     return <p className="chart-voice h-full content-center text-center">{say.waiting.twin}</p>;
-  const sides = designColumns(compared);
+  const sides = designComparisonColumns(compared);
   const { summary, frame } = compared.own;
   const whole = frame.run === 'running' ? say.designs.soFar : say.designs.wholeRun;
   return (
@@ -34,7 +38,7 @@ export function DesignTable({ state }: { state: UiState }) {
         </tr>
       </thead>
       <tbody>
-        {designTableRows(compared.design, sides).map(({ id, name, cells }) => (
+        {designComparisonRows(compared.design, sides).map(({ id, name, cells }) => (
           <tr key={name}>
             <MetricRowHeader
               name={name}

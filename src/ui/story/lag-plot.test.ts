@@ -3,17 +3,17 @@ import type { LagCurve } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { downwardLagScale } from '../chart/scales.ts';
 import {
-  AXIS,
+  TEST_TIME_AXIS,
   testPaintContext,
   formatSamplesInMs,
-  journalWith,
-  layersOf,
+  testJournalWindow,
+  plotLayersOfKind,
   LOWER_PLOT_BOX,
-  MS,
+  ONE_MS_IN_US,
   textPositionsOf,
   testLagPoints,
   firstTooltipLine,
-  S,
+  ONE_SECOND_IN_US,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
@@ -27,27 +27,34 @@ const curve = (...points: [number, number][]): LagCurve => ({
   checkpoint: null,
 });
 const checkpoint = (atMs: number, ageMs: number) => ({
-  at: atMs * MS,
-  ageUs: ageMs * MS,
+  at: atMs * ONE_MS_IN_US,
+  ageUs: ageMs * ONE_MS_IN_US,
   ts: TS_ZERO,
-  periodUs: S,
+  periodUs: ONE_SECOND_IN_US,
 });
 
 /** Returns a test lag plot, in which a lag of 0 is at y = 300, and each second is 50 px lower. */
 function plotOf(lags: LagCurve[], { state, ...rest }: DeepPartial<PaintContext> = {}) {
-  const context = testPaintContext({ state: { journal: journalWith({ lags }), ...state }, ...rest });
-  return lagPlot(context, AXIS, LOWER_PLOT_BOX, downwardLagScale(4 * S, 4 * S));
+  const context = testPaintContext({ state: { journal: testJournalWindow({ lags }), ...state }, ...rest });
+  return lagPlot(
+    context,
+    TEST_TIME_AXIS,
+    LOWER_PLOT_BOX,
+    downwardLagScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US),
+  );
 }
 
 test('the worst lag is the highest peak in view, or the present age of the checkpoint', () => {
   const peaks = curve([500, 9_000], [2_000, 1_500], [3_000, 1_000]);
-  expect(worstLagIn(peaks, S, 4 * S)).toBe(1.5 * S);
-  expect(worstLagIn({ ...peaks, checkpoint: checkpoint(3_000, 800) }, S, 4 * S)).toBe(1.8 * S);
-  expect(worstLagIn(undefined, S, 4 * S)).toBe(0);
+  expect(worstLagIn(peaks, ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US)).toBe(1.5 * ONE_SECOND_IN_US);
+  expect(
+    worstLagIn({ ...peaks, checkpoint: checkpoint(3_000, 800) }, ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US),
+  ).toBe(1.8 * ONE_SECOND_IN_US);
+  expect(worstLagIn(undefined, ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US)).toBe(0);
 });
 
 test('the top edge is labelled as now, except on a phone', () => {
-  expect([0, S].map((us) => plotOf([]).grid?.label(us))).toEqual([words.now, '1 s']);
+  expect([0, ONE_SECOND_IN_US].map((us) => plotOf([]).grid?.label(us))).toEqual([words.now, '1 s']);
   expect(plotOf([], { layout: { isStacked: true } }).grid?.label(0)).toBe('');
 });
 
@@ -66,7 +73,7 @@ test('the title stands at the bottom, and on a phone moves up if the curve begin
 test('the chosen changefeed has the thick curve, and curves are named after their changefeeds if there are several', () => {
   const [own, other] = [curve([2_000, 1_000]), { ...curve([2_000, 2_000]), changefeed: 'cf-2' }];
   const curvesOf = (...lags: LagCurve[]) =>
-    layersOf(plotOf(lags), 'curve').map((layer) => [layer.width, firstTooltipLine(layer)]);
+    plotLayersOfKind(plotOf(lags), 'curve').map((layer) => [layer.width, firstTooltipLine(layer)]);
   expect(curvesOf(own)).toEqual([[2, expect.stringContaining(words.lag)]]);
   expect(curvesOf(own, other)).toEqual([
     [0.7, expect.stringContaining('cf-2')],
@@ -78,15 +85,15 @@ test('the chosen changefeed has the thick curve, and curves are named after thei
 describe('after a click at 2 s', () => {
   const spike = curve([1_500, 3_000], [2_000, 2_000], [2_500, 2_400], [3_000, 2_000], [3_500, 1_600]);
   const clicked = (withMs: number, lags = [curve([1_000, 1_000], [3_000, 1_000])]) => ({
-    episode: { from: 2 * S },
+    episode: { from: 2 * ONE_SECOND_IN_US },
     experiment: {
-      closedAt: 3 * S,
-      without: journalWith({ to: 3 * S, lags }),
+      closedAt: 3 * ONE_SECOND_IN_US,
+      without: testJournalWindow({ to: 3 * ONE_SECOND_IN_US, lags }),
       effects: [{ figure: 'lag', subject: 'cf-1', a: 1_000, b: withMs }] as const,
     },
   });
   const dashedIn = (parts: DeepPartial<PaintContext>) =>
-    layersOf(plotOf([spike], parts), 'curve').flatMap(({ dashes, samples }) =>
+    plotLayersOfKind(plotOf([spike], parts), 'curve').flatMap(({ dashes, samples }) =>
       dashes ? formatSamplesInMs(samples) : [],
     );
 
@@ -98,27 +105,31 @@ describe('after a click at 2 s', () => {
 
   test('what it added to the lag is filled, as far as the other run has come', () => {
     const filledTo = (withMs: number) =>
-      layersOf(plotOf([spike], { state: clicked(withMs) }), 'area').flatMap(({ base }) =>
+      plotLayersOfKind(plotOf([spike], { state: clicked(withMs) }), 'area').flatMap(({ base }) =>
         typeof base === 'number' ? [] : formatSamplesInMs(base),
       );
     expect([2_400, 900].map(filledTo)).toEqual([['2000:2000 2500:2400 3000:2000'], []]);
   });
 
   test('the deepest point since then is labelled, once the curve is 10 px clear of it', () => {
-    const labelsOf = (lags: LagCurve) => layersOf(plotOf([lags], { state: clicked(2_400) }), 'label');
+    const labelsOf = (lags: LagCurve) => plotLayersOfKind(plotOf([lags], { state: clicked(2_400) }), 'label');
     expect(labelsOf(spike)).toMatchObject([
-      { words: '2.4 s', sample: { at: 2.5 * S, value: 2.4 * S }, offset: { y: 8 } },
+      {
+        words: '2.4 s',
+        sample: { at: 2.5 * ONE_SECOND_IN_US, value: 2.4 * ONE_SECOND_IN_US },
+        offset: { y: 8 },
+      },
     ]);
     expect(labelsOf(curve([2_500, 2_400], [3_000, 2_300]))).toEqual([]);
     expect(labelsOf(curve([2_500, 4_000], [3_000, 3_000]))[0]?.offset.y).toBe(-8);
-    expect(layersOf(plotOf([spike], { state: clicked(900) }), 'label')).toEqual([]);
+    expect(plotLayersOfKind(plotOf([spike], { state: clicked(900) }), 'label')).toEqual([]);
   });
 });
 
 describe('the figure', () => {
   const notesOf = (ageMs: number, peakMs: number, playing = false) => {
     const lags = [{ ...curve([3_900, peakMs]), checkpoint: checkpoint(3_900, ageMs) }];
-    return plotOf(lags, { lagUs: 1.2 * S, state: { playing } }).notes;
+    return plotOf(lags, { lagUs: 1.2 * ONE_SECOND_IN_US, state: { playing } }).notes;
   };
   const heightOf = (...given: Parameters<typeof notesOf>) => textPositionsOf(notesOf(...given))['1.2 s']?.[1];
 
@@ -141,6 +152,8 @@ describe('the figure', () => {
     const recovery = { rpoMs: 1_500, way: null };
     const notes = textPositionsOf(plotOf([curve()], { frame: { recovery } }).notes);
     expect(notes).toMatchObject({ '1.5 s': [408, 396], [words.missing]: [408, 414] });
-    expect(Object.keys(textPositionsOf(plotOf([curve()], { lagUs: S }).notes))).toEqual([words.lag]);
+    expect(Object.keys(textPositionsOf(plotOf([curve()], { lagUs: ONE_SECOND_IN_US }).notes))).toEqual([
+      words.lag,
+    ]);
   });
 });

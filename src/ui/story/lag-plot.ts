@@ -11,7 +11,7 @@ import {
   missingOrLostLabel,
 } from '../base/lookup.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
-import { samplesFrom, lagSamplesUntil } from '../chart/lag.ts';
+import { samplesFromTime, lagSamplesUntil } from '../chart/lag.ts';
 import { comparisonLineStyle } from '../chart/latency.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
@@ -19,7 +19,7 @@ import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
-import { effectOnMetric, isWorse } from '../narration/effect.ts';
+import { effectOnMetric, isEffectForTheWorse } from '../narration/effect.ts';
 import { lagCurveOf, highlightedWorstLagUs } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { briefDuration, seconds, secondsWithTenths } from '../strings/format.ts';
@@ -107,7 +107,7 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
   const { without } = experiment;
   const curve = lagCurveOf(without.lags, changefeed);
   if (curve === undefined) return [];
-  const samples = samplesFrom(episode.from, lagSamplesUntil(curve, without.to));
+  const samples = samplesFromTime(episode.from, lagSamplesUntil(curve, without.to));
   const dashed: PlotLayer = {
     is: 'curve',
     samples,
@@ -115,10 +115,10 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
     opacity: 0.55,
     describe: tooltipFormatter(say.range.otherRun(say.story.chart.lag)),
   };
-  if (!isWorse(effectOnMetric(experiment, 'lag', changefeed))) return [dashed];
+  if (!isEffectForTheWorse(effectOnMetric(experiment, 'lag', changefeed))) return [dashed];
   // Allow one pixel of slack: the run without the action may end slightly before the playhead.
   const right = xOfTime(axis, without.to) + 1;
-  const base = samplesFrom(episode.from, own).filter(({ at }) => xOfTime(axis, at) <= right);
+  const base = samplesFromTime(episode.from, own).filter(({ at }) => xOfTime(axis, at) <= right);
   return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];
 }
 

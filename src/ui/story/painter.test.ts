@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { TS_ZERO } from '../../model/ts.ts';
 import { inflateRect, rect } from '../base/geometry.ts';
 import {
-  AXIS,
-  COLOURS,
+  TEST_TIME_AXIS,
+  TEST_PALETTE,
   testPaintContext,
-  journalWith,
+  testJournalWindow,
   LOWER_PLOT_BOX,
   testLagPoints,
   recordingCanvas,
-  S,
+  ONE_SECOND_IN_US,
   fromPartial,
   UPPER_PLOT_BOX,
   testWriteRow,
@@ -30,15 +30,26 @@ function painted(
   wallMs = 0,
 ) {
   const { state, layout, narrative, changefeed, frame } = testPaintContext({
-    state: { cursor: 4 * S, heldWindow: AXIS.window, journal: journalWith(), ...given },
+    state: {
+      cursor: 4 * ONE_SECOND_IN_US,
+      heldWindow: TEST_TIME_AXIS.window,
+      journal: testJournalWindow(),
+      ...given,
+    },
     layout: { hasPresent: false, header: HEADER, bands: [], tide: null, ...parts },
   });
   const { ctx, calls } = recordingCanvas();
-  painter.paint(ctx, { ...state, frame }, COLOURS, fromPartial({ layout, narrative, changefeed }), wallMs);
+  painter.paint(
+    ctx,
+    { ...state, frame },
+    TEST_PALETTE,
+    fromPartial({ layout, narrative, changefeed }),
+    wallMs,
+  );
   return { painter, words: calls.flatMap(({ name, args }) => (name === 'fillText' ? [args[0]] : [])) };
 }
 const lagging = (ms: number) => ({
-  journal: journalWith({
+  journal: testJournalWindow({
     lags: [{ changefeed: 'cf-1', points: testLagPoints([2_000, ms]), checkpoint: null }],
   }),
 });
@@ -58,7 +69,7 @@ test('the layout decides which plots are painted', () => {
 
 test('the pointer finds the nearest write within 6 px, or on a phone within 12 px', () => {
   const writes = [testWriteRow(1_997, 3, 'a'), testWriteRow(2_037, 3, 'b'), testWriteRow(4_500, 3, 'future')];
-  const state = { journal: journalWith({ writes }) };
+  const state = { journal: testJournalWindow({ writes }) };
   const { painter } = painted(state);
   expect([201, 203, 212].map((x) => painter.writeAt({ x, y: 150 })?.key)).toEqual(['a', 'b', undefined]);
   expect(painter.writeAt({ x: 400, y: 250 })).toBeUndefined();
@@ -68,7 +79,7 @@ test('the pointer finds the nearest write within 6 px, or on a phone within 12 p
 
 test('a write is not found from outside its plot', () => {
   const { painter } = painted({
-    journal: journalWith({ writes: [testWriteRow(1_994, 6), testWriteRow(3_000, 0)] }),
+    journal: testJournalWindow({ writes: [testWriteRow(1_994, 6), testWriteRow(3_000, 0)] }),
   });
   const isFound = (x: number, y: number) => painter.writeAt({ x, y }) !== undefined;
   expect([isFound(200, 51), isFound(200, 49)]).toEqual([true, false]);
@@ -76,7 +87,7 @@ test('a write is not found from outside its plot', () => {
 });
 
 test('the readout is that of a write, or else of a line', () => {
-  const journal = journalWith({
+  const journal = testJournalWindow({
     writes: [testWriteRow(1_997, 3, 'apple')],
     slowest: testLagPoints([2_000, 3], [2_500, 3]),
   });
@@ -94,8 +105,8 @@ test('the lag’s plot is deep enough for the worst lag, and until the first che
   const isAt = (state: DeepPartial<UiState>, y: number) =>
     painted(state).painter.readoutAt({ x: 200, y })?.y === y;
   expect([isAt(lagging(4_000), 460), isAt(lagging(750), 450)]).toEqual([true, true]);
-  const checkpoint = { at: 4 * S, ageUs: 0, ts: TS_ZERO };
-  const journal = journalWith({
+  const checkpoint = { at: 4 * ONE_SECOND_IN_US, ageUs: 0, ts: TS_ZERO };
+  const journal = testJournalWindow({
     lags: [{ changefeed: 'cf-1', points: testLagPoints([2_000, 500]), checkpoint }],
   });
   expect(isAt({ journal }, 350)).toBe(true);

@@ -4,16 +4,16 @@ import { clamp, contains, inflateRect } from '../base/geometry.ts';
 import type { UiState } from '../state/store.ts';
 import { playbackRateAt } from '../narration/pace.ts';
 import type { Palette } from '../theme/palette.ts';
-import { pastShownUs, chartWindowAt } from '../state/chart-window.ts';
+import { visiblePastDurationUs, chartWindowAt } from '../state/chart-window.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { MessageArrowAnimator } from '../stage/arrows.ts';
 import { paintRegionBins, paintHighlights } from '../stage/paint-cluster.ts';
 import { paintMessages, type PaintedArrow } from '../stage/paint-messages.ts';
-import { timestampAgeUs, paintTide } from '../tide/paint-tide.ts';
+import { timestampAgeUs, paintResolvedTsView } from '../tide/paint-tide.ts';
 import { paintFollowedWrite, paintWriteTraffic } from '../stage/paint-writes.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { Easing } from '../chart/easing.ts';
-import type { Ease } from '../chart/easing.ts';
+import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { layOutChart } from '../chart/layout.ts';
 import { paintShapes } from '../chart/paint.ts';
 import { lagAxisMaxFor, downwardLagScale } from '../chart/scales.ts';
@@ -22,12 +22,12 @@ import { lagCurveOf } from '../stage/scene.ts';
 import type { PaintContext, StageRenderState } from '../stage/scene.ts';
 import { columnResolvedTs } from '../stage/column-resolved-ts.ts';
 import { optionalCurveLayers, highestValueOf } from './added-curves.ts';
-import { writeEndSample } from '../chart/latency.ts';
+import { latencySampleOfWrite } from '../chart/latency.ts';
 import { placeDisruptionLabels } from './cost-notes.ts';
 import type { LagSpikeHitArea } from './cost-notes.ts';
 import { changefeedLagCurves, lagPlot, worstLagIn } from './lag-plot.ts';
 import { fitLabels, labelBoxes, rangeButtonBoxes, separateOverlappingNotes } from './chart-notes.ts';
-import { designPlot } from './design-plot.ts';
+import { designMetricPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './parts.ts';
 import { viewAgePlots } from './view-age-plots.ts';
@@ -110,7 +110,8 @@ export class StagePainter {
         state.rate,
       ),
     };
-    const window = state.heldWindow ?? chartWindowAt(state, now, ease('past', pastShownUs(state, now)));
+    const window =
+      state.heldWindow ?? chartWindowAt(state, now, ease('past', visiblePastDurationUs(state, now)));
     this.window = window;
     const { layout } = scene;
     const shown = layout.showsReads ? reads : null;
@@ -120,7 +121,7 @@ export class StagePainter {
     this.messages = [];
     if (layout.hasPresent) {
       paintRegionBins(context);
-      shown?.paintSafeTsTide(context, depthUs, ease);
+      shown?.paintSafeTsView(context, depthUs, ease);
       const followedY = shown === null ? this.paintTide(context, depthUs, ease, txns) : null;
       if (!scene.hidden.has('cluster')) {
         paintWriteTraffic(context);
@@ -155,7 +156,7 @@ export class StagePainter {
     const { writes, now, reachPx, plot, axis } = this.dots;
     if (y < plot.box.y || y > plot.box.y + plot.box.h) return undefined;
     const distanceOf = (write: WriteRow) => {
-      const { at, value } = writeEndSample(write, now);
+      const { at, value } = latencySampleOfWrite(write, now);
       return Math.hypot(xOfTime(axis, at) - x, yOfValue(plot, value) - y);
     };
     return writes
@@ -168,7 +169,7 @@ export class StagePainter {
     const [write, { dots, chart }] = [this.writeAt(point), this];
     if (write === undefined || dots === null)
       return chart && chartTooltipAt(chart.plots, chart.axis, point, LINE_REACH_PX);
-    const { at, value } = writeEndSample(write, dots.now);
+    const { at, value } = latencySampleOfWrite(write, dots.now);
     return {
       x: xOfTime(dots.axis, at),
       y: yOfValue(dots.plot, value),
@@ -185,7 +186,7 @@ export class StagePainter {
   private paintTide(
     context: PaintContext,
     depthUs: number,
-    ease: Ease,
+    ease: EaseTowardsTarget,
     txns: TxnDrawingModule | null,
   ): number | null {
     const { layout, axis, frame, narrative } = context;
@@ -196,8 +197,8 @@ export class StagePainter {
       const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, timestampAgeUs(ts, context), 70);
       return { column, ts, ageUs };
     });
-    const checkpointY = paintTide(context, tide, waters, depthUs);
-    txns?.paintLocksOnTide(context, tide, waters, depthUs, checkpointY);
+    const checkpointY = paintResolvedTsView(context, tide, waters, depthUs);
+    txns?.paintLocksOnResolvedTsView(context, tide, waters, depthUs, checkpointY);
     return narrative.followed === null
       ? null
       : tide.y + clamp(timestampAgeUs(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;
@@ -235,12 +236,12 @@ function depthOfLag(context: PaintContext, { from }: TimeWindow): number {
   return lagAxisMaxFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
 }
 
-function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
+function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: EaseTowardsTarget): Plot[] {
   const { lag, chart } = context.layout;
   if (chart === 'view-age') return viewAgePlots(context, axis, ease);
   const latency = latencyPlot(context, axis, ease);
   if (chart !== 'latency')
-    return [designPlot(context, axis, chart, ease), latency].filter(({ box }) => box.h >= 1);
+    return [designMetricPlot(context, axis, chart, ease), latency].filter(({ box }) => box.h >= 1);
   return [latency, ...(lag === null ? [] : [lagPlot(context, axis, lag, depth)])];
 }
 

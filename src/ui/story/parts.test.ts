@@ -4,21 +4,21 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { testFrame } from '../base/testing.ts';
 import { fromPartial } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
-import type { StoryViewComposition } from '../state/composition.ts';
+import type { StoryViewContents } from '../state/composition.ts';
 import { INITIAL_UI_STATE } from '../state/store.ts';
 import type { UiState } from '../state/store.ts';
-import { stagePartsOf, visibleRun } from './parts.ts';
+import { stageContentOptionsOf, visibleRun } from './parts.ts';
 
 const SCENARIO = fromPartial<ScenarioDoc>({ cluster: { captures: [{}, {}] }, workload: [] });
 const FRAME = testFrame();
 
 function partsOf(
-  composed: DeepPartial<StoryViewComposition> = {},
+  composed: DeepPartial<StoryViewContents> = {},
   state: DeepPartial<UiState> = {},
   frame: Frame | null = FRAME,
 ) {
   const plain = { shown: 'plain', hidden: new Set([]), design: null, txnStrip: null, own: null } as const;
-  return stagePartsOf(
+  return stageContentOptionsOf(
     SCENARIO,
     frame,
     fromPartial<UiState>({ ...(INITIAL_UI_STATE as object), ...state }),

@@ -1,12 +1,12 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { memo, useRef } from 'react';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { formatStepTime } from '../narration/step-time.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { ProtocolStep } from '../narration/evidence.ts';
 import { stripMarkup } from '../narration/markup.ts';
-import { writtenCaptions } from '../narration/narrate.ts';
+import { authoredCaptionsSoFar } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { jumpToCaption } from '../state/next-caption.ts';
 import { say } from '../strings/index.ts';
@@ -26,7 +26,7 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
     const captions =
       scenario === null || state.episode !== null
         ? []
-        : writtenCaptions(scenario, marks, cursor, tracedFrom ?? -1);
+        : authoredCaptionsSoFar(scenario, marks, cursor, tracedFrom ?? -1);
     return (
       <nav aria-label={say.story.captions} className="story-steps" data-dots="">
         {captions.slice(-CAPTIONS_MAX).map(({ at, words }, index, shown) => (
@@ -58,7 +58,7 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
         <button
           key={`${index} ${step.words}`}
           type="button"
-          data-state={firstTrue(
+          data-state={firstTrueKey(
             { ahead: !isDone(step) && index !== newest, current: index === newest && !isOver },
             'done',
           )}

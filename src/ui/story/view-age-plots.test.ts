@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import {
-  AXIS,
+  TEST_TIME_AXIS,
   testPaintContext,
   formatSamplesInMs,
-  layersOf,
+  plotLayersOfKind,
   LOWER_PLOT_BOX,
   NO_EASING,
   textPositionsOf,
-  S,
+  ONE_SECOND_IN_US,
   testSeries,
   fromPartial,
   textsOf,
@@ -24,7 +24,10 @@ const words = say.designs.charts['view-age'];
 
 /** Returns a test streaming cluster whose materialized views are named a, b, c and so on. */
 function cluster(id: string, scope: 'global' | 'view', ...agesS: (number | null)[]) {
-  const views = agesS.map((age, i) => ({ name: 'abcd'.charAt(i), ageUs: age === null ? null : age * S }));
+  const views = agesS.map((age, i) => ({
+    name: 'abcd'.charAt(i),
+    ageUs: age === null ? null : age * ONE_SECOND_IN_US,
+  }));
   return fromPartial<StreamRow>({ id, params: { scope }, views });
 }
 const slowed = (...views: string[]) => ({
@@ -33,7 +36,7 @@ const slowed = (...views: string[]) => ({
 
 function plotsOf(streams: StreamRow[], state: DeepPartial<UiState> = {}, isStacked = false) {
   const layout = { panels: [UPPER_PLOT_BOX, LOWER_PLOT_BOX], isStacked };
-  return viewAgePlots(testPaintContext({ frame: { streams }, state, layout }), AXIS, NO_EASING);
+  return viewAgePlots(testPaintContext({ frame: { streams }, state, layout }), TEST_TIME_AXIS, NO_EASING);
 }
 /** Returns the texts of the first plot's notes, after the title and the legend. */
 const figuresOf = (stream: StreamRow, state?: DeepPartial<UiState>) =>
@@ -48,7 +51,7 @@ test('clusters share the two halves of the chart, the upper one first, and have 
     [152, 98],
     [300, 200],
   ]);
-  expect(plots.map(({ scale }) => scale.heightOf(6 * S))).toEqual([1, 1, 1]);
+  expect(plots.map(({ scale }) => scale.heightOf(6 * ONE_SECOND_IN_US))).toEqual([1, 1, 1]);
 });
 
 test('a panel is named after its cluster’s scope, or by its id where scopes repeat', () => {
@@ -76,7 +79,7 @@ test('a single cluster has its baseline in grey below it, and until then an empt
     series: testSeries({ 'age:x/a': [700] }),
   };
   const [, below] = plotsOf(own, { comparison: { own: { frame: { at: 0 } }, baseline } });
-  const curves = layersOf({ layers: below?.layers ?? [] }, 'curve');
+  const curves = plotLayersOfKind({ layers: below?.layers ?? [] }, 'curve');
   expect(curves.map(({ colour, samples }) => [colour, formatSamplesInMs(samples)])).toEqual([
     ['ink3', '0:700 4000:2000'],
   ]);
@@ -86,7 +89,7 @@ test('a single cluster has its baseline in grey below it, and until then an empt
 test('a curve is the age of the oldest view at each moment', () => {
   const series = testSeries({ 'age:x/a': [NaN, 300, 900], 'age:x/b': [100, 500, 200] });
   const layers = plotsOf([cluster('x', 'view', 1, 2)], { series }).flatMap((plot) => plot.layers);
-  expect(formatSamplesInMs(layersOf({ layers }, 'curve')[0]?.samples)).toBe(
+  expect(formatSamplesInMs(plotLayersOfKind({ layers }, 'curve')[0]?.samples)).toBe(
     '0:100 1000:500 2000:900 4000:2000',
   );
 });

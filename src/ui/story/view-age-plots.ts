@@ -3,17 +3,17 @@ import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
-import type { Ease } from '../chart/easing.ts';
+import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { tooltipFormatter } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
 import { eventMarkLayers } from '../chart/stage-notes.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { currentComparison } from '../state/baseline.ts';
+import { currentBaselineComparison } from '../state/baseline.ts';
 import { seconds, sentenceCase, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
-import type { DesignCurve } from './design-curves.ts';
-import { viewsHitByCommands } from '../../model/streaming/hit-views.ts';
+import type { DesignMetricCurve } from './design-curves.ts';
+import { viewsAffectedByFaults } from '../../model/streaming/hit-views.ts';
 
 const AGES = { least: 2.5 * US_PER_S, label: seconds };
 const GAP_PX = 4;
@@ -25,9 +25,9 @@ interface Cluster {
 }
 
 /** Returns a plot of view ages for each streaming cluster, all on one scale. A single cluster has its baseline below it. */
-export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease): Plot[] {
+export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: EaseTowardsTarget): Plot[] {
   const { frame, state, layout, colours } = context;
-  const baseline = currentComparison(state)?.baseline;
+  const baseline = currentBaselineComparison(state)?.baseline;
   const clusters: Cluster[] = [
     ...frame.streams.map((stream) => ({ stream, series: state.series, isBaseline: false })),
     ...(baseline?.frame.streams ?? []).map((stream) => ({
@@ -82,7 +82,7 @@ function colourOf({ colours }: PaintContext, { stream, isBaseline }: Cluster): s
  * Returns the curves of a streaming cluster's view ages: one for the oldest materialized view that no command has affected, and one for the
  * affected views. If all views commit together, there is no such split.
  */
-function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster): DesignCurve[] {
+function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster): DesignMetricCurve[] {
   const { state, now, colours } = context;
   const { stream, series, isBaseline } = cluster;
   const words = say.designs.charts['view-age'];
@@ -91,7 +91,7 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
     colour: string,
     meaning: string,
     isFilled: boolean,
-  ): DesignCurve[] => {
+  ): DesignMetricCurve[] => {
     const oldest = new Map<number, number>();
     for (const { name } of views)
       for (const { at, value } of seriesSamples(
@@ -117,7 +117,7 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
     ];
   };
   const troubled =
-    stream.params.scope === 'global' ? [] : viewsHitByCommands(stream.views, state.commands, now);
+    stream.params.scope === 'global' ? [] : viewsAffectedByFaults(stream.views, state.commands, now);
   const others = stream.views.filter((view) => !troubled.includes(view));
   const whole = stream.params.scope === 'global' || others.length === 1 ? words.all : words.oldest;
   const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);

@@ -1,16 +1,16 @@
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { StageView } from '../../scenario/library/staging.ts';
 import { say } from '../strings/index.ts';
 import { Switch, type SwitchChoice } from '../widgets/switch.tsx';
-import type { StoryViewComposition } from '../state/composition.ts';
+import type { StoryViewContents } from '../state/composition.ts';
 
 /** Switches the main view: the story's own view, a capture's sorter, or the plain cluster diagram with its resolved ts. */
-export function ViewSwitch({ own, hasChangefeed: hasTide }: StoryViewComposition) {
+export function ViewSwitch({ own, hasChangefeed: hasTide }: StoryViewContents) {
   const { store } = usePage();
   const view = useUi(({ stageView }) => stageView);
   const words = say.story.stage;
-  const plain = firstTrue({ writes: own === 'reads', tide: hasTide && own !== 'board' }, 'plain');
+  const plain = firstTrueKey({ writes: own === 'reads', tide: hasTide && own !== 'board' }, 'plain');
   const choices: SwitchChoice<StageView>[] = [
     ...(own === null ? [] : [{ id: 'own', words: words[own] } as const]),
     ...(hasTide ? [{ id: 'sorter', words: say.sorter.name } as const] : []),

@@ -2,13 +2,13 @@ import { useEffect, useState } from 'react';
 import type { TraceKind } from '../../model/trace.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import type { Receipt } from '../causes/receipt-data.ts';
-import { ReceiptView } from '../causes/receipt-mark.tsx';
+import type { ExpectedVersusFound } from '../causes/receipt-data.ts';
+import { ExpectedVersusFoundView } from '../causes/receipt-mark.tsx';
 import {
-  receiptQueryForViolation,
-  receiptTraceKindsFor,
-  evaluateReceiptQuery,
-  receiptTypeForViolation,
+  evidenceQueryForViolation,
+  evidenceTraceKindsFor,
+  evaluateEvidenceQuery,
+  evidenceKindForViolation,
 } from '../causes/receipt.ts';
 import { usePage, useUi } from '../state/context.ts';
 
@@ -23,11 +23,11 @@ const TOPICS: ReadonlySet<string> = new Set(['read', 'swap', 'view']);
  * Shows a wrong answer that a client got in the open run, beside what is really there. It is looked up again when the run changes, or
  * another check fails.
  */
-export function ViolationReceipt({ failed }: { failed: string }) {
+export function ViolationEvidence({ failed }: { failed: string }) {
   const page = usePage();
   const scenario = useUi((state) => state.scenario);
   const commands = useUi((state) => state.commands);
-  const [receipt, setReceipt] = useState<Receipt | null>(null);
+  const [receipt, setReceipt] = useState<ExpectedVersusFound | null>(null);
   useEffect(() => {
     const { frame } = page.store.getState();
     let isWanted = true;
@@ -40,19 +40,22 @@ export function ViolationReceipt({ failed }: { failed: string }) {
   return (
     receipt !== null && (
       <div className="story-receipt">
-        <ReceiptView receipt={receipt} />
+        <ExpectedVersusFoundView receipt={receipt} />
       </div>
     )
   );
 }
 
-async function newestReceipt(engine: Pick<EngineCalls, 'trace'>, frame: Frame): Promise<Receipt | null> {
+async function newestReceipt(
+  engine: Pick<EngineCalls, 'trace'>,
+  frame: Frame,
+): Promise<ExpectedVersusFound | null> {
   const recordsOf = async (before: number, kinds: readonly TraceKind[]) =>
     (await engine.trace({ before, limit: RECORDS, kinds, region: null, process: null, text: '' })).records;
   for (const { at, event } of (await recordsOf(frame.at, ['check.violated'])).toReversed()) {
-    if (event.kind !== 'check.violated' || !TOPICS.has(receiptTypeForViolation(event.says))) continue;
-    const records = await recordsOf(at, receiptTraceKindsFor(event.says));
-    const receipt = evaluateReceiptQuery(receiptQueryForViolation(event.says, at, records), frame, records);
+    if (event.kind !== 'check.violated' || !TOPICS.has(evidenceKindForViolation(event.says))) continue;
+    const records = await recordsOf(at, evidenceTraceKindsFor(event.says));
+    const receipt = evaluateEvidenceQuery(evidenceQueryForViolation(event.says, at, records), frame, records);
     // The trace may no longer contain the expected write. Show nothing in that case.
     return receipt?.form === 'value' && receipt.holds === false && receipt.told.value !== null
       ? receipt

@@ -1,4 +1,4 @@
-import type { BalanceByStage } from '../../model/streaming/rows.ts';
+import type { BalanceAlongPipeline } from '../../model/streaming/rows.ts';
 import { say } from '../strings/index.ts';
 
 const STOPS = ['tikv', 'topic', 'actor', 'published'] as const;
@@ -7,7 +7,7 @@ const STOPS = ['tikv', 'topic', 'actor', 'published'] as const;
  * Shows one account's balance at each stage from the client's commit to a query's answer. A changed balance flashes, so that it is easy to
  * follow.
  */
-export function BalanceByStageStrip({ way }: { way: BalanceByStage }) {
+export function BalanceByStageStrip({ way }: { way: BalanceAlongPipeline }) {
   const words = say.streams.way;
   return (
     <section className="streams-way" aria-label={words.title(way.account)}>

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { InputQueueRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { refTo } from '../base/refs.ts';
-import { QueryLine } from './epoch-cells.tsx';
+import { QueriedEpochsLine } from './epoch-cells.tsx';
 import { layoutStreams } from './layout-streams.ts';
 import type { ViewGridCell } from './layout-streams.ts';
 import { say } from '../strings/index.ts';
@@ -103,7 +103,7 @@ export function ClusterPicture({
               )),
           )}
           {isTall && (stream.answer?.read?.length ?? 0) > 1 && (
-            <QueryLine
+            <QueriedEpochsLine
               key={JSON.stringify([step, stream.answer?.read, stream.views.map(({ epochs }) => epochs)])}
               area={area}
             />

@@ -3,7 +3,7 @@ import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
-import { fitEpochs } from './fit-epochs.ts';
+import { epochCellsThatFit } from './fit-epochs.ts';
 import './epochs.css';
 
 /** Shows a view's epochs, numbered by barrier: stacked with their states in a tall card, and otherwise as a horizontal strip. */
@@ -22,7 +22,7 @@ export function EpochCells({
   const size = useSize(strip);
   const numberOf = (epoch: number) => Math.round((epoch * US_PER_MS) / stream.params.barrierIntervalUs);
   const digits = String(numberOf(view.epochs.at(-1)?.epoch ?? 0)).length;
-  const cells = isStacked || size.w === 0 ? view.epochs : fitEpochs(view.epochs, read, digits, size);
+  const cells = isStacked || size.w === 0 ? view.epochs : epochCellsThatFit(view.epochs, read, digits, size);
   return (
     <span ref={strip} className="epochs" data-stacked={isStacked || undefined} aria-hidden="true">
       {cells.map(({ epoch, state, followsGap }) => (
@@ -63,7 +63,7 @@ export function EpochLegend() {
  * A line between the two leftmost epoch cells that the last query read, slanted if they are at different heights. It measures the cells
  * once, so give it a `key` that changes when they move.
  */
-export function QueryLine({ area }: { area: RefObject<HTMLElement | null> }) {
+export function QueriedEpochsLine({ area }: { area: RefObject<HTMLElement | null> }) {
   const line = useRef<SVGGElement>(null);
   useEffect(() => {
     const origin = area.current?.getBoundingClientRect();

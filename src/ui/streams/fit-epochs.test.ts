@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import type { EpochCell } from '../../model/streaming/rows.ts';
-import { fitEpochs } from './fit-epochs.ts';
+import type { ViewEpochStatus } from '../../model/streaming/rows.ts';
+import { epochCellsThatFit } from './fit-epochs.ts';
 
 /** Fits eight epochs, starting at `first`, on a narrow card, and returns the resulting strip as text. */
 function stripOf(first: number, committed: number, read?: number): string {
-  const cells = Array.from({ length: 8 }, (_, i): EpochCell => ({
+  const cells = Array.from({ length: 8 }, (_, i): ViewEpochStatus => ({
     epoch: first + i,
     state: first + i <= committed ? 'committed' : 'waits',
     followsGap: false,
   }));
-  return fitEpochs(cells, read, String(first).length, { w: 140, h: 17 })
+  return epochCellsThatFit(cells, read, String(first).length, { w: 140, h: 17 })
     .map(({ epoch, followsGap }) => (followsGap ? `… ${epoch}` : epoch))
     .join(' ');
 }

@@ -1,4 +1,4 @@
-import type { EpochCell } from '../../model/streaming/rows.ts';
+import type { ViewEpochStatus } from '../../model/streaming/rows.ts';
 import type { Size } from '../base/geometry.ts';
 
 /** The dimensions of a strip of epoch cells. These values must match `epochs.css`. */
@@ -11,17 +11,17 @@ const EDGES_PX = 4;
  * Returns the epoch cells that fit in a strip. The oldest are dropped first, but the view's newest commit and the epoch that a query read
  * are dropped last.
  */
-export function fitEpochs(
-  cells: readonly EpochCell[],
+export function epochCellsThatFit(
+  cells: readonly ViewEpochStatus[],
   read: number | undefined,
   digits: number,
   { w, h }: Size,
-): readonly EpochCell[] {
+): readonly ViewEpochStatus[] {
   const em = h / HEIGHT_EM;
-  const widthOf = ({ followsGap }: EpochCell) =>
+  const widthOf = ({ followsGap }: ViewEpochStatus) =>
     digits * DIGIT_EM * em + EDGES_PX + GAP_PX + (followsGap ? em + GAP_PX : 0);
   const committed = cells.findLast(({ state }) => state === 'committed' || state === 'logged');
-  const isPinned = (cell: EpochCell) => cell === committed || cell.epoch === read;
+  const isPinned = (cell: ViewEpochStatus) => cell === committed || cell.epoch === read;
   let shown = cells;
   for (const { epoch } of cells.toSorted((a, b) => Number(isPinned(a)) - Number(isPinned(b)))) {
     if (shown.reduce((sum, cell) => sum + widthOf(cell), -GAP_PX) <= w) break;

@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { viewOfRef } from '../base/refs.ts';
-import { shownDesign } from '../state/composition.ts';
+import { materializedViewOfRef } from '../base/refs.ts';
+import { designOfShownScenario } from '../state/composition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { StreamClusterHeader } from './cluster-header.tsx';
@@ -18,11 +18,11 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
   const { streams, selection, hasVerbs } = useUi((state) => ({
     streams: state.shown?.streams,
     selection: state.selection,
-    hasVerbs: shownDesign(state) !== null,
+    hasVerbs: designOfShownScenario(state) !== null,
   }));
   if (streams === undefined) return null;
   if (streams.length === 0) return <p className="m-auto text-ink-2">{say.streams.none}</p>;
-  const chosen = viewOfRef(selection, { streams });
+  const chosen = materializedViewOfRef(selection, { streams });
   const wasAsked = streams.some(({ answer, running }) => answer !== null || running !== '');
   return (
     <div

@@ -3,7 +3,7 @@ import type { Action } from '../../model/command.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { formatDuration } from '../../model/time.ts';
-import { viewDelayChain } from '../base/cause-text.ts';
+import { causeChainOfLateView } from '../base/cause-text.ts';
 import { isSlowView, SLOW_VIEW_ROW_US } from '../narration/design-verbs/views.ts';
 import { say, tell } from '../strings/index.ts';
 import { ACTION_FOR_HEALTH } from './cluster-header.tsx';
@@ -48,7 +48,7 @@ export function ViewDetails({
       {cause !== undefined && (
         <p className="text-accent">
           {view.ready > 0 && say.streams.ready(view.ready)}
-          {tell(viewDelayChain(cause))}
+          {tell(causeChainOfLateView(cause))}
         </p>
       )}
       <div>

@@ -1,5 +1,5 @@
-import type { CardEventKind } from '../../model/fork.ts';
-import type { RaceMarkEvent, RaceStateEvents, RaceStateId } from '../../model/history.ts';
+import type { ExplanationEventKind } from '../../model/fork.ts';
+import type { RaceDiagramEvent, StartEventByRaceState, RaceStateId } from '../../model/history.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
@@ -31,7 +31,7 @@ export interface ForkFormatters {
 
 /** For each kind of event card in "Why it broke", a function that returns its sentence without the full stop. */
 export type EventCardStrings = {
-  readonly [Kind in CardEventKind]: (event: EventOf<Kind>, names: ForkFormatters) => string;
+  readonly [Kind in ExplanationEventKind]: (event: EventOf<Kind>, names: ForkFormatters) => string;
 };
 
 /** Formatters for the label of a bar in the history diagram. Here `who` is the process of the bar's lane. */
@@ -43,11 +43,11 @@ export interface BarFormatters extends ForkFormatters {
 
 export interface HistoryStrings {
   readonly bars: {
-    readonly [State in RaceStateId]: (event: RaceStateEvents[State], names: BarFormatters) => string;
+    readonly [State in RaceStateId]: (event: StartEventByRaceState[State], names: BarFormatters) => string;
   };
   /** Labels for the marks in the history diagram, by kind of event. An event without a label is drawn as a dot. */
   readonly marks: {
-    readonly [Kind in RaceMarkEvent['kind']]?: (event: EventOf<Kind>, names: ForkFormatters) => string;
+    readonly [Kind in RaceDiagramEvent['kind']]?: (event: EventOf<Kind>, names: ForkFormatters) => string;
   };
   /** Labels for the arrows in the history diagram, by the kind of a message or the type of a Raft message. */
   readonly messages: Readonly<Record<string, string>>;

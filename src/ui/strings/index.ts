@@ -1,8 +1,8 @@
 import { withDisplayNames } from '../../model/log.ts';
 import type { TraceEvent, TraceKind } from '../../model/trace.ts';
-import { withShortTs } from '../../model/ts.ts';
+import { shortenTimestampsInText } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
-import { englishLines } from '../../model/words/log/index.ts';
+import { eventLogLinesEn } from '../../model/words/log/index.ts';
 import { formatLogLine } from '../../model/words/log/lines.ts';
 import type { LogLinesFor } from '../../model/words/log/lines.ts';
 import { isStatement, formatStatement, formatCauseChain } from '../../model/words/statement.ts';
@@ -35,7 +35,7 @@ export const say: Strings = { ...en };
 
 /** The current language's formatters for the engine's statements, and for the lines of its log. */
 let vocabulary: MessageTexts = engineEn;
-let lines: LogLinesFor<TraceKind> = englishLines;
+let lines: LogLinesFor<TraceKind> = eventLogLinesEn;
 
 /**
  * One language's translations of the texts whose English is defined next to the code: rules, checks and stories by id, search keywords, and
@@ -63,14 +63,14 @@ let catalogues: Translations | null = null;
  */
 export function tell(told: string | Statement | readonly Statement[]): string {
   if (typeof told === 'string') return told;
-  return withShortTs(
+  return shortenTimestampsInText(
     isStatement(told) ? formatStatement(told, vocabulary) : formatCauseChain(told, vocabulary),
   );
 }
 
 /** Formats a trace event as a line of the log, in the page's language. */
 export function eventLogText(event: TraceEvent): string {
-  return withShortTs(formatLogLine(withTypedQuoted(event), lines, vocabulary));
+  return shortenTimestampsInText(formatLogLine(withTypedQuoted(event), lines, vocabulary));
 }
 
 /** Quotes a key or value that looks like a server's name, such as `store-2`, so that the page does not rewrite it as a display name. */
@@ -131,16 +131,16 @@ export async function loadLanguage(language: Language): Promise<void> {
     Object.assign(say, en);
     catalogues = null;
     vocabulary = engineEn;
-    lines = englishLines;
+    lines = eventLogLinesEn;
   } else {
-    const [{ zh }, { translationsZh, chineseLines, engineZh }] = await Promise.all([
+    const [{ zh }, { translationsZh, eventLogLinesZh, engineZh }] = await Promise.all([
       import('./zh/page/index.ts'),
       import('./zh/index.ts'),
     ]);
     Object.assign(say, zh);
     catalogues = translationsZh;
     vocabulary = engineZh;
-    lines = chineseLines;
+    lines = eventLogLinesZh;
   }
   if (typeof document !== 'undefined') document.documentElement.lang = language === 'zh' ? 'zh-Hans' : 'en';
 }

@@ -1,7 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ClusterName } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import { balanceOf } from '../../model/short-sql.ts';
+import { parseAccountBalance } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -50,12 +50,12 @@ interface Ledger {
 
 function enter({ held, locks, committed }: Ledger, event: TraceEvent): void {
   if (event.kind === 'txn.prewrite-proposed') {
-    if (event.op !== 'lock' && balanceOf(event.value) !== null) locks.set(event.key, event);
+    if (event.op !== 'lock' && parseAccountBalance(event.value) !== null) locks.set(event.key, event);
   } else if (event.kind === 'txn.commit-proposed') {
     committed.set(event.startTs, [...(committed.get(event.startTs) ?? []), event.key]);
     const before = held.get(event.key);
     const value = event.value ?? locks.get(event.key)?.value ?? null;
-    if (balanceOf(value) !== null && (before === undefined || before.ts <= event.ts))
+    if (parseAccountBalance(value) !== null && (before === undefined || before.ts <= event.ts))
       held.set(event.key, { ts: event.ts, value });
     if (locks.get(event.key)?.startTs === event.startTs) locks.delete(event.key);
   } else if (event.kind === 'txn.rollback-proposed' && locks.get(event.key)?.startTs === event.startTs) {
@@ -101,8 +101,8 @@ export function accountsPictureAt(
   }
   const accounts = [...new Set([...held.keys(), ...locks.keys()])].sort().flatMap((key): AccountRow[] => {
     const lock = locks.get(key);
-    const before = balanceOf(held.get(key)?.value ?? null);
-    const after = balanceOf(lock?.value ?? null);
+    const before = parseAccountBalance(held.get(key)?.value ?? null);
+    const after = parseAccountBalance(lock?.value ?? null);
     if (lock !== undefined && after !== null && isCommitted(lock, ledger))
       return [{ key, balance: after, pending: null }];
     if (before === null) return [];
@@ -154,7 +154,7 @@ export function balanceSumReadOf({ at, event }: TraceRecord): BalanceSumRead[] {
   if (event.kind !== 'txn.read' || event.keys.length < 2) return [];
   const balances = new Map<string, number>();
   for (const [i, key] of event.keys.entries()) {
-    const balance = balanceOf(event.values[i] ?? null);
+    const balance = parseAccountBalance(event.values[i] ?? null);
     if (balance === null) return [];
     balances.set(key, balance);
   }

@@ -1,6 +1,6 @@
 import { hash32 } from '../../base/hash.ts';
 import {
-  ACCOUNTS_ONLY_HISTORY,
+  ACCOUNTS_ONLY_CATALOGUE,
   isGlobalBarrier,
   jobThatEndedTable,
   ddlVerbAndTable,
@@ -22,7 +22,7 @@ import { partitionsAroundAddColumn } from './gate-partitions.ts';
 import type { PartitionsAroundDdl } from './gate-partitions.ts';
 import { tableEverHadId, isTableDropped, tableHistories } from './table-histories.ts';
 import type { TableHistory } from './table-histories.ts';
-import { chosenChangefeed } from '../base/lookup.ts';
+import { chosenOrFirstChangefeed } from '../base/lookup.ts';
 
 const LANES_MAX = 4;
 const DOTS_MAX = 80;
@@ -108,9 +108,9 @@ export function ddlBarrierPictureAt(
   records: readonly TraceRecord[],
   chosen: string | null,
 ): DdlBarrierPicture {
-  const changefeed = chosenChangefeed(frame, chosen);
+  const changefeed = chosenOrFirstChangefeed(frame, chosen);
   const target = frame.targets.find((row) => changefeed === undefined || row.changefeed === changefeed.id);
-  const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY_HISTORY;
+  const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY_CATALOGUE;
   const events = records.flatMap(({ at, event }) =>
     at <= frame.at && (!('changefeed' in event) || event.changefeed === changefeed?.id) ? [event] : [],
   );

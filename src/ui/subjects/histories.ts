@@ -1,16 +1,16 @@
 import { ascending, group, groups } from 'd3-array';
-import type { Frame, UndoRow } from '../../model/frame.ts';
+import type { Frame, UndoRecoveryRow } from '../../model/frame.ts';
 import { isSyncpointKey } from '../../model/record-key.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { RecoveryReport } from '../../model/report.ts';
-import { balanceOf } from '../../model/short-sql.ts';
+import { parseAccountBalance } from '../../model/short-sql.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { composeTs, physicalMs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { ToolError } from '../../model/words/tools.ts';
-import { firstTrue } from '../base/first-true.ts';
+import type { RecoveryToolError } from '../../model/words/tools.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 
-export interface HistoriesSubject {
+export interface CommitHistoriesDiagramSubject {
   readonly is: 'histories';
   /** The time between two syncpoints. */
   readonly intervalUs: number;
@@ -55,8 +55,8 @@ export interface CommitHistoriesPicture {
   readonly rightSum: number | null;
   readonly isLost: boolean;
   readonly way: UndoMode | 'flashback' | 'redo' | null;
-  readonly undo: UndoRow | null;
-  readonly refusal: ToolError | null;
+  readonly undo: UndoRecoveryRow | null;
+  readonly refusal: RecoveryToolError | null;
 }
 
 type Pair = Pick<EventOf<'syncpoint.written'>, 'primaryTs' | 'secondaryTs'>;
@@ -67,7 +67,7 @@ const COMMITS_MAX = 4;
 const NO_PAIR: Pair = { primaryTs: TS_ZERO, secondaryTs: TS_ZERO };
 
 export function commitHistoriesPictureAt(
-  { intervalUs, bank }: HistoriesSubject,
+  { intervalUs, bank }: CommitHistoriesDiagramSubject,
   frame: Frame,
   records: readonly TraceRecord[],
 ): CommitHistoriesPicture {
@@ -125,7 +125,7 @@ export function crossesSyncpoint(
   return arrival !== null && ts <= primaryTs !== arrival <= secondaryTs;
 }
 
-function toolOf(events: readonly TraceEvent[], undo: UndoRow | null) {
+function toolOf(events: readonly TraceEvent[], undo: UndoRecoveryRow | null) {
   const last = events.findLast(({ kind }) => kind.startsWith('recovery.'));
   const began = events.findLast((event) => event.kind === 'recovery.began');
   const ways = {
@@ -155,7 +155,7 @@ function pairsOf(events: readonly TraceEvent[], upTo: Ts): Pair[] {
   ];
 }
 
-function undoneFromIn(undo: UndoRow | null): number {
+function undoneFromIn(undo: UndoRecoveryRow | null): number {
   return (
     (undo?.mode === 'reverse' ? undo.inverses.findLast(({ state }) => state === 'done')?.ts : undefined) ??
     Infinity
@@ -186,7 +186,7 @@ function txnsOf(rows: readonly Row[], copies: readonly Row[]): UpstreamTxn[] {
       return {
         ts,
         arrivals,
-        state: firstTrue(
+        state: firstTrueKey(
           { whole: !arrivals.includes(null), torn: arrivals.some((at) => at !== null) },
           'missing',
         ),
@@ -204,7 +204,7 @@ function commitsOf(rows: readonly Row[], accounts: number | undefined) {
   let sum = 0;
   return byCommit(rows.filter(({ sourceTs }) => sourceTs !== TS_ZERO)).map(([ts, own]) => {
     for (const { key, value } of own) {
-      const balance = balanceOf(value);
+      const balance = parseAccountBalance(value);
       if (balance === null) continue;
       sum += balance - (balances.get(key) ?? 0);
       balances.set(key, balance);
@@ -233,7 +233,7 @@ function countsOf(
 function foldCommits(
   commits: readonly DownstreamCommit[],
   { secondaryTs }: Pair,
-  undo: UndoRow | null,
+  undo: UndoRecoveryRow | null,
 ): ItemsAroundSyncpoint<DownstreamCommit> {
   const later = commits.filter(({ ts }) => ts > secondaryTs);
   const inverted =

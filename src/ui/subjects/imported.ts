@@ -3,7 +3,7 @@ import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rehearsesRestart, realRegionCountOf } from '../../scenario/document/imported.ts';
+import { simulatesRollingRestart, realRegionCountOf } from '../../scenario/document/imported.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -16,7 +16,7 @@ import { say } from '../strings/index.ts';
 export function plannedStepCount(scenario: ScenarioDoc, { leaving }: ImportedRegionCounts): number {
   const { rehearsal, cluster } = scenario;
   if (rehearsal === undefined) return leaving.reduce((sum, { had }) => sum + had, 0);
-  return rehearsesRestart(scenario) ? cluster.stores.length : rehearsal.replicas + rehearsal.dropped;
+  return simulatesRollingRestart(scenario) ? cluster.stores.length : rehearsal.replicas + rehearsal.dropped;
 }
 
 export function realRegionCount(scenario: ScenarioDoc, regions: ImportedRegionCounts['stopped']): number {

@@ -1,7 +1,7 @@
 import type { Frame, PeerRow, ProcessHealth, RegionRow } from '../../model/frame.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { isRealTs, pdNowMs } from '../base/timestamps.ts';
+import { isNonSentinelTs, pdNowMs } from '../base/timestamps.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 
 /**
@@ -30,11 +30,11 @@ export interface ClusterPicture {
     readonly isTroubled: boolean;
     readonly cells: readonly ReplicaCellState[];
     /** The locks of named transactions on this store; absent if there are none. */
-    readonly locks?: readonly OutlinedLock[];
+    readonly locks?: readonly SimplifiedLockMarker[];
   }[];
 }
 
-export interface OutlinedLock {
+export interface SimplifiedLockMarker {
   readonly column: number;
   readonly isSolid: boolean;
   readonly isMany: boolean;
@@ -67,7 +67,11 @@ export function clusterPictureAt(frame: Frame): ClusterPicture {
   };
 }
 
-function locksOn(store: number, regions: readonly RegionRow[], { transactions }: Frame): OutlinedLock[] {
+function locksOn(
+  store: number,
+  regions: readonly RegionRow[],
+  { transactions }: Frame,
+): SimplifiedLockMarker[] {
   const { open = [], locks = [] } = transactions ?? {};
   return locks.flatMap((lock) => {
     const column = regions.findIndex(({ id }) => id === lock.region);
@@ -87,7 +91,7 @@ function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): Re
   return region.leader === 0 ? 'leaderless' : 'follower';
 }
 
-export interface TidePicture extends ClusterPicture {
+export interface ResolvedTsPicture extends ClusterPicture {
   /** The age of each Region's resolved ts, null where nobody captures it, and the locks that hold it back. */
   readonly columns: readonly {
     readonly region: number;
@@ -97,9 +101,9 @@ export interface TidePicture extends ClusterPicture {
   readonly checkpointAgeMs: number | null;
 }
 
-export function tideAt(frame: Frame): TidePicture {
+export function resolvedTsPictureAt(frame: Frame): ResolvedTsPicture {
   const nowMs = pdNowMs(frame, frame.at);
-  const ageOf = (ts: Ts) => (isRealTs(ts) ? Math.max(0, Math.round(nowMs - physicalMs(ts))) : null);
+  const ageOf = (ts: Ts) => (isNonSentinelTs(ts) ? Math.max(0, Math.round(nowMs - physicalMs(ts))) : null);
   return {
     ...clusterPictureAt(frame),
     columns: upstreamRegions(frame.regions)
@@ -113,7 +117,7 @@ export function tideAt(frame: Frame): TidePicture {
   };
 }
 
-export interface ViewsPicture {
+export interface MaterializedViewsPicture {
   readonly clusters: readonly {
     readonly id: string;
     readonly views: readonly {
@@ -124,7 +128,7 @@ export interface ViewsPicture {
   }[];
 }
 
-export function viewsPictureAt({ streams }: Frame): ViewsPicture {
+export function materializedViewsPictureAt({ streams }: Frame): MaterializedViewsPicture {
   return {
     clusters: streams.map(({ id, views }) => ({
       id,

@@ -11,11 +11,11 @@ import { counterWorkloadTallyAt } from './copies.ts';
 import { ddlBarrierPictureAt } from './gate.ts';
 import { commitHistoriesPictureAt } from './histories.ts';
 import { raftLogPictureAt } from './log.ts';
-import { clusterPictureAt, tideAt, viewsPictureAt } from './outlines.ts';
+import { clusterPictureAt, resolvedTsPictureAt, materializedViewsPictureAt } from './outlines.ts';
 import { replicationRoutePictureAt } from './relay.ts';
 import { sinkPictureAt } from './sink.ts';
 import { spansPictureAt } from './spans.ts';
-import type { Subject } from './subject.ts';
+import type { StoryDiagramSubject } from './subject.ts';
 
 /** Everything that a story's picture shows at one moment, as plain data. */
 export type PictureData = ReturnType<typeof pictureDataAt>;
@@ -26,7 +26,7 @@ export type PictureDataOfKind<Is extends PictureData['is']> = Extract<PictureDat
  * Without a `changefeed`, the first is drawn.
  */
 export function pictureDataAt(
-  subject: Subject,
+  subject: StoryDiagramSubject,
   frame: Frame,
   records: readonly TraceRecord[],
   changefeed: string | null = null,
@@ -72,8 +72,8 @@ export function pictureDataAt(
     case 'cluster':
       return { is: subject.is, ...clusterPictureAt(frame) };
     case 'tide':
-      return { is: subject.is, ...tideAt(frame) };
+      return { is: subject.is, ...resolvedTsPictureAt(frame) };
     case 'views':
-      return { is: subject.is, ...viewsPictureAt(frame) };
+      return { is: subject.is, ...materializedViewsPictureAt(frame) };
   }
 }

@@ -1,6 +1,6 @@
 import type { PointResults } from '../../model/trade-off.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
-import type { DialId } from '../../scenario/trade-off/dials.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
+import type { TradeOffDialId } from '../../scenario/trade-off/dials.ts';
 import text from './recorded.json?raw';
 
 /**
@@ -9,10 +9,10 @@ import text from './recorded.json?raw';
  */
 export interface RecordedResults {
   /** The headline value of each design, and of its baseline. */
-  readonly cards: Readonly<Record<DesignId, Readonly<Record<'own' | 'baseline', number>>>>;
+  readonly cards: Readonly<Record<PublishedDesignId, Readonly<Record<'own' | 'baseline', number>>>>;
   /** The prerecorded results of each story's trade-off plot. `of` is a hash of the plot's scenarios and its story's golden run. */
   readonly dials: Readonly<
-    Record<DialId, { readonly of: number; readonly answers: readonly PointResults[] }>
+    Record<TradeOffDialId, { readonly of: number; readonly answers: readonly PointResults[] }>
   >;
 }
 

@@ -1,6 +1,6 @@
 import type { ZoneRow, Frame, ProcessHealth, ReplicationRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { zonesWithStores, upstreamRegions } from '../base/lookup.ts';
 
 /** A log stream smaller than this fraction of the largest is hidden, as a leftover of the last second's traffic. */
@@ -70,7 +70,7 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
     }));
   const voters = (region?.stores.length ?? 0) - (region?.learners ?? 0);
   const votersUp = region?.stores.filter((store) => isUp(store) && roleOf(store) !== 'learner') ?? [];
-  const state = firstTrue({ noMajority: 2 * votersUp.length <= voters, noLeader: !isLed }, 'led');
+  const state = firstTrueKey({ noMajority: 2 * votersUp.length <= voters, noLeader: !isLed }, 'led');
   return {
     region: region?.id ?? 0,
     zones,

@@ -3,7 +3,7 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { StreamSummary, RunRangeSummary } from '../../model/summary.ts';
 import { hasRedoLog } from '../../scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 
 /** A run's scenario, frame and summary at one moment. */
@@ -16,7 +16,7 @@ export interface MeasuredRun {
 
 /** A design's run and its baseline run, measured over the same time range. */
 export interface DesignComparison {
-  readonly design: DesignId;
+  readonly design: PublishedDesignId;
   readonly own: MeasuredRun;
   readonly baseline: (MeasuredRun & { readonly series: SeriesWindow }) | null;
 }
@@ -75,7 +75,7 @@ export function comparisonSidesOf({ design, own, baseline }: DesignComparison): 
 
 /** Returns the id of a run's side in a design's comparison. `way` is the run's recovery method. */
 export function comparisonSideIdOf(
-  design: Exclude<DesignId, 'partial-checkpoints'>,
+  design: Exclude<PublishedDesignId, 'partial-checkpoints'>,
   scenario: ScenarioDoc,
   way: string | null | undefined,
   isBaseline: boolean,

@@ -11,7 +11,7 @@ const TAPES_MAX = 4;
 const REPLAY_US = 1_500_000;
 
 /** One item that arrived at a sink's target: a change in a partition, a data file, a transaction, or a watermark. */
-export interface ArrivedItem {
+export interface SinkOutputItem {
   /** `original`: some of the item's rows arrive again later. `repeat`: all or some of its rows have arrived before. */
   readonly is: 'new' | 'original' | 'repeat' | 'watermark';
   /** The account number of a change in a partition; '' for other items. */
@@ -24,17 +24,17 @@ export interface ArrivedItem {
  * The sequence of items that arrived in one partition, bucket or database. It is split into `before` and `after` where the newest replay of
  * duplicates began, or else at its end.
  */
-export interface ArrivalSequence {
+export interface SinkOutputSequence {
   readonly partition: number | null;
-  readonly before: readonly ArrivedItem[];
-  readonly after: readonly ArrivedItem[];
+  readonly before: readonly SinkOutputItem[];
+  readonly after: readonly SinkOutputItem[];
   /** The number of rows that arrived, of which `repeated` were duplicates. */
   readonly rows: number;
   readonly repeated: number;
 }
 
 export interface SinkTarget extends Pick<TargetRow, 'process' | 'kind' | 'health' | 'balances'> {
-  readonly tapes: readonly ArrivalSequence[];
+  readonly tapes: readonly SinkOutputSequence[];
   readonly lagUs: number | null;
   /** How often the topic's consumer met an older version of a key after a newer one. */
   readonly backwards: number;
@@ -82,7 +82,7 @@ export function sinkPictureAt(
   };
 }
 
-type Placed = { -readonly [Field in keyof ArrivedItem]: ArrivedItem[Field] } & {
+type Placed = { -readonly [Field in keyof SinkOutputItem]: SinkOutputItem[Field] } & {
   at: number;
   partition: number | null;
 };
@@ -100,7 +100,10 @@ function noteChange(firsts: Map<string, Placed>, change: string, tile: Placed): 
   if (first.is === 'new') first.is = 'original';
 }
 
-function tapesOf(records: readonly TraceRecord[], partitions: readonly (number | null)[]): ArrivalSequence[] {
+function tapesOf(
+  records: readonly TraceRecord[],
+  partitions: readonly (number | null)[],
+): SinkOutputSequence[] {
   const firsts = new Map<string, Placed>();
   const tiles: Placed[] = [];
   let replayAt = Infinity;

@@ -6,14 +6,14 @@ import { recordKey, tableOfKey } from '../../model/record-key.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
-import { chosenChangefeed, changefeedDeliveryOf } from '../base/lookup.ts';
+import { chosenOrFirstChangefeed, changefeedDeliveryOf } from '../base/lookup.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 
 /**
  * A capture's relation to a span. `stops`: told to stop, but its last rows are still in flight. `orphan`: the capture is dead, but the
  * owner still assigns the span to it.
  */
-export type SpanHoldState = 'prepares' | 'writes' | 'stops' | 'orphan';
+export type SpanAssignmentState = 'prepares' | 'writes' | 'stops' | 'orphan';
 
 export interface SpanColumn {
   readonly span: string;
@@ -22,7 +22,7 @@ export interface SpanColumn {
   /** The name of the span's table, in a scenario with tables. */
   readonly table?: string;
   /** Each capture's relation to this span, in the order of the captures; null if a capture does not have the span. */
-  readonly holdings: readonly (SpanHoldState | null)[];
+  readonly holdings: readonly (SpanAssignmentState | null)[];
   /** For each capture, how many of its rows the target has just refused as Fenced. Absent if there are none. */
   readonly fenced?: readonly number[];
   /** How far the target is behind in this span; null where neither the owner nor a capture knows. */
@@ -48,7 +48,7 @@ export interface SpansPicture {
 
 const FENCED_SHOWN_US = 2 * US_PER_S;
 
-const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], SpanHoldState>> = {
+const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], SpanAssignmentState>> = {
   Preparing: 'prepares',
   Prepared: 'prepares',
   Replicating: 'writes',
@@ -64,7 +64,7 @@ export function spansPictureAt(
   chosen: string | null = null,
   records: readonly TraceRecord[] = [],
 ): SpansPicture {
-  const row = chosenChangefeed(frame, chosen);
+  const row = chosenOrFirstChangefeed(frame, chosen);
   const changefeed = row?.id ?? '';
   const held = frame.captures.map(({ health, spans }) =>
     health === 'down' ? [] : spans.filter((each) => each.changefeed === changefeed),
@@ -129,7 +129,7 @@ export function spansPictureAt(
   };
 }
 
-export function withoutThroughput(picture: SpansPicture): SpansPicture {
+export function spansPictureWithoutThroughput(picture: SpansPicture): SpansPicture {
   const captures = picture.captures.map(({ rowsPerS: _rowsPerS, ...capture }) => ({
     ...capture,
     inFlight: 0,
@@ -158,6 +158,6 @@ function spanOfTable(id: number) {
   return { span: `[${startWords}, ${endWords})`, startWords, endWords };
 }
 
-export function mayWriteSpan(holding: SpanHoldState | null): boolean {
+export function mayWriteSpan(holding: SpanAssignmentState | null): boolean {
   return holding === 'writes' || holding === 'stops';
 }

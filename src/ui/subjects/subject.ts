@@ -1,19 +1,19 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { SubjectId } from '../../scenario/library/catalogue.ts';
+import type { StoryDiagramId } from '../../scenario/library/catalogue.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
-import type { HistoriesSubject } from './histories.ts';
+import type { CommitHistoriesDiagramSubject } from './histories.ts';
 import { traceKindsFor } from './trace-kinds.ts';
 
 /** What a story's picture shows, with the parameters that the picture needs. */
-export type Subject =
-  | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies' | 'accounts' | 'spans'> }
+export type StoryDiagramSubject =
+  | { readonly is: Exclude<StoryDiagramId, 'clocks' | 'log' | 'histories' | 'copies' | 'accounts' | 'spans'> }
   /** The spans of a changefeed. With `isFenced`, the target refuses the writes of a span's former capture. */
   | { readonly is: 'spans'; readonly isFenced?: true }
   /** The picture of a bank's accounts. It shows the downstream cluster's accounts after a disaster, or always if `isDownstream` is set. */
   | { readonly is: 'accounts'; readonly isDownstream?: true }
-  | HistoriesSubject
+  | CommitHistoriesDiagramSubject
   /** The keys upstream and their copies downstream. With `isCounted`, every key is put twice, and must end with its second value. */
   | { readonly is: 'copies'; readonly isCounted: boolean }
   /** The timestamp clocks, with the versions of `key`; a null `key` shows PD's grants instead. */
@@ -26,8 +26,8 @@ const RECORDS = 8_000;
 
 export type TraceFetcher = (filter: TraceFilter) => Promise<TraceWindow>;
 
-export function fetchSubjectRecords(
-  subject: Subject,
+export function fetchRecordsForDiagram(
+  subject: StoryDiagramSubject,
   before: SimTime,
   ask: TraceFetcher,
 ): Promise<readonly TraceRecord[]> {

@@ -1,6 +1,6 @@
 import type { TraceKind } from '../../model/trace.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
-import type { Subject } from './subject.ts';
+import type { StoryDiagramSubject } from './subject.ts';
 
 export const CLIENT_TRACE_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
 export const MERGE_TRACE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
@@ -13,7 +13,7 @@ export const STORY_RESULT_TRACE_KINDS: Readonly<Record<string, readonly TraceKin
   'ckpt-query-epoch': ['stream.read'],
 } satisfies Partial<Record<StoryId, readonly TraceKind[]>>;
 
-const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
+const KINDS: Partial<Readonly<Record<StoryDiagramSubject['is'], readonly TraceKind[]>>> = {
   clocks: [...CLIENT_TRACE_KINDS, ...GRANT_KINDS],
   sink: ['queue.appended', 'queue.watermark', 'storage.put', 'sql.committed'],
   gate: [
@@ -64,7 +64,7 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
 };
 
 /** Returns the kinds of trace record that a story's picture needs besides the frame. */
-export function traceKindsFor(subject: Subject): readonly TraceKind[] {
+export function traceKindsFor(subject: StoryDiagramSubject): readonly TraceKind[] {
   if (subject.is === 'spans') return subject.isFenced ? ['sink.sent', 'raw.refused'] : [];
   if (subject.is === 'copies') return subject.isCounted ? CLIENT_TRACE_KINDS : [];
   return subject.is === 'clocks' && subject.key === null ? GRANT_KINDS : (KINDS[subject.is] ?? []);

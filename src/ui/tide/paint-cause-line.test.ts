@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { overlaps, rect, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { paintCauseLine } from './paint-cause-line.ts';
+import { paintLineToRootCause } from './paint-cause-line.ts';
 
 function paintedTag(taken: Rect[]): Rect {
   const roundRect = vi.fn<(x: number, y: number, w: number, h: number) => void>();
@@ -12,7 +12,7 @@ function paintedTag(taken: Rect[]): Rect {
   const context = { ctx, unit: 1, colours: {}, frame: {}, layout: { pd: null, bands } };
   const column = { regions: [1], isBin: false, startKey: '', x: 0, w: 120 };
   const hold = { names: ['capture A is paused'], ends: [], lock: null };
-  paintCauseLine(context as PaintContext, rect(0, 0, 720, 150), [{ column, y: 60 }], hold, taken);
+  paintLineToRootCause(context as PaintContext, rect(0, 0, 720, 150), [{ column, y: 60 }], hold, taken);
   return rect(...must(roundRect.mock.lastCall, 'a tag'));
 }
 

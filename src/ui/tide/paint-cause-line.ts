@@ -1,6 +1,6 @@
 import type { StoreRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
+import { DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
 import { roundRect } from '../base/canvas.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
@@ -26,7 +26,7 @@ interface Start {
  * Paints a line from each of `starts` to the root cause, and to the lock involved; only the first start gets a line if the cause is at PD.
  * The line's label avoids the boxes in `taken`, and is added to them.
  */
-export function paintCauseLine(
+export function paintLineToRootCause(
   context: PaintContext,
   tide: Rect,
   starts: readonly Start[],
@@ -97,7 +97,7 @@ function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
   if (kind === 'client') return [{ x, y: layout.client.y + layout.client.h }];
   const target = changefeedDeliveryOf(frame, changefeed)?.target;
   const isTarget =
-    target === DOWNSTREAM_TARGET
+    target === DOWNSTREAM_CLUSTER_TARGET_ID
       ? cluster === 'recovery' && (kind === 'store' || kind === 'pd')
       : target === process;
   return isTarget && layout.target !== null ? [{ x, y: layout.target.y }] : [];

@@ -8,7 +8,7 @@ import { changefeedDeliveryOf, regionsById } from '../base/lookup.ts';
 import { briefDuration, shortTs } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { isRealTs, pdNowMs, tsMs } from '../base/timestamps.ts';
+import { isNonSentinelTs, pdNowMs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
 import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import { columnGapFor } from '../stage/layout.ts';
@@ -24,10 +24,10 @@ import {
 } from '../base/pen.ts';
 import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { paintCauseLine, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
+import { paintLineToRootCause, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
 import { lineToRootCause } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
-import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
+import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/refuted.ts';
 
 const WAVE_PX = 46;
 /** The most lines that are drawn from a stuck timestamp to its cause. More would hide the cluster, and mostly end at the same cause. */
@@ -53,7 +53,7 @@ function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
  * Paints the resolved-ts view (tide), with now at the top edge and age increasing downwards. Each column is filled up to its resolved ts,
  * and darker below the checkpoint. Returns the y of the checkpoint's line, or null if there is no checkpoint.
  */
-export function paintTide(
+export function paintResolvedTsView(
   context: PaintContext,
   box: Rect,
   waters: readonly ResolvedTsColumn[],
@@ -136,7 +136,7 @@ function paintLines(
   // Omit the label of the line to the root cause if locks are drawn, since their labels take its place. The bar of the changefeed's target
   // names the same cause.
   const hold = lineToRootCause(frame, cause);
-  paintCauseLine(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
+  paintLineToRootCause(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
 }
 
 /**
@@ -281,14 +281,14 @@ function paintHolders(
   const region = column.isBin ? undefined : regionsById(frame.regions).get(column.regions[0] ?? 0);
   if (region === undefined) return;
   const [left, right] = [column.x + 5, column.x + column.w - 5];
-  if (isRealTs(region.maxTs) && region.maxTs > ts)
+  if (isNonSentinelTs(region.maxTs) && region.maxTs > ts)
     horizontalLine(context, left, right, yOf(timestampAgeUs(region.maxTs, context)), {
       colour: colours.ink2,
       dashes: [1.5, 3],
     });
   ctx.fillStyle = colours.ink;
   for (const held of region.inFlight)
-    if (isRealTs(held.ts))
+    if (isNonSentinelTs(held.ts))
       ctx.fillRect(
         clamp(xOfWrite(held, axis), left, right) - 2.5,
         yOf(timestampAgeUs(held.ts, context)) - 2.5,
@@ -346,7 +346,7 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
       top,
       Math.min(checkpointY, bottomY),
       words.resolvedTs,
-      isResolvedTsRefuted(frame.outcome) ? '' : words.resolvedMeans,
+      isResolvedTsProvenWrong(frame.outcome) ? '' : words.resolvedMeans,
       colours.s1,
     ],
     [

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { orThrow } from '../../model/arguments.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { DIAL_IDS, type DialId } from '../../scenario/trade-off/dials.ts';
-import { nameOfPoint, planVary } from '../../scenario/trade-off/plan.ts';
+import { TRADE_OFF_DIAL_IDS, type TradeOffDialId } from '../../scenario/trade-off/dials.ts';
+import { linkNameOfChartPoint, planVary } from '../../scenario/trade-off/plan.ts';
 import { rect } from '../base/geometry.ts';
 import { lineSegmentsOf } from '../chart/samples.ts';
 import { stripMarkup } from '../narration/markup.ts';
@@ -17,13 +17,13 @@ import { RECORDED_RESULTS } from '../subjects/recorded.ts';
 import type { Palette } from '../theme/palette.ts';
 import { layoutCurves } from './layout-curves.ts';
 
-function curvesOf(id: DialId, name: string): TradeOffCurves {
+function curvesOf(id: TradeOffDialId, name: string): TradeOffCurves {
   const plan = orThrow(planVary(must(libraryDoc(id), 'a story'), [], { over: [] }));
   return {
     plan,
     answers: RECORDED_RESULTS.dials[id].answers,
     chosen: must(
-      plan.points.find((each) => nameOfPoint(each) === name),
+      plan.points.find((each) => linkNameOfChartPoint(each) === name),
       'a point',
     ),
   };
@@ -81,7 +81,7 @@ test.each([100, 105, 110, 120, 140])('no label lies on a flat curve in a plot of
 // The plot sizes of a narrow window, of phones from 340 px, and of a desktop.
 const PLOTS = [rect(0, 0, 235, 88), rect(0, 0, 274, 100), rect(0, 0, 324, 140), rect(0, 0, 420, 280)];
 
-test.each(DIAL_IDS)('the labels of %s keep the vertical order of their points', (dial) => {
+test.each(TRADE_OFF_DIAL_IDS)('the labels of %s keep the vertical order of their points', (dial) => {
   const plan = orThrow(planVary(must(libraryDoc(dial), 'a story'), [], { over: [] }));
   const cases = plan.figures.flatMap((id) => PLOTS.map((box) => ({ id, box })));
   for (const chosen of plan.points.filter(({ line }) => line === 'own'))
@@ -95,7 +95,7 @@ test.each(DIAL_IDS)('the labels of %s keep the vertical order of their points', 
         .filter(({ point, result }) => point.value === chosen.value && result?.status === 'ok')
         .sort((a, b) => a.y - b.y)
         .map(({ point }) => Math.round(must(figureBefore(plotLineName(plan, point)), 'a label').y));
-      expect(heights, `${id} at ${nameOfPoint(chosen)}, ${box.w} px`).toEqual(
+      expect(heights, `${id} at ${linkNameOfChartPoint(chosen)}, ${box.w} px`).toEqual(
         heights.toSorted((a, b) => a - b),
       );
     }

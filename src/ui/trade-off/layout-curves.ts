@@ -12,9 +12,9 @@ import {
   formatPlottedValue,
   plotLineName,
   formatPointMetric,
-  shownPoints,
+  tradeOffPointsWithResults,
   type TradeOffCurves,
-  type ShownPoint,
+  type TradeOffPointWithResult,
 } from '../narration/trade-off.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -22,7 +22,7 @@ import type { Palette } from '../theme/palette.ts';
 import { placePointLabels } from './place-labels.ts';
 
 /** One run's point in a trade-off plot, with its pixel position. */
-export interface PointMark extends ShownPoint, Point {
+export interface PointMark extends TradeOffPointWithResult, Point {
   /** The plotted value; null for a point that has no position on the scale, and is drawn above it. */
   readonly value: number | null;
 }
@@ -40,7 +40,7 @@ export function layoutCurves(
 ) {
   const { plan, chosen } = curves;
   const axis: TimeAxis = { box, window: { from: -0.5, to: plan.values.length - 0.5 } };
-  const all = shownPoints(curves).map((each) => ({
+  const all = tradeOffPointsWithResults(curves).map((each) => ({
     ...each,
     at: plan.values.indexOf(each.point.value),
     value: placeOf(each, id),
@@ -104,7 +104,7 @@ export function colourOfLine(line: CurveKind, { deep, ink3, s4 }: Palette): stri
  * Returns the value to plot for a run, or null if it has none or only a lower bound. A lower bound could lie below the finished runs, and
  * look like the best result.
  */
-function placeOf({ result }: ShownPoint, id: PlottedFigureId): number | null {
+function placeOf({ result }: TradeOffPointWithResult, id: PlottedFigureId): number | null {
   return result === null || isFigureLowerBound(id, result.status) ? null : result.figures[id];
 }
 

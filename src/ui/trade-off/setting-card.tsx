@@ -2,7 +2,7 @@ import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
 import { US_PER_S } from '../../model/time.ts';
 import { PLOTTED_FIGURE_IDS } from '../../model/trade-off.ts';
-import { headlessEndTime, isContinueRun } from '../../scenario/document/continuation.ts';
+import { headlessEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import {
   variableFieldsOf,
@@ -12,7 +12,7 @@ import {
   searchFields,
   type VariableField,
 } from '../../scenario/trade-off/fields.ts';
-import { longestRunUs, defaultFigures } from '../../scenario/trade-off/plan.ts';
+import { longestRunUs, defaultPlottedMetrics } from '../../scenario/trade-off/plan.ts';
 import { varyCsv, varyReport } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { saveFile } from '../base/file.ts';
@@ -28,7 +28,7 @@ import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOffState } from '../state/trade-off.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { CardAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
 /**
@@ -42,7 +42,7 @@ function requestFor(scenario: ScenarioDoc, field: VariableField): VaryRequest {
   const isLong =
     !scenario.stopWhenDrained &&
     until < headlessEndTime(scenario, null) &&
-    !scenario.commands.some(isContinueRun);
+    !scenario.commands.some(isContinueRunCommand);
   return { over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`], ...(isLong && { until }) };
 }
 
@@ -51,7 +51,7 @@ export function SettingCard({
   tradeOff,
   runner,
   ...place
-}: CardAnchorProps & { tradeOff: TradeOffState; runner: TradeOffRunner }) {
+}: PopoverAnchorProps & { tradeOff: TradeOffState; runner: TradeOffRunner }) {
   const { scenario } = runner;
   const words = say.tradeOff.card;
   const fields = useMemo(() => variableFieldsOf(scenario), [scenario]);
@@ -61,7 +61,7 @@ export function SettingCard({
   const plan = useMemo(() => runner.plan(request), [runner, request]);
   const [, path = '', values = ''] = /^(.*?)=(.*)$/s.exec(request.over[0] ?? '') ?? [];
   const dial = plan.ok && plan.value.dial !== null ? plan.value : null;
-  const figures = request.figures?.split(',') ?? dial?.figures ?? defaultFigures(scenario);
+  const figures = request.figures?.split(',') ?? dial?.figures ?? defaultPlottedMetrics(scenario);
   return (
     <FloatingCard
       {...place}

@@ -1,15 +1,15 @@
 import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef, useState, type CSSProperties } from 'react';
-import type { PlottedFigureId, PointStatus } from '../../model/trade-off.ts';
+import type { PlottedFigureId, TradeOffPointStatus } from '../../model/trade-off.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
-import { nameOfPoint } from '../../scenario/trade-off/plan.ts';
+import { linkNameOfChartPoint } from '../../scenario/trade-off/plan.ts';
 import { rect, type Rect } from '../base/geometry.ts';
-import { keepFocus } from '../base/keep-focus.ts';
+import { focusIfFocusWasLost } from '../base/keep-focus.ts';
 import { textWidth } from '../base/text-width.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import {
-  chosenPoints,
+  pointsAtSelectedValue,
   plotLineName,
   nameOfSetting,
   noteOnTradeOff,
@@ -22,7 +22,7 @@ import { rectStyle } from '../stage/stage-button.tsx';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOffState } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
-import { CardButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/card-button.tsx';
 import { colourOfLine, layoutCurves } from './layout-curves.ts';
 import { SettingCard } from './setting-card.tsx';
 import './trade-off.css';
@@ -58,7 +58,7 @@ export function TradeOffChart({
   const shown = plan && chosen && { curves: { plan, answers, chosen }, runner };
   return (
     <section className="trade-off" style={rectStyle(box)} aria-label={words.name} data-view="trade-off">
-      <CardButton
+      <PopoverButton
         open={isChoosing ?? plan === null}
         setOpen={setChoosing}
         card={(card) => <SettingCard {...card} tradeOff={tradeOff} runner={runner} />}
@@ -72,7 +72,7 @@ export function TradeOffChart({
           </span>
         )}
         <ChevronDown size={13} aria-hidden="true" />
-      </CardButton>
+      </PopoverButton>
       {shown === null ? (
         [upper, lower].map((each) => <div key={each.y} className="outline-shape" style={rectStyle(each)} />)
       ) : (
@@ -94,7 +94,7 @@ export function TradeOffChart({
   );
 }
 
-const GLYPHS: Partial<Record<PointStatus, string>> = {
+const GLYPHS: Partial<Record<TradeOffPointStatus, string>> = {
   broken: 'M-5-5 5 5M5-5-5 5',
   unjudged: 'M-3.5-3a3.5 3.5 0 1 1 5 3Q0 1 0 2.5M0 6v.1',
   unfinished: 'M0-6 6 5H-6z',
@@ -127,7 +127,7 @@ function Figure({
         return (
           // The points are not in the tab order: keyboard users have the slider and the table's headers instead.
           <button
-            key={nameOfPoint(point)}
+            key={linkNameOfChartPoint(point)}
             type="button"
             tabIndex={-1}
             className="trade-off-mark"
@@ -135,7 +135,7 @@ function Figure({
             title={name}
             aria-label={name}
             aria-pressed={point === chosen}
-            data-point={nameOfPoint(point)}
+            data-point={linkNameOfChartPoint(point)}
             data-status={result?.status ?? 'waiting'}
             onClick={() => void runner.stage(point)}
           >
@@ -163,7 +163,7 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
     return points.find(({ line }) => line === chosen.line) ?? points[0] ?? chosen;
   };
   // Take over the focus, since the lesson's button that opened this chart has been removed.
-  useEffect(() => keepFocus(input.current), []);
+  useEffect(() => focusIfFocusWasLost(input.current), []);
   // Use the native `change` event, which fires on release. React's onChange fires throughout a drag.
   useEffect(() => {
     const element = input.current;
@@ -202,7 +202,7 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
 
 function Table({ curves, runner }: Shown) {
   const { plan, chosen } = curves;
-  const columns = chosenPoints(curves);
+  const columns = pointsAtSelectedValue(curves);
   return (
     <table className="stage-table">
       <thead>

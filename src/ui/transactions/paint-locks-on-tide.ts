@@ -33,7 +33,7 @@ interface Lying extends Point {
  * Paints prewritten locks and their transactions' names on the resolved-ts view (tide). A lock is drawn at its start ts, or at the resolved
  * ts if that is newer.
  */
-export function paintLocksOnTide(
+export function paintLocksOnResolvedTsView(
   context: PaintContext,
   box: Rect,
   waters: readonly ResolvedTsColumn[],

@@ -1,7 +1,7 @@
 import { txnHasId } from '../../model/txn-timeline.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { followedRowsInSpan, drawnSpansOfCapture } from '../stage/capture-rows.tsx';
+import { followedTxnRowsInSpan, drawnSpansOfCapture } from '../stage/capture-rows.tsx';
 import { spanExtentOf } from '../stage/scene.ts';
 import type { TxnRenderState } from '../stage/scene.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
@@ -20,7 +20,7 @@ export function TxnRowsInCaptureLanes(props: StageRowProps & { txns: TxnRenderSt
   return layout.lanes.flatMap((lane, i) => {
     const capture = frame.captures[i];
     return (capture === undefined ? [] : drawnSpansOfCapture(props, capture)).map((own) => {
-      const rows = followedRowsInSpan(props, own);
+      const rows = followedTxnRowsInSpan(props, own);
       if (rows.length === 0) return null;
       const isCommitted = rows.every((row) => row.isCommitted);
       const choices = say.txn.way[isCommitted ? 'committed' : 'prewritten'](rows.length, life.rows);

@@ -1,6 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TxnReplication, TxnTimeline } from '../../model/txn-timeline.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
 import { sqlTargetsShownForTxn } from '../state/txn-strip.ts';
@@ -33,7 +33,7 @@ export function TxnSummary({ life: { mode, end, startTs, commitTs } }: { life: T
  * Shows the steps of one transaction, from its start ts to the sink. Each step that has begun is a button that seeks to its end, or to its
  * start while it is running.
  */
-export function StepsStrip({
+export function TxnStepsStrip({
   life,
   frame,
   state: { cursor },
@@ -100,7 +100,7 @@ function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: Sim
             <button
               type="button"
               data-step={is}
-              data-state={firstTrue({ ahead: from === null, running: to === null }, 'done')}
+              data-state={firstTrueKey({ ahead: from === null, running: to === null }, 'done')}
               disabled={from === null}
               onClick={() => {
                 controller.pause();

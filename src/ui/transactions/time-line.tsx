@@ -31,7 +31,11 @@ interface Phase {
  * A timeline of up to `ROWS_MAX` named transactions: when each held pessimistic locks, waited, held the resolved ts back, and reached the
  * sink.
  */
-export function TimeLine({ box, txns, ...props }: StageRowProps & { box: Rect; txns: TxnRenderState }) {
+export function TxnTimelineChart({
+  box,
+  txns,
+  ...props
+}: StageRowProps & { box: Rect; txns: TxnRenderState }) {
   const {
     layout,
     state: { cursor: now },

@@ -7,15 +7,15 @@ import type { StageRenderState, TxnRenderState } from '../stage/scene.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
-import { txnStripOf } from '../state/txn-strip.ts';
+import { txnStripContentOf } from '../state/txn-strip.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
 import { TxnRowsInCaptureLanes } from './rows-in-captures.tsx';
 import { LockLegend } from './lock-icon.tsx';
 import { AccountBalances } from './account-balances.tsx';
 import { LockMarks } from './lock-marks.tsx';
-import { TxnSummary, DownstreamTxnTiles, StepsStrip } from './steps-strip.tsx';
-import { TimeLine } from './time-line.tsx';
+import { TxnSummary, DownstreamTxnTiles, TxnStepsStrip } from './steps-strip.tsx';
+import { TxnTimelineChart } from './time-line.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import './transactions.css';
 
@@ -60,14 +60,14 @@ export function lockLegendFor({ layout, txns }: StageRenderState) {
 function Strip({ box, ...props }: Props & { box: Rect }) {
   const { controller } = usePage();
   const { state, layout } = props;
-  const strip = txnStripOf(state);
+  const strip = txnStripContentOf(state);
   const words = say.txn.strip;
   return (
     <fieldset className="txn-strip" aria-label={words.title} data-strip={strip?.is} style={rectStyle(box)}>
       {strip?.is === 'steps' ? (
         <Followed {...props} id={strip.txn} />
       ) : (
-        <TimeLine {...props} box={{ ...box, h: box.h - (layout.isStacked ? LEGEND_PX : 0) }} />
+        <TxnTimelineChart {...props} box={{ ...box, h: box.h - (layout.isStacked ? LEGEND_PX : 0) }} />
       )}
       {layout.isStacked && <LockLegend isShort />}
       {state.followedTxn !== null && (
@@ -115,7 +115,7 @@ function Followed({ id, ...props }: Props & { id: string }) {
         <p className="txn-note">{isPlanned ? words.notYet : words.unknown}</p>
       ) : (
         <>
-          <StepsStrip {...props} life={life} />
+          <TxnStepsStrip {...props} life={life} />
           <DownstreamTxnTiles {...props} life={life} />
         </>
       )}

@@ -1,5 +1,5 @@
 import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
-import { openHunt, showBrokenRule } from '../state/navigate.ts';
+import { openFailureHunt, showBrokenRule } from '../state/navigate.ts';
 import { runHasFindings, ruleToExplain, ruleRunWasOpenedFrom } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -27,7 +27,7 @@ export function BreakRuleButtons({ isWanted }: { isWanted: boolean }) {
           className="btn"
           data-secondary=""
           data-break-offer=""
-          onClick={() => openHunt(store, { rule })}
+          onClick={() => openFailureHunt(store, { rule })}
         >
           {say.header.hunt}
         </button>

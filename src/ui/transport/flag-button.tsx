@@ -2,8 +2,8 @@ import { useRef } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
 import { sameCommand } from '../../scenario/document/commands.ts';
 import type { Page } from '../state/page.ts';
-import { showClickEffect } from '../state/show-click-effect.ts';
-import type { Flag } from '../state/timeline-flags.ts';
+import { seekToEffectOfCommand } from '../state/show-click-effect.ts';
+import type { TimelineFlag } from '../state/timeline-flags.ts';
 import { usePage } from '../state/context.ts';
 import { moveCommand, removeCommand } from '../state/command-edits.ts';
 import { say } from '../strings/index.ts';
@@ -13,7 +13,7 @@ import { useListeners } from '../widgets/listeners.ts';
 const DRAG_MIN_PX = 4;
 
 interface FlagProps {
-  readonly flag: Flag;
+  readonly flag: TimelineFlag;
   readonly x: number;
   readonly width: number;
   readonly isStop: boolean;
@@ -69,7 +69,7 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
     pointercancel: cancel,
     click: () => {
       if (!dragged.current)
-        void (command === null ? controller.seek(flag.at) : showClickEffect(controller, command));
+        void (command === null ? controller.seek(flag.at) : seekToEffectOfCommand(controller, command));
     },
     dblclick: () => {
       if (command !== null) edit(command);

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Flag } from '../state/timeline-flags.ts';
+import type { TimelineFlag } from '../state/timeline-flags.ts';
 import { stripEndTimeOf, layoutStripFlags, timeAtStripX, stripXOf, stripAxis } from './layout-strip.ts';
 
 const axis = stripAxis(441, 10_000_000);
-const flag = (at: number, words: string): Flag => ({
+const flag = (at: number, words: string): TimelineFlag => ({
   at,
   words,
   kind: 'command',

@@ -2,9 +2,9 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import { clamp, rect } from '../base/geometry.ts';
-import type { Flag } from '../state/timeline-flags.ts';
+import type { TimelineFlag } from '../state/timeline-flags.ts';
 
-export const STRIP_H = 43;
+export const TIMELINE_STRIP_HEIGHT = 43;
 /** The y of the flags' labels on the timeline strip. */
 export const LABEL_Y = 13;
 /** The width reserved for the label "Run" at the left of the timeline strip. */
@@ -24,7 +24,7 @@ export interface StripAxis {
 }
 
 export interface StripFlag {
-  readonly flag: Flag;
+  readonly flag: TimelineFlag;
   readonly x: number;
   /** The left edge of a timeline flag's label; null if the whole label does not fit. */
   readonly labelX: number | null;
@@ -62,7 +62,7 @@ export function timeAtStripX({ track, horizonUs }: StripAxis, x: number): SimTim
  */
 export function layoutStripFlags(
   axis: StripAxis,
-  flags: readonly Flag[],
+  flags: readonly TimelineFlag[],
   measure: (words: string) => number,
 ): readonly StripFlag[] {
   const { track } = axis;
@@ -84,7 +84,7 @@ export function layoutStripFlags(
 }
 
 /** Returns a timeline flag's priority for getting a label: a violation first, and a command that is still to come last. */
-function rankOf({ kind, pending }: Flag): number {
+function rankOf({ kind, pending }: TimelineFlag): number {
   if (kind === 'violation') return 1;
   return pending ? -1 : 0;
 }

@@ -1,8 +1,8 @@
 import type { SimTime } from '../../model/time.ts';
 import type { CanvasContext } from '../base/canvas.ts';
-import { roundRect, strokeRound } from '../base/canvas.ts';
+import { roundRect, strokeRoundRect } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
-import { markColour } from '../base/mark-colour.ts';
+import { timelineMarkColour } from '../base/mark-colour.ts';
 import { cssFont } from '../base/text-width.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { seconds } from '../strings/format.ts';
@@ -14,7 +14,7 @@ import type { StripAxis, StripFlag } from './layout-strip.ts';
 export const FLAG_FONT = { px: 11, weight: 500 };
 
 /** The progress of a run as the timeline strip shows it: how far it is computed, and where the playhead is. */
-export interface StripTimes {
+export interface TimelineProgress {
   readonly newest: SimTime;
   readonly cursor: SimTime;
   /** The time window that the chart shows; null while the run is still seeking to the cursor. */
@@ -25,7 +25,7 @@ export interface StripTimes {
 export function paintTrack(
   ctx: CanvasContext,
   axis: StripAxis,
-  { newest, cursor, window }: StripTimes,
+  { newest, cursor, window }: TimelineProgress,
   colours: Palette,
 ): void {
   const { track } = axis;
@@ -41,7 +41,7 @@ export function paintTrack(
     const from = stripXOf(axis, window.from);
     ctx.strokeStyle = colours.ink3;
     ctx.globalAlpha = 0.55;
-    strokeRound(ctx, rect(from - 2, track.y - 4, stripXOf(axis, window.to) - from + 4, track.h + 8), 5);
+    strokeRoundRect(ctx, rect(from - 2, track.y - 4, stripXOf(axis, window.to) - from + 4, track.h + 8), 5);
     ctx.globalAlpha = 1;
   }
   ctx.beginPath();
@@ -74,7 +74,9 @@ export function paintFlags(
   ctx.lineWidth = 1.2;
   for (const { flag, x, labelX } of flags) {
     const colour =
-      flag.command === null || flag.kind === 'refused' ? markColour(flag.kind, colours) : colours.accent;
+      flag.command === null || flag.kind === 'refused'
+        ? timelineMarkColour(flag.kind, colours)
+        : colours.accent;
     ctx.strokeStyle = colour;
     ctx.fillStyle = colour;
     ctx.beginPath();

@@ -12,9 +12,15 @@ import type { CanvasPaintFunction } from '../widgets/canvas-layer.tsx';
 import { CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 import { FlagButton } from './flag-button.tsx';
-import { stripEndTimeOf, layoutStripFlags, timeAtStripX, STRIP_H, stripAxis } from './layout-strip.ts';
+import {
+  stripEndTimeOf,
+  layoutStripFlags,
+  timeAtStripX,
+  TIMELINE_STRIP_HEIGHT,
+  stripAxis,
+} from './layout-strip.ts';
 import type { StripAxis } from './layout-strip.ts';
-import type { StripTimes } from './paint-strip.ts';
+import type { TimelineProgress } from './paint-strip.ts';
 import { FLAG_FONT, paintFlags, paintTrack } from './paint-strip.ts';
 import { useTimelineFlags } from './use-flags.ts';
 
@@ -35,7 +41,7 @@ function runOf(state: UiState) {
   };
 }
 
-function timesOf(state: UiState): StripTimes {
+function timesOf(state: UiState): TimelineProgress {
   const { opening, pendingSeek, newest, cursor, heldWindow } = state;
   if (opening !== null) return { newest: pendingSeek?.at ?? 0, cursor: opening.to, window: null };
   if (pendingSeek !== null)
@@ -91,11 +97,16 @@ export function RunTimelineStrip() {
   );
   const momentUnder = (clientX: number) =>
     timeAtStripX(axis, clientX - (pane.current?.getBoundingClientRect().left ?? 0));
-  const size = { w: horizonUs === 0 ? 0 : w, h: STRIP_H };
+  const size = { w: horizonUs === 0 ? 0 : w, h: TIMELINE_STRIP_HEIGHT };
 
   const places = flags.flatMap(({ flag }) => flag.command ?? []).sort((a, b) => a - b);
   return (
-    <div ref={pane} className="run-strip relative min-w-0" style={{ height: STRIP_H }} data-view="timeline">
+    <div
+      ref={pane}
+      className="run-strip relative min-w-0"
+      style={{ height: TIMELINE_STRIP_HEIGHT }}
+      data-view="timeline"
+    >
       <CanvasLayer size={size} paint={paintStill} depends={still} className="absolute inset-0" />
       <CanvasLayer size={size} paint={paintMoving} depends={moving} className="absolute inset-0" />
       {isReady && <Slider layout={axis} onHold={hold} />}
@@ -166,7 +177,7 @@ function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: Sim
       style={{
         left: layout.track.x,
         width: layout.track.w,
-        top: STRIP_H - 24,
+        top: TIMELINE_STRIP_HEIGHT - 24,
         height: 24,
       }}
     />

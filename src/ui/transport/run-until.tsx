@@ -2,7 +2,7 @@ import { Square } from 'lucide-react';
 import type { RunCondition } from '../../model/condition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { CardButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/card-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).RunUntilCard);
@@ -30,7 +30,7 @@ export function RunUntil({ disabled }: { disabled: boolean }) {
     );
   }
   return (
-    <CardButton
+    <PopoverButton
       open={open}
       setOpen={(untilOpen) => store.setState({ untilOpen })}
       card={(place) => <UntilCard {...place} go={(condition) => void go(condition)} />}
@@ -39,6 +39,6 @@ export function RunUntil({ disabled }: { disabled: boolean }) {
       disabled={disabled}
     >
       {say.until.open}
-    </CardButton>
+    </PopoverButton>
   );
 }

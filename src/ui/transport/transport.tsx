@@ -2,9 +2,9 @@ import { Pause, Play, RotateCcw } from 'lucide-react';
 import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { canContinueRun } from '../base/playable.ts';
-import { undoEpisode } from '../state/command-edits.ts';
+import { undoCommandEpisode } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { PLAYBACK_RATE_MAX } from '../state/rates.ts';
 import type { UiState } from '../state/store.ts';
@@ -27,7 +27,7 @@ export function PlaybackControls({ state, children }: { state: UiState; children
   const achieved = useUi((now) => now.achievedRate);
   const words = say.story.transport;
   const isReady = opening === null && state.frame !== null;
-  const action = firstTrue({ pause: playing, again: isReady && controller.atEnd() }, 'play');
+  const action = firstTrueKey({ pause: playing, again: isReady && controller.atEnd() }, 'play');
   const Icon = { play: Play, pause: Pause, again: RotateCcw }[action];
   const paced = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
 
@@ -124,7 +124,7 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
         )}
       {withFlow && <MessageFlowButton state={state} narrative={narrative} />}
       {episode?.isMine === true && (
-        <button type="button" className="btn" onClick={() => void undoEpisode(controller, episode)}>
+        <button type="button" className="btn" onClick={() => void undoCommandEpisode(controller, episode)}>
           {words.undo}
         </button>
       )}

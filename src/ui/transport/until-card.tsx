@@ -1,17 +1,20 @@
 import { useState } from 'react';
 import type { SubmitEvent } from 'react';
-import type { RunCondition, WatchedLag } from '../../model/condition.ts';
+import type { RunCondition, StopConditionMetric } from '../../model/condition.ts';
 import { regionOfRef } from '../base/refs.ts';
-import { WATCHED_LAGS } from '../../model/condition.ts';
+import { STOP_CONDITION_METRICS } from '../../model/condition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import type { CardAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
 type Kind = 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';
 
 /** A popup card that asks for the condition up to which the run should play. */
-export function RunUntilCard({ go, ...place }: CardAnchorProps & { go: (condition: RunCondition) => void }) {
+export function RunUntilCard({
+  go,
+  ...place
+}: PopoverAnchorProps & { go: (condition: RunCondition) => void }) {
   return (
     <FloatingCard {...place} label={say.until.title} align="start" className="w-[300px] p-[12px]">
       <Ask go={go} />
@@ -22,7 +25,7 @@ export function RunUntilCard({ go, ...place }: CardAnchorProps & { go: (conditio
 function Ask({ go }: { go: (condition: RunCondition) => void }) {
   const region = useUi((state) => regionOfRef(state.selection));
   const [kind, setKind] = useState<Kind>(region === null ? 'leader' : 'region');
-  const [lag, setLag] = useState<WatchedLag>('checkpoint');
+  const [lag, setLag] = useState<StopConditionMetric>('checkpoint');
   const [ms, setMs] = useState('1000');
   const [words, setWords] = useState('');
   const [problem, setProblem] = useState('');
@@ -61,10 +64,12 @@ function Ask({ go }: { go: (condition: RunCondition) => void }) {
           <select
             aria-label={say.until.which}
             value={lag}
-            onChange={(event) => setLag(WATCHED_LAGS.find((each) => each === event.target.value) ?? lag)}
+            onChange={(event) =>
+              setLag(STOP_CONDITION_METRICS.find((each) => each === event.target.value) ?? lag)
+            }
             className="field min-w-0 flex-1"
           >
-            {WATCHED_LAGS.map((id) => (
+            {STOP_CONDITION_METRICS.map((id) => (
               <option key={id} value={id}>
                 {say.until.lags[id]}
               </option>

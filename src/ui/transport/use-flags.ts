@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import { withDisplayNames } from '../../model/log.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
-import { isContinueRun } from '../../scenario/document/continuation.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { replaceNodeIds } from '../base/cause-text.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { useUi } from '../state/context.ts';
-import { flagsOf } from '../state/timeline-flags.ts';
-import type { DraggedCommand, Flag } from '../state/timeline-flags.ts';
+import { timelineFlagsOf } from '../state/timeline-flags.ts';
+import type { DraggedCommand, TimelineFlag } from '../state/timeline-flags.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
@@ -20,14 +20,14 @@ export function useTimelineFlags(
   marks: readonly TimeAxisMark[],
   commands: readonly ScenarioCommand[],
   draft: DraggedCommand | null,
-): Flag[] {
+): TimelineFlag[] {
   const withIds = useRealIds();
   const zones = useUi((state) => state.scenario?.cluster.azs);
   return useMemo(
     () =>
-      flagsOf({
+      timelineFlagsOf({
         // If the user has continued the run past its end, writes resume, so drop the "no writes in flight" mark.
-        marks: commands.some(isContinueRun) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
+        marks: commands.some(isContinueRunCommand) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
         commands,
         draft,
         wordsOf: (command) => withZoneNames(commandLabel(command, commands), { azs: zones ?? [] }),

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { CHOICE_KEYS } from '../../scenario/link/choices.ts';
+import { DISPLAY_CHOICE_KEYS } from '../../scenario/link/choices.ts';
 import { expectedRecoveryTime } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
@@ -39,7 +39,7 @@ export function useShownState(): UiState {
     state.selection,
     state.tool,
     state.opening,
-    ...CHOICE_KEYS.map((key) => state[key]),
+    ...DISPLAY_CHOICE_KEYS.map((key) => state[key]),
     state.scenario,
     state.tradeOff,
     state.rate,

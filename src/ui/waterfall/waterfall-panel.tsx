@@ -4,8 +4,8 @@ import type { Frame } from '../../model/frame.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { formatDuration, formatTimeToMs } from '../../model/time.ts';
 import { totalDurationOf } from '../../model/waterfall.ts';
-import type { LagRow, LagWaterfall, TimeInterval, Waterfall } from '../../model/waterfall.ts';
-import { lagOfRef } from '../base/refs.ts';
+import type { LagRow, LagWaterfall, TimeInterval, WriteLatencyWaterfall } from '../../model/waterfall.ts';
+import { lagSampleOfRef } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
@@ -24,7 +24,7 @@ export function WaterfallPanel() {
   const { waterfall, frame, isLag } = useUi((state) => ({
     waterfall: state.waterfall,
     frame: state.shown,
-    isLag: lagOfRef(state.selection) !== null,
+    isLag: lagSampleOfRef(state.selection) !== null,
   }));
   if (waterfall === null || frame === null)
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
@@ -37,7 +37,7 @@ export function WaterfallPanel() {
   );
 }
 
-function OfWrite({ write, frame }: { write: Waterfall; frame: Frame }) {
+function OfWrite({ write, frame }: { write: WriteLatencyWaterfall; frame: Frame }) {
   const { controller } = usePage();
   const words = waterfallStrings();
   const hasStartTs = write.rows.some(({ phase }) => phase !== null && phase !== 'start-ts');

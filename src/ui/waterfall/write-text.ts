@@ -2,7 +2,7 @@ import type { Frame } from '../../model/frame.ts';
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { formatDuration } from '../../model/time.ts';
 import { totalDurationOf, WAIT_KINDS } from '../../model/waterfall.ts';
-import type { Waterfall, WaterfallRow } from '../../model/waterfall.ts';
+import type { WriteLatencyWaterfall, WaterfallRow } from '../../model/waterfall.ts';
 import { describeCause, replaceAccountKeys } from '../base/cause-text.ts';
 import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
 import { briefDuration } from '../strings/format.ts';
@@ -19,7 +19,7 @@ type Names = Pick<Frame, 'azs' | 'tables'>;
 
 export const waterfallStrings = () => lazyStrings('waterfall', inEnglish);
 
-export function latencySentence(write: Waterfall, names: Names): string {
+export function latencySentence(write: WriteLatencyWaterfall, names: Names): string {
   const { op, key, at, to, ending, retries } = write;
   const words = waterfallStrings();
   const subject = words.subject(op, key === '' ? null : replaceAccountKeys(`“${key}”`));
@@ -35,7 +35,7 @@ export function latencySentence(write: Waterfall, names: Names): string {
  * Returns the main reason for a write's latency: an obstacle, else the error that failed the write, else its costliest error, else its
  * longest wait. An obstacle or a retried error counts only from `TELLING_SHARE` of the latency on.
  */
-function reasonOf(write: Waterfall, names: Names): string | null {
+function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;
   const words = waterfallStrings();
   const us = write.to - write.at;
@@ -62,7 +62,7 @@ function reasonOf(write: Waterfall, names: Names): string | null {
  */
 export function waterfallRowReason(
   { obstacle, error }: WaterfallRow,
-  { at, to }: Waterfall,
+  { at, to }: WriteLatencyWaterfall,
   names: Names,
 ): string {
   if (obstacle === null) return '';
@@ -79,7 +79,7 @@ export function waterfallRowName({ phase, error, bars }: WaterfallRow): string {
 }
 
 /** Returns the total time of each kind of wait that occurred in a write. */
-export function waitTotalsOf({ rows }: Waterfall) {
+export function waitTotalsOf({ rows }: WriteLatencyWaterfall) {
   const bars = rows.flatMap((row) => row.bars);
   return WAIT_KINDS.map((is) => ({ is, us: totalDurationOf(bars.filter((bar) => bar.is === is)) })).filter(
     ({ us }) => us > 0,

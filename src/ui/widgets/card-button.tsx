@@ -2,13 +2,13 @@ import { Suspense, useRef } from 'react';
 import type { ComponentProps, ReactNode, RefObject } from 'react';
 
 /** The props that a popover card gets from the button that opens it. */
-export interface CardAnchorProps {
+export interface PopoverAnchorProps {
   readonly anchor: RefObject<HTMLButtonElement | null>;
   readonly onClose: () => void;
 }
 
 /** A button that toggles a popover card beside itself. The card is a `FloatingCard`, loaded lazily with its content. */
-export function CardButton({
+export function PopoverButton({
   open,
   setOpen,
   card,
@@ -16,7 +16,7 @@ export function CardButton({
 }: Omit<ComponentProps<'button'>, 'type' | 'ref' | 'onClick'> & {
   open: boolean;
   setOpen: (open: boolean) => void;
-  card: (place: CardAnchorProps) => ReactNode;
+  card: (place: PopoverAnchorProps) => ReactNode;
 }) {
   const anchor = useRef<HTMLButtonElement>(null);
   return (

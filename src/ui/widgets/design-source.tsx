@@ -1,10 +1,10 @@
-import { DESIGNS } from '../../scenario/library/designs.ts';
-import type { DesignId } from '../../scenario/library/designs.ts';
+import { PUBLISHED_DESIGNS } from '../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
 
 /** Names where a design was published, as a link if there is a URL. */
-export function DesignSource({ design }: { design: DesignId }) {
-  const { name, url } = DESIGNS[design].source;
+export function DesignCitation({ design }: { design: PublishedDesignId }) {
+  const { name, url } = PUBLISHED_DESIGNS[design].source;
   const words = say.stories.source(name);
   if (url === null) return <span className="design-source">{words}</span>;
   return (

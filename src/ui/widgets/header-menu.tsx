@@ -5,7 +5,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { fingerprint } from '../strings/format.ts';
 import { LANGUAGES, say } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
-import type { CardAnchorProps } from './card-button.tsx';
+import type { PopoverAnchorProps } from './card-button.tsx';
 import { TimestampSourceSwitch } from './clock-switch.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import type { HeaderControl } from './header-bar.tsx';
@@ -17,7 +17,7 @@ export function HeaderMenu({
   controls,
   hasRun,
   ...place
-}: CardAnchorProps & { controls: readonly HeaderControl[]; hasRun: boolean }) {
+}: PopoverAnchorProps & { controls: readonly HeaderControl[]; hasRun: boolean }) {
   const page = usePage();
   const { store } = page;
   const { choice, language, hex } = useUi((state) => ({

@@ -1,7 +1,7 @@
 import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
-import { sidewaysStep } from '../base/arrow-keys.ts';
+import { horizontalArrowKeyStep } from '../base/arrow-keys.ts';
 
 const ITEMS = '[role="menuitem"]:not([data-disabled])';
 
@@ -50,9 +50,9 @@ export function Menu({
           }}
           onKeyDown={({ key, target, currentTarget }) => {
             // Menu items may be side by side, so the left and right arrow keys move between them too.
-            if (sidewaysStep(key) === 0) return;
+            if (horizontalArrowKeyStep(key) === 0) return;
             const items = [...currentTarget.querySelectorAll<HTMLElement>(ITEMS)];
-            items[items.findIndex((item) => item === target) + sidewaysStep(key)]?.focus();
+            items[items.findIndex((item) => item === target) + horizontalArrowKeyStep(key)]?.focus();
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault();

@@ -2,12 +2,12 @@ import { Check, CircleDashed, Hourglass, OctagonX, TriangleAlert } from 'lucide-
 import type { LucideIcon } from 'lucide-react';
 import { useState } from 'react';
 import type { Outcome, RunResult } from '../../model/outcome.ts';
-import type { JudgedRun } from '../narration/outcome-parts.ts';
+import type { RunWithOutcome } from '../narration/outcome-parts.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { waitForStatusBadge, resultLabel } from '../state/outcome-labels.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
 import { showTool } from '../state/tools.ts';
-import { CardButton } from './card-button.tsx';
+import { PopoverButton } from './card-button.tsx';
 import { lazyWithPrefetch } from './lazy-with-prefetch.ts';
 
 const OutcomeCard = lazyWithPrefetch(async () => (await import('./outcome-card.tsx')).OutcomeCard);
@@ -37,13 +37,13 @@ export function OutcomeBadge({
   run,
   inHeader = false,
   onChecks = null,
-}: BadgeProps & { run: JudgedRun; onChecks?: (() => void) | null }) {
+}: BadgeProps & { run: RunWithOutcome; onChecks?: (() => void) | null }) {
   const [open, setOpen] = useState(false);
   const { outcome } = run;
   const { Icon, tone } = badgeStyleOf(outcome);
   const words = resultLabel(outcome);
   return (
-    <CardButton
+    <PopoverButton
       open={open}
       setOpen={setOpen}
       card={(place) => <OutcomeCard {...place} run={run} onChecks={onChecks} />}
@@ -53,7 +53,7 @@ export function OutcomeBadge({
     >
       <Icon size={13} aria-hidden="true" />
       <span className={inHeader ? 'max-lg:sr-only' : undefined}>{words}</span>
-    </CardButton>
+    </PopoverButton>
   );
 }
 

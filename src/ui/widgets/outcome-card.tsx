@@ -1,15 +1,15 @@
-import { outcomePartsOf } from '../narration/outcome-parts.ts';
-import type { JudgedRun } from '../narration/outcome-parts.ts';
+import { outcomeTextSectionsOf } from '../narration/outcome-parts.ts';
+import type { RunWithOutcome } from '../narration/outcome-parts.ts';
 import { say } from '../strings/index.ts';
-import type { CardAnchorProps } from './card-button.tsx';
+import type { PopoverAnchorProps } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { NoBreakText } from './no-break-text.tsx';
 
 /** Lists the parts of a run's outcome, such as safety, service, delivery and what was not judged, each in a few sentences. */
-export function OutcomeParts({ run }: { run: JudgedRun }) {
+export function OutcomeSectionList({ run }: { run: RunWithOutcome }) {
   return (
     <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
-      {outcomePartsOf(run).map(({ id, sentences }) => (
+      {outcomeTextSectionsOf(run).map(({ id, sentences }) => (
         <div key={id} className="contents" data-outcome-part={id}>
           <dt className="font-semibold">{say.outcome.parts[id]}</dt>
           <dd className="min-w-0 break-words text-ink-2">
@@ -25,7 +25,7 @@ export function OutcomeCard({
   run,
   onChecks,
   ...place
-}: CardAnchorProps & { run: JudgedRun; onChecks: (() => void) | null }) {
+}: PopoverAnchorProps & { run: RunWithOutcome; onChecks: (() => void) | null }) {
   const words = say.outcome;
   return (
     <FloatingCard
@@ -33,7 +33,7 @@ export function OutcomeCard({
       label={words.title}
       className="max-h-(--radix-popover-content-available-height) w-[400px] max-w-[calc(100vw-16px)] overflow-y-auto p-3 text-xs"
     >
-      <OutcomeParts run={run} />
+      <OutcomeSectionList run={run} />
       <div className="mt-3 flex items-center justify-between gap-3 border-t border-hairline pt-2 text-ink-2">
         {run.outcome.atRest ? words.atRest : words.notAtRest}
         {onChecks !== null && (

@@ -5,7 +5,7 @@ import { selectRange } from '../state/range.ts';
 import { say } from '../strings/index.ts';
 
 /** The chip that shows that the Log and Messages tools are limited to the chart's selected time range. A click clears the range. */
-export function RangeChip({ range }: { range: TimeRange }) {
+export function TimeRangeFilterChip({ range }: { range: TimeRange }) {
   const { controller } = usePage();
   return (
     <span className="chips">

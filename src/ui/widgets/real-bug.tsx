@@ -1,7 +1,7 @@
 import { Info } from 'lucide-react';
 import { reportUrl } from '../../scenario/library/known-bugs.ts';
 import { usePage } from '../state/context.ts';
-import { bugAfter, bugHref, realBugOf } from '../state/real-bugs.ts';
+import { nextRealBug, bugHref, realBugOf } from '../state/real-bugs.ts';
 import type { RealBug } from '../state/real-bugs.ts';
 import { bugsEn } from '../strings/en/bugs.ts';
 import { lazyStrings } from '../strings/index.ts';
@@ -43,14 +43,18 @@ export function UnreproducedBugNote({ story }: { story: string }) {
 export function NextBugButton({ bug }: { bug: RealBug }) {
   const page = usePage();
   return (
-    <button type="button" className="btn btn-ink" onClick={() => page.openFragment(bugHref(bugAfter(bug)))}>
+    <button
+      type="button"
+      className="btn btn-ink"
+      onClick={() => page.openFragment(bugHref(nextRealBug(bug)))}
+    >
       {words().next}
     </button>
   );
 }
 
 /** A button that plays a real bug's story as written, that is with the safety rule that fixes the bug. */
-export function PlayFixedButton({ bug: { story, rule } }: { bug: RealBug }) {
+export function PlayWithBugFixButton({ bug: { story, rule } }: { bug: RealBug }) {
   const page = usePage();
   return (
     <button type="button" className="btn" onClick={() => page.openStory(story)}>

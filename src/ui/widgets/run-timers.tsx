@@ -3,7 +3,7 @@ import { memo, useState } from 'react';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { CardButton } from './card-button.tsx';
+import { PopoverButton } from './card-button.tsx';
 import { lazyWithPrefetch } from './lazy-with-prefetch.ts';
 import { TimersLabel } from './timers-switch.tsx';
 
@@ -20,7 +20,7 @@ export const TimerPresetButton = memo(function TimerPresetButton() {
   const { timers, changes, canSwitch } = timersInUseOf(scenario);
   if (!canSwitch) return <TimersLabel scenario={scenario} />;
   return (
-    <CardButton
+    <PopoverButton
       open={isOpen}
       setOpen={setOpen}
       card={(place) => <TimersCard {...place} scenario={scenario} />}
@@ -30,6 +30,6 @@ export const TimerPresetButton = memo(function TimerPresetButton() {
       {say.timers.buttons[timers]}
       {changes.length > 0 && ` +${changes.length}`}
       <ChevronDown size={13} aria-hidden="true" />
-    </CardButton>
+    </PopoverButton>
   );
 });

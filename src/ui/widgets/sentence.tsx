@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
-import { firstTrue } from '../base/first-true.ts';
+import { firstTrueKey } from '../base/first-true.ts';
 import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { widthInLetters } from '../strings/format.ts';
 
@@ -14,7 +14,10 @@ const LEAST_PX = 11;
  */
 export function HeadlineSentence({ words, children }: { words: string; children?: ReactNode }) {
   const letters = widthInLetters(stripMarkup(words));
-  const length = firstTrue({ longest: letters > 210, long: letters > 108, middling: letters > 84 }, 'short');
+  const length = firstTrueKey(
+    { longest: letters > 210, long: letters > 108, middling: letters > 84 },
+    'short',
+  );
   const box = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => (box.current === null ? undefined : keepFitted(box.current)), [words]);
   return (

@@ -4,12 +4,12 @@ import { usePage, useUi } from '../state/context.ts';
 import { rerunWithTimerPreset } from '../state/rerun.ts';
 import { hasDock, showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import type { CardAnchorProps } from './card-button.tsx';
+import type { PopoverAnchorProps } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { TimersSwitch } from './timers-switch.tsx';
 
 /** The popover that switches the open run between production and fast timeouts. It closes after a switch, because it covers the chart. */
-export function TimersCard({ scenario, ...place }: CardAnchorProps & { scenario: ScenarioDoc }) {
+export function TimersCard({ scenario, ...place }: PopoverAnchorProps & { scenario: ScenarioDoc }) {
   const { controller } = usePage();
   const hasInspector = useUi(hasDock);
   const words = say.timers;

@@ -72,6 +72,6 @@ export function useDisplayMode(takenPx = 0): DisplayMode {
 }
 
 /** Returns the style that sets `--u`, the CSS unit by which `story.css` sizes everything. */
-export function unitStyle({ unit }: Pick<DisplayMode, 'unit'>): CSSProperties & { '--u': string } {
+export function cssScaleUnitStyle({ unit }: Pick<DisplayMode, 'unit'>): CSSProperties & { '--u': string } {
   return { '--u': `${unit}px` };
 }

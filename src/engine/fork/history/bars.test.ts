@@ -10,16 +10,16 @@ import {
 import type { TimedViolation } from '../../../model/fork.ts';
 import type { RaceStateId } from '../../../model/history.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import { raceScopeOfTrace } from '../testing.ts';
-import { buildStateBars, type TracedStateBar } from './bars.ts';
+import { raceDiagramScopeOfTrace } from '../testing.ts';
+import { buildStateBars, type RaceDiagramBarWithTrace } from './bars.ts';
 
-const brief = ({ lane, from, to }: TracedStateBar) =>
+const brief = ({ lane, from, to }: RaceDiagramBarWithTrace) =>
   `${lane} ${from / US_PER_MS}-${to === null ? '' : to / US_PER_MS}`;
 
 /** The bars of one state, each like `store-1 10-20`. An open bar has no end. */
 function barsIn(state: RaceStateId, text: string, origin: TimedViolation) {
   const trace = parseTestTrace(text);
-  return buildStateBars(trace.records, [], origin.at, raceScopeOfTrace(trace, origin)).filter(
+  return buildStateBars(trace.records, [], origin.at, raceDiagramScopeOfTrace(trace, origin)).filter(
     (bar) => bar.state === state,
   );
 }
@@ -402,7 +402,7 @@ describe('a lease', () => {
     more = [testCard(0, '')],
   ) {
     const { records, cards } = parseTestTrace(`* 1 store-1 ts.flushed region=1\n${text}`);
-    const focus = raceScopeOfTrace({ records, cards: [...cards, ...more] }, origin);
+    const focus = raceDiagramScopeOfTrace({ records, cards: [...cards, ...more] }, origin);
     return buildStateBars(records, changes, origin.at, focus).flatMap((bar) =>
       bar.state === 'lease' ? brief(bar) : [],
     );

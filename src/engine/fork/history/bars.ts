@@ -1,14 +1,17 @@
-import type { RaceBar, RaceBarOf, RaceStateId } from '../../../model/history.ts';
+import type { RaceDiagramBar, RaceDiagramBarOf, RaceStateId } from '../../../model/history.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import { recordsOfKind } from '../lookups.ts';
 import type { LeaseChange } from '../recording.ts';
 import type { RaceDiagramScope } from './scope.ts';
 import { isEventOfKind, isLeaseCheck, losesLock, releasesLock, STATE_BAR_SPECS } from './states.ts';
-import type { RecordedState, StateBarSpec } from './states.ts';
+import type { TracedRaceStateId, StateBarSpec } from './states.ts';
 
 /** A bar in the timeline diagram of a race, with the queue item that began it and the record that ended it. */
-export type TracedStateBar<State extends RaceStateId = RaceStateId> = Extract<RaceBar, RaceBarOf<State>> & {
+export type RaceDiagramBarWithTrace<State extends RaceStateId = RaceStateId> = Extract<
+  RaceDiagramBar,
+  RaceDiagramBarOf<State>
+> & {
   readonly item: number;
   readonly last: TraceRecord | null;
 };
@@ -19,8 +22,8 @@ export function buildStateBars(
   leases: readonly LeaseChange[],
   end: SimTime,
   focus: RaceDiagramScope,
-): TracedStateBar[] {
-  const recorded = (Object.keys(STATE_BAR_SPECS) as RecordedState[]).flatMap((state) =>
+): RaceDiagramBarWithTrace[] {
+  const recorded = (Object.keys(STATE_BAR_SPECS) as TracedRaceStateId[]).flatMap((state) =>
     follow(state, records, focus),
   );
   return [
@@ -30,14 +33,15 @@ export function buildStateBars(
   ];
 }
 
-function follow<State extends RecordedState>(
+function follow<State extends TracedRaceStateId>(
   state: State,
   records: readonly TraceRecord[],
   focus: RaceDiagramScope,
-): TracedStateBar[] {
+): RaceDiagramBarWithTrace[] {
   const { when, begins, lane, ends }: StateBarSpec<State> = STATE_BAR_SPECS[state];
   if (!when(focus)) return [];
-  const bars: (RaceBarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] = [];
+  const bars: (RaceDiagramBarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] =
+    [];
   let open: typeof bars = [];
   for (const record of records) {
     for (const bar of open) if (ends(record, bar, focus)) Object.assign(bar, { to: record.at, last: record });
@@ -57,10 +61,13 @@ function follow<State extends RecordedState>(
     open.push(bar);
   }
   // The cast is needed because the compiler cannot relate the type parameter `State` to that state's event type.
-  return bars as TracedStateBar[];
+  return bars as RaceDiagramBarWithTrace[];
 }
 
-function withSubscriber(bar: TracedStateBar, records: readonly TraceRecord[]): TracedStateBar {
+function withSubscriber(
+  bar: RaceDiagramBarWithTrace,
+  records: readonly TraceRecord[],
+): RaceDiagramBarWithTrace {
   if (bar.state !== 'scans' && bar.state !== 'subscription') return bar;
   const feeds = recordsOfKind(records, 'cdc.subscribed').filter(
     ({ event }) => event.region === bar.event.region,
@@ -77,7 +84,10 @@ function withSubscriber(bar: TracedStateBar, records: readonly TraceRecord[]): T
  * Returns the race diagram's bar for the time in which a transaction continues after its in-memory lock was lost; empty if the lock was not
  * lost.
  */
-function lostLock(lock: TracedStateBar<'lock'>, records: readonly TraceRecord[]): TracedStateBar[] {
+function lostLock(
+  lock: RaceDiagramBarWithTrace<'lock'>,
+  records: readonly TraceRecord[],
+): RaceDiagramBarWithTrace[] {
   const { event, last: lost } = lock;
   if (lost === null || event.kind !== 'txn.locked' || !losesLock(lost, lock)) return [];
   const isEnd = (record: TraceRecord) =>
@@ -104,10 +114,10 @@ function leaseBars(
   records: readonly TraceRecord[],
   end: SimTime,
   focus: RaceDiagramScope,
-): TracedStateBar[] {
+): RaceDiagramBarWithTrace[] {
   if (!isLeaseCheck(focus.harm)) return [];
   const holders = holdersIn(focus);
-  const bars: (TracedStateBar<'lease'> & { readonly to: SimTime })[] = [];
+  const bars: (RaceDiagramBarWithTrace<'lease'> & { readonly to: SimTime })[] = [];
   for (const { at, by: lane, item, region, until } of changes) {
     if (at > end || !holders.includes(lane) || !focus.regions.has(region)) continue;
     const i = bars.findLastIndex((bar) => bar.lane === lane && bar.event.region === region);

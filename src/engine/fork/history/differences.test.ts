@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
-import type { EventCard, TimedViolation } from '../../../model/fork.ts';
-import type { ForbiddenOverlap } from '../../../model/history.ts';
-import { raceScopeOfTrace, fakeSearchResult } from '../testing.ts';
+import type { ExplanationCard, TimedViolation } from '../../../model/fork.ts';
+import type { ForbiddenStateOverlap } from '../../../model/history.ts';
+import { raceDiagramScopeOfTrace, fakeSearchResult } from '../testing.ts';
 import { buildStateBars } from './bars.ts';
 import { differencesWithRuleOn } from './differences.ts';
 
@@ -11,8 +11,8 @@ const STEP = '! 400 store-1 raw.locked key=a region=1';
 
 interface Given {
   readonly origin?: TimedViolation;
-  readonly instead?: readonly EventCard[];
-  readonly overlaps?: readonly ForbiddenOverlap[];
+  readonly instead?: readonly ExplanationCard[];
+  readonly overlaps?: readonly ForbiddenStateOverlap[];
 }
 
 /** Compares the run without the rule with the run that has it from its step on. */
@@ -22,7 +22,7 @@ function differences(
   { origin = STALE_READ, instead = [], overlaps = [] }: Given = {},
 ) {
   const search = fakeSearchResult(broken, saved);
-  const focus = raceScopeOfTrace(search, origin);
+  const focus = raceDiagramScopeOfTrace(search, origin);
   return differencesWithRuleOn(
     search,
     instead,
@@ -102,7 +102,7 @@ describe('a harmed request', () => {
 describe('of two leaders at once', () => {
   const role = (time: number, store: number, to: string) =>
     `${time} store-${store} raft.role-changed region=1 role=${to}`;
-  const overlaps: ForbiddenOverlap[] = [{ bars: [0, 1], from: ms(500), to: null }];
+  const overlaps: ForbiddenStateOverlap[] = [{ bars: [0, 1], from: ms(500), to: null }];
   const SECOND = role(500, 2, 'leader');
   const withRule = (saved: string, more = '', given = { overlaps }) =>
     differences([role(100, 1, 'leader'), STEP, `* ${SECOND}`, more].join('\n'), saved, given);

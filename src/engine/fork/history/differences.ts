@@ -1,8 +1,13 @@
 import { VIOLATION_GRACE_US } from '../../../model/fork.ts';
-import type { EventCard, CardEvent } from '../../../model/fork.ts';
-import type { RaceBar, RuleDifference, ForbiddenOverlap, RaceStateId } from '../../../model/history.ts';
+import type { ExplanationCard, ExplanationEvent } from '../../../model/fork.ts';
+import type {
+  RaceDiagramBar,
+  DifferenceWithRuleOn,
+  ForbiddenStateOverlap,
+  RaceStateId,
+} from '../../../model/history.ts';
 import type { TraceEvent, TraceRecord } from '../../../model/trace.ts';
-import type { StepSearchResult as Searched } from '../search.ts';
+import type { DecisiveStepSearchResult as Searched } from '../search.ts';
 import { buildStateBars } from './bars.ts';
 import type { RaceDiagramScope } from './scope.ts';
 import { isEventOfKind } from './states.ts';
@@ -30,11 +35,11 @@ const IDENTITY = [
  */
 export function differencesWithRuleOn(
   { broken, step, saved }: Searched,
-  instead: readonly EventCard[],
-  bars: readonly RaceBar[],
-  overlaps: readonly ForbiddenOverlap[],
+  instead: readonly ExplanationCard[],
+  bars: readonly RaceDiagramBar[],
+  overlaps: readonly ForbiddenStateOverlap[],
   focus: RaceDiagramScope,
-): RuleDifference[] {
+): DifferenceWithRuleOn[] {
   if (step === null) return [];
   const later = saved.records.filter(({ n }) => n >= step.n);
   const leases = [...broken.leases.filter(({ at }) => at < step.at), ...saved.leases];
@@ -45,7 +50,7 @@ export function differencesWithRuleOn(
     end + VIOLATION_GRACE_US,
     focus,
   );
-  const ofBars = bars.flatMap((bar, i): RuleDifference[] => {
+  const ofBars = bars.flatMap((bar, i): DifferenceWithRuleOn[] => {
     const isRival = bar.state === 'leads' || bar.state === 'replicates';
     if (!WATCHED.includes(bar.state) || (bar.to ?? end) < step.at) return [];
     if (isRival && !overlaps.some((overlap) => overlap.bars.includes(i))) return [];
@@ -62,7 +67,7 @@ export function differencesWithRuleOn(
     return at >= step.at && at < limit ? [{ is: 'end', bar: i, at }] : [];
   });
   const own = instead.flatMap(({ process: lane, at, events }) =>
-    events.map((event): RuleDifference => ({ is: 'event', lane, at, event })),
+    events.map((event): DifferenceWithRuleOn => ({ is: 'event', lane, at, event })),
   );
   const fate = fateOf(focus, later, step.at).filter(
     (each) =>
@@ -73,7 +78,7 @@ export function differencesWithRuleOn(
       ),
   );
   // Do not report a missing event if the state that it begins is already reported as missing.
-  const isTold = (each: RuleDifference) =>
+  const isTold = (each: DifferenceWithRuleOn) =>
     each.is === 'no-event' &&
     ofBars.some(
       (other) => other.is === 'no-bar' && bars[other.bar]?.event === focus.cards[each.card]?.events[0],
@@ -87,7 +92,7 @@ export function differencesWithRuleOn(
  */
 function harmedIn({
   cards,
-}: RaceDiagramScope): { readonly card: number; readonly event: CardEvent } | undefined {
+}: RaceDiagramScope): { readonly card: number; readonly event: ExplanationEvent } | undefined {
   const copy = cards.findLastIndex(({ events }) =>
     events.some((event) => 'sourceTs' in event && event.sourceTs > 0),
   );
@@ -96,7 +101,11 @@ function harmedIn({
   return event && { card, event };
 }
 
-function fateOf(focus: RaceDiagramScope, later: readonly TraceRecord[], stepAt: number): RuleDifference[] {
+function fateOf(
+  focus: RaceDiagramScope,
+  later: readonly TraceRecord[],
+  stepAt: number,
+): DifferenceWithRuleOn[] {
   const harmed = harmedIn(focus);
   const { at = -1, process } = focus.cards[harmed?.card ?? -1] ?? {};
   if (harmed === undefined || at < stepAt) return [];

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { testMessage, ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import type { SentMessage } from '../../../model/fork.ts';
 import type { HandledQueueItem } from '../recording.ts';
-import { fakeDeliveryItem, raceScopeOfTrace, queueItemMap } from '../testing.ts';
+import { fakeDeliveryItem, raceDiagramScopeOfTrace, queueItemMap } from '../testing.ts';
 import { buildStateBars } from './bars.ts';
 import { raceDiagramMessages } from './flights.ts';
 
@@ -21,7 +21,7 @@ function flights(text: string, { arrow = [], last, items = {} }: Given) {
   const cards = trace.cards.map((card, i, all) =>
     last !== undefined && i === all.length - 1 ? { ...card, messages: [last] } : card,
   );
-  const focus = raceScopeOfTrace({ ...trace, cards }, LOSS);
+  const focus = raceDiagramScopeOfTrace({ ...trace, cards }, LOSS);
   return raceDiagramMessages(
     [{ from: 0, to: 1, messages: arrow }],
     buildStateBars(trace.records, [], LOSS.at, focus),

@@ -1,10 +1,10 @@
 import { isSlowMessage } from '../../../model/fork.ts';
-import type { CardArrow, EventCard, SentMessage } from '../../../model/fork.ts';
-import type { HistoryMessage } from '../../../model/history.ts';
+import type { ExplanationArrow, ExplanationCard, SentMessage } from '../../../model/fork.ts';
+import type { RaceDiagramMessage } from '../../../model/history.ts';
 import { isEventOfKind } from './states.ts';
-import { messagesSentByItem, messagesLeadingToItem } from '../messages.ts';
+import { messagesSentWhileHandling, causalMessageChainTo } from '../messages.ts';
 import type { HandledQueueItem } from '../recording.ts';
-import type { TracedStateBar } from './bars.ts';
+import type { RaceDiagramBarWithTrace } from './bars.ts';
 import type { RaceDiagramScope } from './scope.ts';
 
 /** The kinds of message that a race diagram may draw as the cause of a displayed event, even if the message was not slow. */
@@ -25,11 +25,11 @@ const TELLING: readonly string[] = [
  * one that begins a lease or a scan.
  */
 export function raceDiagramMessages(
-  arrows: readonly CardArrow[],
-  bars: readonly TracedStateBar[],
+  arrows: readonly ExplanationArrow[],
+  bars: readonly RaceDiagramBarWithTrace[],
   items: ReadonlyMap<number, HandledQueueItem>,
   focus: RaceDiagramScope,
-): HistoryMessage[] {
+): RaceDiagramMessage[] {
   // A message to a frozen process waits in its socket, so its delay is not the network's.
   const isHeld = ({ to, at }: SentMessage) =>
     bars.some((bar) => bar.state === 'frozen' && bar.lane === to && bar.to === at);
@@ -41,7 +41,7 @@ export function raceDiagramMessages(
     ...focus.cards.flatMap((card) => ofCard(card, items, focus)),
     ...bars.flatMap(({ state, from, item }) =>
       (state === 'lease' || state === 'scans') && from > first
-        ? messagesLeadingToItem(items, item, []).messages.slice(-1).filter(isSlowMessage)
+        ? causalMessageChainTo(items, item, []).messages.slice(-1).filter(isSlowMessage)
         : [],
     ),
   ].filter(
@@ -58,7 +58,7 @@ export function raceDiagramMessages(
 }
 
 function ofCard(
-  { events: [event], messages, isStep }: EventCard,
+  { events: [event], messages, isStep }: ExplanationCard,
   items: ReadonlyMap<number, HandledQueueItem>,
   focus: RaceDiagramScope,
 ): SentMessage[] {
@@ -67,7 +67,7 @@ function ofCard(
   if (event === undefined || record === undefined) return isStep ? last.filter(isSlowMessage) : [];
   if (isEventOfKind(event, 'cdc.resolved', 'cdc.sent')) {
     const kind = event.kind === 'cdc.sent' ? 'cdc.events' : event.kind;
-    return messagesSentByItem(items, record.item)
+    return messagesSentWhileHandling(items, record.item)
       .filter((message) => message.kind === kind)
       .slice(0, 1);
   }

@@ -1,15 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { testMessage, ms, testViolation } from '../../../model/fork-testing.ts';
-import type { CardArrow, TimedViolation } from '../../../model/fork.ts';
+import type { ExplanationArrow, TimedViolation } from '../../../model/fork.ts';
 import { fakeSearchResult } from '../testing.ts';
-import { buildRaceHistory } from './index.ts';
+import { buildRaceDiagram } from './index.ts';
 
 const STALE_READ = testViolation(1000, 'linearizability.read', 'a');
 const OTHER = testViolation(1000, 'causality.earlier', 'a');
 
-function history(trace: string, origin: TimedViolation = STALE_READ, saved = '', arrows: CardArrow[] = []) {
+function history(
+  trace: string,
+  origin: TimedViolation = STALE_READ,
+  saved = '',
+  arrows: ExplanationArrow[] = [],
+) {
   const search = fakeSearchResult(`${trace}\n1000 - check.violated check=${origin.check}`, saved);
-  return buildRaceHistory(search, { cards: search.cards, arrows, instead: [] }, origin);
+  return buildRaceDiagram(search, { cards: search.cards, arrows, instead: [] }, origin);
 }
 
 const role = (time: number, store: number, to: string, region = 1) =>

@@ -1,17 +1,17 @@
 import { isSlowMessage } from '../../../model/fork.ts';
-import type { Fork, TimedViolation } from '../../../model/fork.ts';
+import type { ForkExplanation, TimedViolation } from '../../../model/fork.ts';
 import type {
-  RaceBar,
-  HistoryMessage,
-  RaceHistory,
-  ForbiddenOverlap,
+  RaceDiagramBar,
+  RaceDiagramMessage,
+  RaceDiagramData,
+  ForbiddenStateOverlap,
   RaceStateId,
 } from '../../../model/history.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { recordsBeforeViolation } from '../choose.ts';
-import type { StepSearchResult as Searched } from '../search.ts';
+import type { DecisiveStepSearchResult as Searched } from '../search.ts';
 import { buildStateBars } from './bars.ts';
-import type { TracedStateBar } from './bars.ts';
+import type { RaceDiagramBarWithTrace } from './bars.ts';
 import { differencesWithRuleOn } from './differences.ts';
 import { raceDiagramMessages } from './flights.ts';
 import { RaceDiagramScope } from './scope.ts';
@@ -55,11 +55,11 @@ const HALFWAY: readonly RaceStateId[] = [
  * Builds the timeline diagram (lanes, bars and arrows) of a failure that is a race. Returns null if the failure is no race, or the diagram
  * would be too large.
  */
-export function buildRaceHistory(
+export function buildRaceDiagram(
   found: Searched,
-  { cards, arrows, instead }: Pick<Fork, 'cards' | 'arrows' | 'instead'>,
+  { cards, arrows, instead }: Pick<ForkExplanation, 'cards' | 'arrows' | 'instead'>,
   origin: TimedViolation,
-): RaceHistory | null {
+): RaceDiagramData | null {
   const { records, leases, items } = found.broken;
   const focus = new RaceDiagramScope(cards, origin, recordsBeforeViolation(records, origin));
   const all = buildStateBars(focus.past, leases, origin.at, focus).filter((bar) => touchesCard(bar, focus));
@@ -78,7 +78,7 @@ export function buildRaceHistory(
   const overlaps = overlapsOf(shown, focus);
   if (lanes.length > LANES_MAX || shown.length > BARS_MAX || !isRace(shown, arriving, overlaps, focus))
     return null;
-  const bars = shown.map(({ item: _item, last: _last, ...bar }): RaceBar => bar);
+  const bars = shown.map(({ item: _item, last: _last, ...bar }): RaceDiagramBar => bar);
   return {
     lanes,
     bars,
@@ -89,7 +89,7 @@ export function buildRaceHistory(
   };
 }
 
-function touchesCard(bar: TracedStateBar, focus: RaceDiagramScope): boolean {
+function touchesCard(bar: RaceDiagramBarWithTrace, focus: RaceDiagramScope): boolean {
   const { cards, origin } = focus;
   const to = bar.to ?? origin.at;
   const holds = ({ at }: { readonly at: SimTime }) =>
@@ -113,18 +113,21 @@ function touchesCard(bar: TracedStateBar, focus: RaceDiagramScope): boolean {
   return isOwn || cards.some(holds);
 }
 
-function overlapsOf(bars: readonly TracedStateBar[], focus: RaceDiagramScope): ForbiddenOverlap[] {
+function overlapsOf(
+  bars: readonly RaceDiagramBarWithTrace[],
+  focus: RaceDiagramScope,
+): ForbiddenStateOverlap[] {
   const end = focus.origin.at;
   // A leader that has applied a merge also leads the keys of the source Region.
-  const claimOf = (bar: TracedStateBar): string | null => {
+  const claimOf = (bar: RaceDiagramBarWithTrace): string | null => {
     if (bar.state === 'merged') return leadsAt(bar, focus) ? `leads ${bar.event.source}` : null;
     if (!EXCLUSIVE.includes(bar.state)) return null;
     return bar.state === 'leads' ? `leads ${bar.event.region}` : bar.state;
   };
-  const until = (bar: TracedStateBar) =>
+  const until = (bar: RaceDiagramBarWithTrace) =>
     (bar.state === 'merged' ? (leadsUntil(bar, focus) ?? bar.to) : bar.to) ?? Infinity;
   return bars.flatMap((a, i) =>
-    bars.flatMap((b, j): ForbiddenOverlap[] => {
+    bars.flatMap((b, j): ForbiddenStateOverlap[] => {
       const [from, to] = [Math.max(a.from, b.from), Math.min(until(a), until(b))];
       const isClash = i < j && a.lane !== b.lane && claimOf(a) !== null && claimOf(a) === claimOf(b);
       return isClash && Math.min(to, end) - from > HANDOVER_US
@@ -134,7 +137,7 @@ function overlapsOf(bars: readonly TracedStateBar[], focus: RaceDiagramScope): F
   );
 }
 
-function rolesOf({ lane, event: { region } }: TracedStateBar<'merged'>, { past }: RaceDiagramScope) {
+function rolesOf({ lane, event: { region } }: RaceDiagramBarWithTrace<'merged'>, { past }: RaceDiagramScope) {
   return past.flatMap(({ at, by, event }) => {
     if (isEventOfKind(event, 'process.crashed') && event.process === lane) return { at, role: 'down' };
     return by === lane && isEventOfKind(event, 'raft.role-changed') && event.region === region
@@ -143,9 +146,9 @@ function rolesOf({ lane, event: { region } }: TracedStateBar<'merged'>, { past }
   });
 }
 
-const leadsAt = (bar: TracedStateBar<'merged'>, focus: RaceDiagramScope) =>
+const leadsAt = (bar: RaceDiagramBarWithTrace<'merged'>, focus: RaceDiagramScope) =>
   rolesOf(bar, focus).findLast(({ at }) => at <= bar.from)?.role === 'leader';
-const leadsUntil = (bar: TracedStateBar<'merged'>, focus: RaceDiagramScope) =>
+const leadsUntil = (bar: RaceDiagramBarWithTrace<'merged'>, focus: RaceDiagramScope) =>
   rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
 
 /**
@@ -154,9 +157,9 @@ const leadsUntil = (bar: TracedStateBar<'merged'>, focus: RaceDiagramScope) =>
  * is half done.
  */
 function isRace(
-  bars: readonly TracedStateBar[],
-  flights: readonly HistoryMessage[],
-  overlaps: readonly ForbiddenOverlap[],
+  bars: readonly RaceDiagramBarWithTrace[],
+  flights: readonly RaceDiagramMessage[],
+  overlaps: readonly ForbiddenStateOverlap[],
   { cards, origin }: RaceDiagramScope,
 ): boolean {
   const since = cards.find(({ isStep }) => isStep)?.at ?? origin.at;
@@ -166,7 +169,7 @@ function isRace(
   );
   // Tests whether a key event falls inside a process's state, such as its leadership. The event that ends the state in the normal way does
   // not count.
-  const isInside = (bar: TracedStateBar) =>
+  const isInside = (bar: RaceDiagramBarWithTrace) =>
     decisive.some(
       ({ at, events, isStep }) =>
         bar.from < at &&

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
-import { raceScopeOfTrace } from '../testing.ts';
+import { raceDiagramScopeOfTrace } from '../testing.ts';
 
 const focusOn = (trace: string, key = '') =>
-  raceScopeOfTrace(parseTestTrace(trace), testViolation(100, 'linearizability.read', key));
+  raceDiagramScopeOfTrace(parseTestTrace(trace), testViolation(100, 'linearizability.read', key));
 
 test('the key is the one that the violation names, or else the first on a card', () => {
   const trace = '* 1 store-1 raw.locked key=a\n* 2 store-1 raw.locked key=b';

@@ -1,4 +1,4 @@
-import type { EventCard, CardEvent, TimedViolation } from '../../../model/fork.ts';
+import type { ExplanationCard, ExplanationEvent, TimedViolation } from '../../../model/fork.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { recordsOfKind } from '../lookups.ts';
@@ -14,10 +14,10 @@ export class RaceDiagramScope {
   readonly key: string;
   readonly regions: ReadonlySet<RegionId>;
   readonly lanes: ReadonlySet<ProcessId>;
-  readonly events: readonly CardEvent[];
+  readonly events: readonly ExplanationEvent[];
 
   constructor(
-    readonly cards: readonly EventCard[],
+    readonly cards: readonly ExplanationCard[],
     readonly origin: TimedViolation,
     /** The trace records that precede the violation. */
     readonly past: readonly TraceRecord[],

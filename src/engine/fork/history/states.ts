@@ -1,31 +1,31 @@
-import type { RaceStateEvents, RaceStateId } from '../../../model/history.ts';
+import type { StartEventByRaceState, RaceStateId } from '../../../model/history.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { rangeContains } from '../../../model/region.ts';
-import { TARGET_WRITE_KINDS, WRITE_KINDS } from '../lookups.ts';
+import { SINK_WRITE_EVENT_KINDS, WRITE_EVENT_KINDS } from '../lookups.ts';
 import { processesAffectedBy } from '../relevance.ts';
 import type { RaceDiagramScope } from './scope.ts';
 
 /** A bar in the timeline diagram of a race that has begun and not yet ended. */
-export interface OpenStateBar<State extends RaceStateId = RaceStateId> {
+export interface UnfinishedStateBar<State extends RaceStateId = RaceStateId> {
   readonly lane: ProcessId;
-  readonly event: RaceStateEvents[State];
+  readonly event: StartEventByRaceState[State];
 }
 
 export interface StateBarSpec<State extends RaceStateId> {
   /** True if this kind of process state can help to explain the violation, and so belongs in its race diagram. */
   readonly when: (focus: RaceDiagramScope) => boolean;
   /** Returns the trace record's event if a process enters this state with it, and false otherwise. */
-  readonly begins: (record: TraceRecord, focus: RaceDiagramScope) => RaceStateEvents[State] | false;
+  readonly begins: (record: TraceRecord, focus: RaceDiagramScope) => StartEventByRaceState[State] | false;
   /** Returns the process in whose lane of the race diagram this state is drawn. By default that is the process that traced the record. */
-  readonly lane?: (event: RaceStateEvents[State], focus: RaceDiagramScope) => ProcessId;
-  readonly ends: (record: TraceRecord, bar: OpenStateBar<State>, focus: RaceDiagramScope) => boolean;
+  readonly lane?: (event: StartEventByRaceState[State], focus: RaceDiagramScope) => ProcessId;
+  readonly ends: (record: TraceRecord, bar: UnfinishedStateBar<State>, focus: RaceDiagramScope) => boolean;
   /** If set, a process in this state gets a lane in the race diagram even if no event in the violation's explanation is about it. */
   readonly bringsLane?: true;
 }
 
 /** The states in a race diagram that trace records begin and end. Leases and lost locks are derived separately. */
-export type RecordedState = Exclude<RaceStateId, 'lease' | 'lost-lock'>;
+export type TracedRaceStateId = Exclude<RaceStateId, 'lease' | 'lost-lock'>;
 
 const LEASES = ['read-your-writes', 'lease-disjoint'];
 const LOSSES = ['checkpoint-soundness', 'target-completeness', 'snapshot-cut'];
@@ -39,7 +39,7 @@ export const isEventOfKind = <Kind extends TraceKind>(
   ...kinds: readonly Kind[]
 ): event is EventOf<Kind> => (kinds as readonly string[]).includes(event.kind);
 
-const dies = ({ event }: TraceRecord, { lane }: Pick<OpenStateBar, 'lane'>) =>
+const dies = ({ event }: TraceRecord, { lane }: Pick<UnfinishedStateBar, 'lane'>) =>
   isEventOfKind(event, 'process.crashed') && event.process === lane;
 
 /** True if the record is an event of one of these kinds, with the same process and Region as the race diagram's state `bar`. */
@@ -51,7 +51,7 @@ const inRegion = (
 
 const ofFeed = (
   { by, event }: TraceRecord,
-  bar: OpenStateBar<'scans' | 'subscription'>,
+  bar: UnfinishedStateBar<'scans' | 'subscription'>,
   ...kinds: readonly TraceKind[]
 ) =>
   by === bar.lane &&
@@ -69,7 +69,7 @@ const onCard =
     isEventOfKind(event, ...kinds) && focus.isOnCard(event) && event;
 
 const upstreamWrite = ({ event }: TraceRecord, focus: RaceDiagramScope) =>
-  isEventOfKind(event, ...WRITE_KINDS) &&
+  isEventOfKind(event, ...WRITE_EVENT_KINDS) &&
   event.sourceTs === 0 &&
   event.key === focus.key &&
   focus.isOnCard(event) &&
@@ -79,7 +79,7 @@ const upstreamWrite = ({ event }: TraceRecord, focus: RaceDiagramScope) =>
  * When each process state in the timeline diagram of a race begins and ends. The table describes the protocols, and nothing about a
  * particular story or rule.
  */
-export const STATE_BAR_SPECS: { readonly [State in RecordedState]: StateBarSpec<State> } = {
+export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarSpec<State> } = {
   leads: {
     bringsLane: true,
     when: (focus) =>
@@ -239,8 +239,8 @@ export const STATE_BAR_SPECS: { readonly [State in RecordedState]: StateBarSpec<
     when: (focus) => focus.isOf(...LOSSES) && !focus.hasCopies,
     begins: upstreamWrite,
     ends: ({ event }, { event: { key, ts } }) =>
-      (isEventOfKind(event, ...WRITE_KINDS) && event.key === key && event.sourceTs === ts) ||
-      (isEventOfKind(event, ...TARGET_WRITE_KINDS) &&
+      (isEventOfKind(event, ...WRITE_EVENT_KINDS) && event.key === key && event.sourceTs === ts) ||
+      (isEventOfKind(event, ...SINK_WRITE_EVENT_KINDS) &&
         event.keys.some((each, i) => each === key && event.tss[i] === ts)),
   },
   'not-sent': {
@@ -276,7 +276,10 @@ export const STATE_BAR_SPECS: { readonly [State in RecordedState]: StateBarSpec<
   },
 };
 
-export function releasesLock({ event }: TraceRecord, { key, startTs }: RaceStateEvents['lock']): boolean {
+export function releasesLock(
+  { event }: TraceRecord,
+  { key, startTs }: StartEventByRaceState['lock'],
+): boolean {
   return (
     isEventOfKind(event, 'txn.commit-proposed', 'txn.rollback-proposed', 'txn.unlocked') &&
     event.startTs === startTs &&
@@ -284,7 +287,7 @@ export function releasesLock({ event }: TraceRecord, { key, startTs }: RaceState
   );
 }
 
-export function losesLock(record: TraceRecord, bar: OpenStateBar<'lock'>): boolean {
+export function losesLock(record: TraceRecord, bar: UnfinishedStateBar<'lock'>): boolean {
   const isInMemory = bar.event.kind === 'txn.locked' && bar.event.kept === 'memory';
   return isInMemory && (dies(record, bar) || inRegion(record, bar, 'txn.locks-lost'));
 }

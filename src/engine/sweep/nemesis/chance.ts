@@ -46,6 +46,6 @@ export function drawDuration(longestUs: number, octaves: number, rng: Rng): numb
 }
 
 /** The election timeout, which is the unit of the nemesis's times so that they fit the timers of any story. */
-export function electionUsOf({ config: { raft } }: ScenarioDoc): number {
+export function electionTimeoutUsOf({ config: { raft } }: ScenarioDoc): number {
   return raft.electionTicks * raft.tickUs;
 }

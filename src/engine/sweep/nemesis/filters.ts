@@ -37,7 +37,7 @@ export function drawFilters({ cluster }: ScenarioDoc, rng: Rng): readonly Change
 }
 
 /** True if `action` renames a table into or out of some changefeed's filter. */
-export function crossesFilter(action: Action, { cluster }: ScenarioDoc): boolean {
+export function isRenameAcrossFilter(action: Action, { cluster }: ScenarioDoc): boolean {
   if (action.do !== 'ddl' || action.to === undefined) return false;
   const [from, to] = [qualifiedTableName(action.table), qualifiedTableName(action.to)];
   return cluster.changefeeds.some(({ filter }) => filterAccepts(filter, from) !== filterAccepts(filter, to));

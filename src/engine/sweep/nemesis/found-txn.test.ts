@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { PlayedRun, S, storyVariantOf } from '../../recovery/testing.ts';
+import { QueryableTestRun, SECOND_US, storyVariantOf } from '../../recovery/testing.ts';
 
 // The common cause of several failing seeds: a transaction starts over while answers to its previous attempt are in flight.
 test('sixteen threads on four accounts and slow disks keep every transaction whole', () => {
   const bank = { kind: 'bank', id: 'b', threads: 16, accounts: 4, thinkUs: 0 };
   const set = ['cluster.changefeeds=[]', 'config.disk.fsyncUs=5ms', `workload=${JSON.stringify([bank])}`];
-  const run = new PlayedRun({ ...storyVariantOf('txn-bank', [], set), seed: 6 }, 1);
+  const run = new QueryableTestRun({ ...storyVariantOf('txn-bank', [], set), seed: 6 }, 1);
   expect(run.violated).toEqual([]);
   expect(run.all('txn.aborted').length).toBeGreaterThan(20);
   expect(run.all('txn.committed').length).toBeGreaterThan(5);
@@ -18,8 +18,8 @@ test.each([
   const bank = { kind: 'bank', id: 'b', threads: 1, startAtUs, endAtUs: isWritten ? '500ms' : startAtUs };
   const feed = { id: 'cf-1', sink: 's3://lake/bank?protocol=csv&flush-interval=2s' };
   const set = [`cluster.changefeeds=${JSON.stringify([feed])}`, `workload=${JSON.stringify([bank])}`];
-  const run = new PlayedRun(storyVariantOf('txn-bank', ['at=1s expectRecovery'], set), 6);
+  const run = new QueryableTestRun(storyVariantOf('txn-bank', ['at=1s expectRecovery'], set), 6);
   expect(run.violated).toEqual([]);
-  expect(run.all('txn.read').some(({ at }) => at > 1 * S)).toBe(true);
-  expect(run.all('txn.committed').some(({ at }) => at > 1 * S)).toBe(isWritten);
+  expect(run.all('txn.read').some(({ at }) => at > 1 * SECOND_US)).toBe(true);
+  expect(run.all('txn.committed').some(({ at }) => at > 1 * SECOND_US)).toBe(isWritten);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../../model/time.ts';
-import { PlayedRun, storyVariantOf } from '../../recovery/testing.ts';
+import { QueryableTestRun, storyVariantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
 
 const THREE_STORES = 'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]';
@@ -143,7 +143,7 @@ test.each([
       'at=1.5s transferLeader region=1 store=2',
     ];
     const set = ['workload=[]', THREE_STORES, `config.cdc.checkLeader=${order}`];
-    const run = new PlayedRun(storyVariantOf('nemesis-tikv', script, set), 4);
+    const run = new QueryableTestRun(storyVariantOf('nemesis-tikv', script, set), 4);
     expect(run.all('raft.transfer-started')).not.toEqual([]);
     expect(run.violated).toEqual(violated);
   },

@@ -9,24 +9,29 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Engine } from '../../api.ts';
 import { relayAgentFaultName } from '../agents.ts';
 import type { NemesisTarget } from './target.ts';
-import { completeTarget, isRegionIdle } from './target.ts';
-import { drawByWeight, drawDuration, electionUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
-import { RecoverySteps } from './recovery-steps.ts';
+import { completeNemesisTarget, isRegionIdle } from './target.ts';
+import { drawByWeight, drawDuration, electionTimeoutUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
+import { DisasterRecoveryDriver } from './recovery-steps.ts';
 import { isSurvivableAction } from './fairness.ts';
-import { crossesFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
+import { isRenameAcrossFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
 import { inverseAction } from '../../../scenario/actions/inverse.ts';
 import { healAll, repairActionsOf } from './healing.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
 import { drawStreamingFaults } from './streams.ts';
-import type { Swarm } from './swarm.ts';
-import { drawSwarm } from './swarm.ts';
-import { CRASH, ISOLATE, type NemesisMove, type NemesisFaultKind } from './troubles.ts';
+import type { SwarmFaultSelection } from './swarm.ts';
+import { drawSwarmFaultSelection } from './swarm.ts';
+import {
+  CRASH_FAULT_KIND,
+  ISOLATE_FAULT_KIND,
+  type FaultActionGenerator,
+  type NemesisFaultKind,
+} from './troubles.ts';
 import { drawVariedScenario } from './varied.ts';
-import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../../model/coverage-points.ts';
+import type { SearchBranchPoint, CoverageHit, CoveragePointId } from '../../../model/coverage-points.ts';
 import { migrationCommandsOf } from '../../../scenario/document/migration-commands.ts';
-import { firstBank, readWorkloadsOf } from '../../../scenario/workloads/traits.ts';
+import { firstBankWorkload, readWorkloadsOf } from '../../../scenario/workloads/traits.ts';
 
 /** The most random draws that the nemesis makes in search of a fault or operation that is possible. */
 const DRAWS_MAX = 6;
@@ -72,9 +77,9 @@ export class Nemesis implements FaultInjector {
   readonly names: readonly string[];
   /** The faults that the nemesis has injected into stores while they relayed entries. */
   readonly toAgents: string[] = [];
-  readonly ending: RecoverySteps;
+  readonly ending: DisasterRecoveryDriver;
   private readonly rng: Rng;
-  private readonly swarm: Swarm;
+  private readonly swarm: SwarmFaultSelection;
   private readonly electionUs: number;
   /** The nemesis's planned actions, sorted by time. */
   private readonly agenda: Task[] = [];
@@ -82,7 +87,7 @@ export class Nemesis implements FaultInjector {
    * The kinds of trace event that can currently trigger a fault. A kind that has just occurred is ignored for a while, or a frequent one
    * would trigger every fault.
    */
-  private watched: Swarm['cues'] = [];
+  private watched: SwarmFaultSelection['cues'] = [];
   private focus: NemesisTarget | null = null;
   private lasting = 0;
   private faults: number;
@@ -99,14 +104,14 @@ export class Nemesis implements FaultInjector {
   constructor(
     private readonly given: ScenarioDoc,
     asGiven = false,
-    branch?: TrialBranchPoint,
+    branch?: SearchBranchPoint,
     private readonly rare: readonly CoveragePointId[] = [],
   ) {
     const rng = Rng.fromSeed(given.seed).fork(
       `nemesis/${given.id}${branch === undefined ? '' : `/${branch.salt}`}`,
     );
-    this.ending = new RecoverySteps(given);
-    const swarm = drawSwarm(given, rng.fork('swarm'), this.ending.lastAt, branch);
+    this.ending = new DisasterRecoveryDriver(given);
+    const swarm = drawSwarmFaultSelection(given, rng.fork('swarm'), this.ending.lastAt, branch);
     const { theme, downstream, fromUs } = swarm;
     const { scenario, names } =
       asGiven || branch !== undefined
@@ -123,7 +128,7 @@ export class Nemesis implements FaultInjector {
     ];
     this.rng = rng;
     this.swarm = swarm;
-    this.electionUs = electionUsOf(given);
+    this.electionUs = electionTimeoutUsOf(given);
     // When branching off from an earlier run, number new faults after those of that run.
     this.faults = branch === undefined ? 0 : Math.max(0, ...given.commands.map(faultNumberOf));
     if (branch !== undefined) this.planBranch(branch);
@@ -215,7 +220,7 @@ export class Nemesis implements FaultInjector {
     this.plan(at, (engine) => {
       if (theme === undefined) return this.trouble(engine, aim);
       const frame = engine.frame();
-      const busy = completeTarget(isRegionIdle(frame, aim.region) ? {} : aim, frame, rng);
+      const busy = completeNemesisTarget(isRegionIdle(frame, aim.region) ? {} : aim, frame, rng);
       this.play(engine, theme.move, frame, busy, drawDuration(this.electionUs / 2, 3, rng));
     });
     const restUs = theme === undefined ? 4 * swarm.gapUs : this.electionUs;
@@ -235,7 +240,7 @@ export class Nemesis implements FaultInjector {
     // Sometimes aim only at the Region and pick the process anew, since the Region's other replicas are in the middle of the same protocol
     // step.
     const victim = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
-    const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE : CRASH;
+    const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE_FAULT_KIND : CRASH_FAULT_KIND;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);
     else if (rng.chance(1, 2) && this.lasting <= this.swarm.atOnce)
       // The crashed or isolated process comes back either soon, or so late that the others have moved on without it.
@@ -252,7 +257,7 @@ export class Nemesis implements FaultInjector {
    * Schedules the nemesis's first fault in a run that branches off from an earlier run. Whatever was broken at the branch point is repaired
    * some time later, as it would have been in the earlier run.
    */
-  private planBranch({ at, process, region, salt }: TrialBranchPoint): void {
+  private planBranch({ at, process, region, salt }: SearchBranchPoint): void {
     const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
     this.plan(at, (engine) => {
       engine.act({ do: 'reroll', salt });
@@ -260,7 +265,7 @@ export class Nemesis implements FaultInjector {
       this.plan(at + drawDuration(2 * this.electionUs, 5, this.rng), (later) => {
         for (const action of repairs) later.act(action);
       });
-      this.focus = completeTarget(aim, engine.frame(), this.rng);
+      this.focus = completeNemesisTarget(aim, engine.frame(), this.rng);
       if (this.rng.chance(3, 4)) this.strikeAt(engine, aim);
     });
   }
@@ -304,7 +309,7 @@ export class Nemesis implements FaultInjector {
     }
     if (!this.swarm.isFocused) return {};
     if (this.focus === null || isRegionIdle(frame, this.focus.region))
-      this.focus = completeTarget({}, frame, this.rng);
+      this.focus = completeNemesisTarget({}, frame, this.rng);
     return this.rng.chance(1, 2) ? this.focus : { region: this.focus.region };
   }
 
@@ -329,7 +334,7 @@ export class Nemesis implements FaultInjector {
     let left = oneOf([1, 1, 3], this.rng);
     for (let draw = 0; draw < 3 * DRAWS_MAX && left > 0; draw++) {
       const action = drawDdl(tables, this.rng);
-      if (!crossesFilter(action, this.scenario) && engine.act(action).ok) left--;
+      if (!isRenameAcrossFilter(action, this.scenario) && engine.act(action).ok) left--;
     }
   }
 
@@ -352,8 +357,8 @@ export class Nemesis implements FaultInjector {
    * Plans named transactions in half of the seeds with a pessimistic bank. None are planned with a switchover, which is refused while one
    * is open.
    */
-  private planNamedTxns(rng: Rng, branch?: TrialBranchPoint): void {
-    const bank = firstBank(this.scenario);
+  private planNamedTxns(rng: Rng, branch?: SearchBranchPoint): void {
+    const bank = firstBankWorkload(this.scenario);
     const isSwitchedOver = migrationCommandsOf(this.given).some((command) => command.do === 'switchover');
     if (bank?.mode !== 'pessimistic' || isSwitchedOver || rng.chance(1, 2)) return;
     for (let left = rng.between(1, 6); left > 0; left--) {
@@ -379,7 +384,7 @@ export class Nemesis implements FaultInjector {
     lastsUs: number,
   ): boolean {
     const frame = engine.frame();
-    const aim = completeTarget(given, frame, this.rng);
+    const aim = completeNemesisTarget(given, frame, this.rng);
     const isPlayed = this.play(engine, kind.move, frame, aim, lastsUs);
     if (isPlayed) this.followUp(kind, aim, engine.at, lastsUs);
     return isPlayed;
@@ -400,7 +405,7 @@ export class Nemesis implements FaultInjector {
       this.plan(soon(), (engine) => {
         const frame = engine.frame();
         // A fault mostly affects a whole store or link, so sometimes target one of its other Regions.
-        const at = rng.chance(1, 3) ? completeTarget({ process: aim.process }, frame, rng) : aim;
+        const at = rng.chance(1, 3) ? completeNemesisTarget({ process: aim.process }, frame, rng) : aim;
         for (let draw = 0; draw < DRAWS_MAX; draw++)
           if (this.play(engine, meanwhile, frame, at, this.lengthOf())) return;
       });
@@ -427,7 +432,7 @@ export class Nemesis implements FaultInjector {
   /** Carries out one group of the nemesis's actions, and plans their undoing. Returns false if none of the actions was possible. */
   private play(
     engine: Engine,
-    move: NemesisMove,
+    move: FaultActionGenerator,
     frame: Frame,
     aim: NemesisTarget,
     lastsUs: number,

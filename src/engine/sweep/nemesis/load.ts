@@ -4,7 +4,7 @@ import { LIMITS } from '../../../scenario/document/limits.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/document.ts';
 import type { BankWorkload } from '../../../scenario/workloads/bank.ts';
 import { hasReadWorkloads } from '../../../scenario/workloads/traits.ts';
-import { electionUsOf, oneOf } from './chance.ts';
+import { electionTimeoutUsOf, oneOf } from './chance.ts';
 import type { FaultPrecondition } from './troubles.ts';
 
 /** The number of operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
@@ -37,7 +37,7 @@ export function drawLoad(
   const thinkUs = (threads: number, operations: number) =>
     Math.min(
       Math.ceil((threads * lengthUs) / operations / US_PER_MS) * US_PER_MS,
-      THINK_ELECTIONS * electionUsOf(scenario),
+      THINK_ELECTIONS * electionTimeoutUsOf(scenario),
     );
   const banks = given.filter(({ kind }) => kind === 'bank');
   const [needsBank, needsRaw] = [needs.includes('transactions'), needs.includes('raw keys')];

@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { parseScenario } from '../../../scenario/document/parse.ts';
 import { engineOf, storyOf } from '../../testing.ts';
 import { runTrial } from '../trial.ts';
-import { completeTarget } from './target.ts';
+import { completeNemesisTarget } from './target.ts';
 import { drawFault } from './faults.ts';
 import { Nemesis } from './index.ts';
 import { nemesisFaultKindsOf } from './troubles.ts';
@@ -28,7 +28,7 @@ test('the parameters of faults are valid, name Regions that exist, and span what
       const fault = drawFault(kind, 'f', {
         frame,
         rng,
-        aim: completeTarget({}, frame, rng),
+        aim: completeNemesisTarget({}, frame, rng),
         electionUs: US_PER_S,
       });
       expect(kind.check(fault.with).ok).toBe(true);

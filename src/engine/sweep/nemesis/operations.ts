@@ -61,7 +61,7 @@ export function replicaChanges(scene: NemesisContext): readonly Action[] {
   ];
 }
 
-export function pdOrders(scene: NemesisContext): readonly Action[] {
+export function pdAdminActions(scene: NemesisContext): readonly Action[] {
   const { frame, aim, electionUs, rng } = scene;
   const store = targetedStore(scene)?.id ?? 0;
   // Never switch the joint-state checker, without which a Region would stay in a joint configuration forever.
@@ -96,7 +96,7 @@ export function storeChanges(scene: NemesisContext): readonly Action[] {
 }
 
 /** Lists operations on a changefeed. It never creates another, which would be a second writer of the same keys. */
-export function changefeedOrders({ frame, rng }: NemesisContext): readonly Action[] {
+export function changefeedAdminActions({ frame, rng }: NemesisContext): readonly Action[] {
   const drawn = oneOf(frame.changefeeds, rng);
   const capture = oneOf(frame.captures, rng)?.process;
   if (drawn === undefined || capture === undefined) return [];

@@ -2,15 +2,15 @@ import { expect, test } from 'vitest';
 import { ok } from '../../../base/result.ts';
 import type { Action } from '../../../model/command.ts';
 import type { TraceEvent } from '../../../model/trace.ts';
-import { nemesisTikv } from '../../../scenario/library/nemesis-tikv.ts';
+import { nemesisTikvStory } from '../../../scenario/library/nemesis-tikv.ts';
 import type { Engine } from '../../api.ts';
-import { RecoverySteps } from './recovery-steps.ts';
+import { DisasterRecoveryDriver } from './recovery-steps.ts';
 
-/** Lets the `RecoverySteps` act once before each of the tool's `answers`, and once after them. */
+/** Lets the `DisasterRecoveryDriver` act once before each of the tool's `answers`, and once after them. */
 function carriedOut(...answers: TraceEvent['kind'][]) {
   const storage = 's3://backup/a';
-  const ending = new RecoverySteps({
-    ...nemesisTikv,
+  const ending = new DisasterRecoveryDriver({
+    ...nemesisTikvStory,
     commands: [
       { at: 1, do: 'backup', storage },
       { at: 1, do: 'restore', storage },

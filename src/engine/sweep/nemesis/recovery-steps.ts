@@ -17,7 +17,7 @@ const SUCCESS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup
  * Carries out a script's disaster, recovery, switchover, backup and restore under the nemesis. Faults can delay a step or make its tool
  * give up, so each step waits for the one before, and is retried.
  */
-export class RecoverySteps {
+export class DisasterRecoveryDriver {
   /** The scenario's commands, except the disaster recovery steps that this class carries out. */
   readonly rest: readonly ScenarioCommand[];
   /** When the last recovery step is due; 0 if there is none. */

@@ -72,7 +72,7 @@ export function flakyNetwork({ frame, rng }: NemesisContext): readonly Action[] 
   );
 }
 
-export const faultTargetLinks = (scene: NemesisContext) => silence(scene, isCapture, isChangefeedTarget);
+export const drawSinkLinkFaults = (scene: NemesisContext) => silence(scene, isCapture, isChangefeedTarget);
 
 /** Cuts or degrades a capture's links to PD and etcd, to the other captures, or to both, so that it may lose its lease or its owner. */
 export const cutOffCapture = (scene: NemesisContext) =>
@@ -82,7 +82,7 @@ export const cutOffCapture = (scene: NemesisContext) =>
     oneOf([upstream('pd', 'etcd'), upstream('pd', 'etcd', 'capture'), isCapture], scene.rng),
   );
 
-export function faultServiceLinks(scene: NemesisContext): readonly Action[] {
+export function drawServiceLinkFaults(scene: NemesisContext): readonly Action[] {
   const [caller, service] = oneOf(CALLS, scene.rng);
   return silence(scene, upstream(caller), upstream(service));
 }

@@ -3,13 +3,13 @@ import { parseSinkUri } from '../../../model/sink-uri.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { electionUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
+import { electionTimeoutUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
 import type { FaultTrigger } from './cues.ts';
 import { faultTriggersOf } from './cues.ts';
 import type { NemesisFaultKind } from './troubles.ts';
 import { hasTargetServer, nemesisFaultKindsOf } from './troubles.ts';
 import {
-  type TrialBranchPoint,
+  type SearchBranchPoint,
   COVERAGE_POINT_IDS,
   type CoveragePointId,
 } from '../../../model/coverage-points.ts';
@@ -45,7 +45,7 @@ const MARKS_ONE_IN = 8;
  * The subset of faults that one seed concentrates on (Groce et al., "Swarm Testing", ISSTA 2012). With every kind of fault at once, no kind
  * would come often enough to meet another at the right moment.
  */
-export interface Swarm {
+export interface SwarmFaultSelection {
   readonly fromUs: SimTime;
   readonly untilUs: SimTime;
   /** The seed's main kind of fault, which is injected round after round beside the others. */
@@ -109,10 +109,14 @@ function downstreamOf(all: readonly NemesisFaultKind[], rng: Rng): NemesisFaultK
 
 function drawLength(
   scenario: ScenarioDoc,
-  { theme, downstream, isDownstreamOnly }: Pick<Swarm, 'theme' | 'downstream' | 'isDownstreamOnly'>,
+  {
+    theme,
+    downstream,
+    isDownstreamOnly,
+  }: Pick<SwarmFaultSelection, 'theme' | 'downstream' | 'isDownstreamOnly'>,
   rng: Rng,
 ): number {
-  const electionUs = electionUsOf(scenario);
+  const electionUs = electionTimeoutUsOf(scenario);
   return Math.max(
     theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUs : 0,
     downstream?.outlastsElection === true ? (ELECTION_ROUNDS / 2) * electionUs : 0,
@@ -128,7 +132,12 @@ function drawLength(
  * Draws the faults that a seed concentrates on. `endingAt` is when the last step of the scenario's disaster recovery is due, or 0 if it has
  * none.
  */
-export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: TrialBranchPoint): Swarm {
+export function drawSwarmFaultSelection(
+  scenario: ScenarioDoc,
+  rng: Rng,
+  endingAt = 0,
+  branch?: SearchBranchPoint,
+): SwarmFaultSelection {
   const every = nemesisFaultKindsOf(scenario);
   const downstream = downstreamOf(every, rng.fork('downstream'));
   // If a changefeed writes to a broker, object store or database, usually inject faults only on the changefeed's side: every trial tests
@@ -139,7 +148,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     rng.fork('only').chance(2, 3);
   const all = isDownstreamOnly ? every.filter(({ isDownstream }) => isDownstream) : every;
   const theme = themeOf(branch?.salt ?? scenario.seed, all);
-  const electionUs = electionUsOf(scenario);
+  const electionUs = electionTimeoutUsOf(scenario);
   const lengthUs = drawLength(scenario, { theme, downstream, isDownstreamOnly }, rng);
   const fromUs = branch?.at ?? FROM_US;
   const untilUs = Math.max(

@@ -74,7 +74,7 @@ function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId
 }
 
 /** Draws the missing parts of a fault's target. More often than not, the process is the Region's leader or another of its replicas. */
-export function completeTarget(given: Partial<NemesisTarget>, frame: Frame, rng: Rng): NemesisTarget {
+export function completeNemesisTarget(given: Partial<NemesisTarget>, frame: Frame, rng: Rng): NemesisTarget {
   const region = frame.regions.find(({ id }) => id === given.region) ?? drawBusyRegion(frame, rng);
   const replicas = (region?.stores ?? []).map(storeProcess);
   const leader = region === undefined || region.leader === 0 ? undefined : storeProcess(region.leader);

@@ -10,9 +10,9 @@ import { targetedRegion, targetedStore } from './target.ts';
 import { drawDuration, oneOf } from './chance.ts';
 import { drawFault } from './faults.ts';
 import {
-  changefeedOrders,
+  changefeedAdminActions,
   mergeActions,
-  pdOrders,
+  pdAdminActions,
   replicaChanges,
   splitActions,
   storeChanges,
@@ -22,12 +22,12 @@ import {
   cutOffCapture,
   flakyNetwork,
   isChangefeedTarget,
-  faultServiceLinks,
-  faultTargetLinks,
+  drawServiceLinkFaults,
+  drawSinkLinkFaults,
 } from './silence.ts';
 
 /** Draws actions that happen at one instant and end together. The nemesis assigns ids to the faults among them. */
-export type NemesisMove = (scene: NemesisContext) => readonly Action[];
+export type FaultActionGenerator = (scene: NemesisContext) => readonly Action[];
 
 /** A load, or a variation of the settings, without which a kind of fault seldom has any effect. */
 export type FaultPrecondition =
@@ -42,9 +42,9 @@ export interface NemesisFaultKind {
   readonly name: string;
   /** The relative chance that a seed uses this kind of fault or operation. */
   readonly weight: number;
-  readonly move: NemesisMove;
+  readonly move: FaultActionGenerator;
   /** Draws further actions to take while the fault lasts. They are taken a few times, mostly on the same Region. */
-  readonly meanwhile?: NemesisMove;
+  readonly meanwhile?: FaultActionGenerator;
   /** If set, the fault usually lasts until the other replicas can have elected a new leader. */
   readonly outlastsElection?: true;
   /**
@@ -67,14 +67,14 @@ export interface NemesisFaultKind {
 }
 
 const anyOf =
-  (...lists: readonly ((scene: NemesisContext) => readonly Action[])[]): NemesisMove =>
+  (...lists: readonly ((scene: NemesisContext) => readonly Action[])[]): FaultActionGenerator =>
   (scene) => {
     const action = oneOf(oneOf(lists, scene.rng)?.(scene) ?? [], scene.rng);
     return action === undefined ? [] : [action];
   };
 
 const either =
-  (...moves: readonly NemesisMove[]): NemesisMove =>
+  (...moves: readonly FaultActionGenerator[]): FaultActionGenerator =>
   (scene) =>
     oneOf(moves, scene.rng)?.(scene) ?? [];
 
@@ -83,7 +83,7 @@ const either =
  * operations race only if the first is cancelled while its store is still working on it.
  */
 const overruling =
-  (move: NemesisMove): NemesisMove =>
+  (move: FaultActionGenerator): FaultActionGenerator =>
   (scene) =>
     scene.rng.chance(1, 2)
       ? [{ do: 'removeOperator', region: scene.aim.region }, ...move(scene)]
@@ -106,7 +106,7 @@ const replicasOf = (scene: NemesisContext) => (targetedRegion(scene)?.stores ?? 
 /** Draws a delay long enough for a few requests to overlap, and mostly too short for a timeout. */
 const lag = ({ electionUs, rng }: NemesisContext): number => drawDuration(electionUs / 2, 5, rng);
 
-const crash: NemesisMove = ({ aim: { process } }) => [{ do: 'kill', process }];
+const crash: FaultActionGenerator = ({ aim: { process } }) => [{ do: 'kill', process }];
 
 /** Returns faults on the links from a store to the other replicas, in one direction or both. Its clients still reach it. */
 function peerLinks(
@@ -124,17 +124,17 @@ function peerLinks(
     });
 }
 
-const isolate: NemesisMove = (scene) => peerLinks(scene, 'cut-link');
-const depose: NemesisMove = (scene) => {
+const isolate: FaultActionGenerator = (scene) => peerLinks(scene, 'cut-link');
+const depose: FaultActionGenerator = (scene) => {
   const leader = targetedRegion(scene)?.leader ?? 0;
   if (leader === 0) return [];
   const from = storeProcess(leader);
   return replicasOf(scene).flatMap((to) => (to === from ? [] : [fault('cut-link', { from, to })]));
 };
-const slowPeers: NemesisMove = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
+const slowPeers: FaultActionGenerator = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
 
 /** Slows the links to the leader, so that it is the last to learn what its followers do. */
-const slowLeader: NemesisMove = (scene) => {
+const slowLeader: FaultActionGenerator = (scene) => {
   const leader = targetedRegion(scene)?.leader ?? 0;
   if (leader === 0) return [];
   const [to, addUs] = [storeProcess(leader), drawDuration(scene.electionUs / 3, 3, scene.rng)];
@@ -145,21 +145,21 @@ const slowLeader: NemesisMove = (scene) => {
 };
 
 /** Kills or cuts off a follower, so that the others go on without it. */
-const loseFollower: NemesisMove = (scene) => {
+const loseFollower: FaultActionGenerator = (scene) => {
   const row = targetedRegion(scene);
   const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], scene.rng);
   if (store === undefined) return [];
   return either(crash, isolate)({ ...scene, aim: { ...scene.aim, process: storeProcess(store) } });
 };
 
-const slowClients: NemesisMove = (scene) => {
+const slowClients: FaultActionGenerator = (scene) => {
   const from = oneOf(scene.frame.workloads, scene.rng)?.process;
   const to = targetedStore(scene)?.process ?? '';
   return from === undefined ? [] : [fault('slow-link', { from, to, addUs: lag(scene) })];
 };
 
 const stallStore =
-  (...lanes: readonly [string, ...string[]]): NemesisMove =>
+  (...lanes: readonly [string, ...string[]]): FaultActionGenerator =>
   (scene) => [
     fault('stall-lane', { process: targetedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
   ];
@@ -168,7 +168,7 @@ const stallStore =
  * Stalls incremental scans, and often slows the clients too, since a transaction of a few milliseconds is seldom under way when a scan
  * begins.
  */
-const stallScans: NemesisMove = (scene) => {
+const stallScans: FaultActionGenerator = (scene) => {
   const from = scene.rng.chance(5, 6) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
   const addUs = drawDuration(scene.electionUs / 16, 2, scene.rng);
   return replicasOf(scene).flatMap((process) => [
@@ -177,19 +177,19 @@ const stallScans: NemesisMove = (scene) => {
   ]);
 };
 
-const stallDisks: NemesisMove = (scene) =>
+const stallDisks: FaultActionGenerator = (scene) =>
   replicasOf(scene)
     .filter(() => scene.rng.chance(2, 3))
     .map((process) => fault('stall-disk', { process }));
 
-const powerCut: NemesisMove = (scene) => {
+const powerCut: FaultActionGenerator = (scene) => {
   const zone = targetedStore(scene)?.az ?? '';
   return scene.rng.chance(1, 3)
     ? [{ do: 'killAz', az: zone }]
     : replicasOf(scene).map((process) => ({ do: 'kill', process }));
 };
 
-const deposePd: NemesisMove = ({ frame, rng }) => {
+const deposePd: FaultActionGenerator = ({ frame, rng }) => {
   const process = frame.pd.find(({ leader, cluster }) => leader && cluster === 'upstream')?.process;
   if (process === undefined) return [];
   return [
@@ -200,7 +200,7 @@ const deposePd: NemesisMove = ({ frame, rng }) => {
   ];
 };
 
-const slowTarget: NemesisMove = (scene) => {
+const slowTarget: FaultActionGenerator = (scene) => {
   const { frame, rng } = scene;
   const process = oneOf(frame.processes.filter(isChangefeedTarget), rng)?.id;
   if (process === undefined) return [];
@@ -220,7 +220,7 @@ const slowTarget: NemesisMove = (scene) => {
  * Makes a changefeed's target refuse writes. It never uses the error that fails a changefeed permanently: only an operator can repair that,
  * and the failure may come after the nemesis has healed everything.
  */
-const refuseWrites: NemesisMove = (scene) => {
+const refuseWrites: FaultActionGenerator = (scene) => {
   const { frame, rng } = scene;
   const target = oneOf(
     frame.processes.filter((row) => injectableErrorsOf(row).length > 0),
@@ -242,7 +242,7 @@ export function hasTargetServer({ sink = '', redo }: ScenarioDoc['cluster']['cha
   return redo !== undefined || (spec.ok && sinkServerOf(spec.value) !== null);
 }
 
-const crashCapture: NemesisMove = ({ frame, rng }) => {
+const crashCapture: FaultActionGenerator = ({ frame, rng }) => {
   const process = oneOf(
     frame.captures.filter(({ spans }) => spans.length > 0),
     rng,
@@ -251,7 +251,7 @@ const crashCapture: NemesisMove = ({ frame, rng }) => {
 };
 
 /** Drops, delays or duplicates one message. The engine refuses what the transport cannot do, such as duplicating a message of a stream. */
-const tamper: NemesisMove = ({ frame, aim, electionUs, rng }) => {
+const tamper: FaultActionGenerator = ({ frame, aim, electionUs, rng }) => {
   const near = frame.flights.filter(({ from, to }) => from === aim.process || to === aim.process);
   const flight = oneOf(near.length > 0 ? near : frame.flights, rng);
   if (flight === undefined) return [];
@@ -268,21 +268,21 @@ const tamper: NemesisMove = ({ frame, aim, electionUs, rng }) => {
   ];
 };
 
-export const CRASH: NemesisFaultKind = { name: 'crash', weight: 4, move: crash };
+export const CRASH_FAULT_KIND: NemesisFaultKind = { name: 'crash', weight: 4, move: crash };
 
-export const ISOLATE: NemesisFaultKind = { name: 'isolate', weight: 2, move: isolate };
+export const ISOLATE_FAULT_KIND: NemesisFaultKind = { name: 'isolate', weight: 2, move: isolate };
 
 const REFUSING: NemesisFaultKind = {
   name: 'target error + capture change',
   isDownstream: true,
   weight: 4,
   move: refuseWrites,
-  meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
+  meanwhile: either(crashCapture, anyOf(changefeedAdminActions), () => []),
   asTheme: [],
   alsoAt: ['sink flush', 'schema change', 'redo flush'],
 };
 
-const operation = (name: string, weight: number, list: NemesisMove): NemesisFaultKind => ({
+const operation = (name: string, weight: number, list: FaultActionGenerator): NemesisFaultKind => ({
   name,
   weight,
   move: anyOf(list),
@@ -295,7 +295,7 @@ const regionChange = overruling(anyOf(splitActions, mergeActions, mergeActions, 
 const REPLICATED: readonly NemesisFaultKind[] = [
   operation('transfer', 4, leaderTransferActions),
   operation('replicas', 2, replicaChanges),
-  ISOLATE,
+  ISOLATE_FAULT_KIND,
   {
     name: 'deposed leader',
     weight: 6,
@@ -321,7 +321,7 @@ const REPLICATED: readonly NemesisFaultKind[] = [
 
 /** The nemesis's faults and operations that need a changefeed. */
 const CAPTURED: readonly NemesisFaultKind[] = [
-  { ...operation('changefeed', 3, changefeedOrders), isDownstream: true },
+  { ...operation('changefeed', 3, changefeedAdminActions), isDownstream: true },
   { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
   {
     name: 'stalled scan + resubscribe',
@@ -336,7 +336,7 @@ const CAPTURED: readonly NemesisFaultKind[] = [
     isDownstream: true,
     weight: 3,
     move: slowTarget,
-    meanwhile: either(crashCapture, anyOf(changefeedOrders)),
+    meanwhile: either(crashCapture, anyOf(changefeedAdminActions)),
     asTheme: [],
     alsoAt: ['sink flush', 'span move', 'redo flush', 'syncpoint'],
   },
@@ -344,8 +344,8 @@ const CAPTURED: readonly NemesisFaultKind[] = [
     name: 'silent target',
     isDownstream: true,
     weight: 2,
-    move: faultTargetLinks,
-    meanwhile: either(crashCapture, anyOf(changefeedOrders), () => []),
+    move: drawSinkLinkFaults,
+    meanwhile: either(crashCapture, anyOf(changefeedAdminActions), () => []),
     outlastsElection: true,
     asTheme: [],
     alsoAt: ['sink flush', 'schema change', 'redo flush', 'syncpoint'],
@@ -355,7 +355,7 @@ const CAPTURED: readonly NemesisFaultKind[] = [
     isDownstream: true,
     weight: 2,
     move: cutOffCapture,
-    meanwhile: either(anyOf(changefeedOrders), () => []),
+    meanwhile: either(anyOf(changefeedAdminActions), () => []),
     outlastsElection: true,
     asTheme: [],
     alsoAt: ['span move', 'schema change'],
@@ -370,9 +370,9 @@ export function nemesisFaultKindsOf({ cluster }: ScenarioDoc): readonly NemesisF
   return [
     operation('split', 3, splitActions),
     operation('merge', 3, mergeActions),
-    operation('pd', 2, pdOrders),
+    operation('pd', 2, pdAdminActions),
     operation('stores', 2, storeChanges),
-    CRASH,
+    CRASH_FAULT_KIND,
     { name: 'pause', weight: 2, move: ({ aim: { process } }) => [{ do: 'pause', process }] },
     { name: 'power cut', weight: 1, move: powerCut },
     { name: 'messages', weight: 2, move: tamper },
@@ -395,7 +395,7 @@ export function nemesisFaultKindsOf({ cluster }: ScenarioDoc): readonly NemesisF
     {
       name: 'silent service',
       weight: 2,
-      move: faultServiceLinks,
+      move: drawServiceLinkFaults,
       meanwhile: either(regionChange, () => []),
       outlastsElection: true,
       asTheme: [],

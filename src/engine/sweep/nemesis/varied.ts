@@ -5,7 +5,7 @@ import { oneOf } from './chance.ts';
 import { drawFilters } from './filters.ts';
 import { drawLoad } from './load.ts';
 import { drawSettings } from './settings.ts';
-import type { Swarm } from './swarm.ts';
+import type { SwarmFaultSelection } from './swarm.ts';
 
 /**
  * One seed in this many ignores the load and settings that its main kind of fault needs, so that the fault is also tested in combinations
@@ -16,7 +16,7 @@ const WITHOUT_NEEDS_ONE_IN = 8;
 /** Returns the scenario with the load, settings and table filters that the nemesis draws for a seed, and the names of those choices. */
 export function drawVariedScenario(
   given: ScenarioDoc,
-  { theme, untilUs, isDownstreamOnly }: Swarm,
+  { theme, untilUs, isDownstreamOnly }: SwarmFaultSelection,
   rng: Rng,
 ) {
   const needs = rng.chance(1, WITHOUT_NEEDS_ONE_IN) ? [] : (theme?.asTheme ?? []);

@@ -3,7 +3,7 @@ import { formatTs } from '../../ts.ts';
 import type { LogLinesFor } from './lines.ts';
 import { txnOutcomeText } from './txn.ts';
 
-export const captureLines: LogLinesFor<CaptureEvent['kind']> = {
+export const captureLogLines: LogLinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `The lease of ${owner} expires`,
   'capture.registered': ({ capture }) => `${capture} registers in etcd`,
   'capture.session-lost': ({ capture }) => `${capture} loses its session and stops`,

@@ -4,7 +4,7 @@ import { formatTs } from '../../ts.ts';
 import { formatByteCount, formatKeyRange } from '../formats.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const cdcLines: LogLinesFor<CdcEvent['kind']> = {
+export const cdcLogLines: LogLinesFor<CdcEvent['kind']> = {
   'cdc.subscribed': (event) =>
     `Region ${event.region}: ${event.capture} subscribes to ${formatKeyRange(event)} on store ${event.store}, from ${formatTs(event.checkpointTs)}`,
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>

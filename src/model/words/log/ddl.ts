@@ -2,7 +2,7 @@ import type { DdlEvent } from '../../events/ddl.ts';
 import { formatTs } from '../../ts.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const ddlLines: LogLinesFor<DdlEvent['kind']> = {
+export const ddlLogLines: LogLinesFor<DdlEvent['kind']> = {
   'ddl.submitted': ({ version, sql }) => `Schema change ${version} is submitted: ${sql}`,
   'ddl.done': ({ verb, table, ts }) => `${verb} on ${table} is done upstream at ${formatTs(ts)}`,
   'ddl.followed': ({ changefeed, filter }) =>

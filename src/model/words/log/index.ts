@@ -1,34 +1,34 @@
 import type { TraceKind } from '../../trace.ts';
-import { captureLines } from './capture.ts';
-import { cdcLines } from './cdc.ts';
-import { ddlLines } from './ddl.ts';
+import { captureLogLines } from './capture.ts';
+import { cdcLogLines } from './cdc.ts';
+import { ddlLogLines } from './ddl.ts';
 import type { LogLinesFor } from './lines.ts';
-import { pdLines } from './pd.ts';
-import { processLines } from './process.ts';
-import { raftLines } from './raft.ts';
-import { rawLines } from './raw.ts';
-import { readLines } from './reads.ts';
-import { recoveryLines } from './recovery.ts';
-import { regionLines } from './region.ts';
-import { runLines } from './run.ts';
-import { targetLines } from './target.ts';
-import { txnLines } from './txn.ts';
-import { streamLines } from './streaming.ts';
+import { pdLogLines } from './pd.ts';
+import { processLogLines } from './process.ts';
+import { raftLogLines } from './raft.ts';
+import { rawLogLines } from './raw.ts';
+import { readLogLines } from './reads.ts';
+import { recoveryLogLines } from './recovery.ts';
+import { regionLogLines } from './region.ts';
+import { runLogLines } from './run.ts';
+import { targetLogLines } from './target.ts';
+import { txnLogLines } from './txn.ts';
+import { streamLogLines } from './streaming.ts';
 
 /** The English log line for every kind of trace event. */
-export const englishLines: LogLinesFor<TraceKind> = {
-  ...processLines,
-  ...raftLines,
-  ...regionLines,
-  ...pdLines,
-  ...rawLines,
-  ...txnLines,
-  ...readLines,
-  ...cdcLines,
-  ...captureLines,
-  ...recoveryLines,
-  ...targetLines,
-  ...ddlLines,
-  ...streamLines,
-  ...runLines,
+export const eventLogLinesEn: LogLinesFor<TraceKind> = {
+  ...processLogLines,
+  ...raftLogLines,
+  ...regionLogLines,
+  ...pdLogLines,
+  ...rawLogLines,
+  ...txnLogLines,
+  ...readLogLines,
+  ...cdcLogLines,
+  ...captureLogLines,
+  ...recoveryLogLines,
+  ...targetLogLines,
+  ...ddlLogLines,
+  ...streamLogLines,
+  ...runLogLines,
 };

@@ -2,7 +2,7 @@ import type { PdEvent } from '../../events/pd.ts';
 import { formatTs } from '../../ts.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const pdLines: LogLinesFor<PdEvent['kind']> = {
+export const pdLogLines: LogLinesFor<PdEvent['kind']> = {
   'tso.granted': ({ pd, to, count, last }) =>
     `${pd} grants ${to} ${count === 1 ? 'one timestamp' : `${count} timestamps`}, the last is ${formatTs(last)}`,
   'tso.window-saved': ({ pd, savedMs }) => `${pd} saves that it may grant timestamps up to ${savedMs} ms`,

@@ -2,7 +2,7 @@ import type { ProcessEvent } from '../../events/process.ts';
 import { countWithNoun } from '../amounts.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const processLines: LogLinesFor<ProcessEvent['kind']> = {
+export const processLogLines: LogLinesFor<ProcessEvent['kind']> = {
   'process.started': ({ process, incarnation }) =>
     incarnation > 1 ? `${process} restarts (start number ${incarnation})` : `${process} starts`,
   'process.crashed': ({ process, panic }) =>

@@ -5,7 +5,7 @@ import type { VoterRefusalReason } from '../../waits.ts';
 import { formatByteCount, peerName } from '../formats.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const raftLines: LogLinesFor<RaftEvent['kind']> = {
+export const raftLogLines: LogLinesFor<RaftEvent['kind']> = {
   'raft.role-changed': (event) => `Region ${event.region}: store ${event.store} ${becomes(event)}`,
   'raft.voted': ({ region, store, candidate, candidateStore, term }) =>
     `Region ${region}: store ${store} votes for ${peerName(candidate, candidateStore)} in term ${term}`,

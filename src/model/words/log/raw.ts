@@ -5,7 +5,7 @@ import { formatTs } from '../../ts.ts';
 import { formatBoundary, shortValue } from '../formats.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const rawLines: LogLinesFor<RawEvent['kind']> = {
+export const rawLogLines: LogLinesFor<RawEvent['kind']> = {
   'client.invoked': (event) => `${event.client} starts ${operation(event)}`,
   'client.scan-began': ({ client, from, to, limit, reverse }) =>
     `${client} starts a scan from ${formatBoundary(from, 'start')} to ${formatBoundary(to, 'end')}${reverse ? ', backwards' : ''}, of at most ${limit} keys`,

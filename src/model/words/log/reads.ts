@@ -3,7 +3,7 @@ import { formatTs } from '../../ts.ts';
 import { READ_METHOD_TEXT } from '../clients.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const readLines: LogLinesFor<ReadEvent['kind']> = {
+export const readLogLines: LogLinesFor<ReadEvent['kind']> = {
   'read.served': ({ reader, store, key, way, readTs }) =>
     `${reader} gets ${key} as of ${formatTs(readTs)} from store ${store}, ${READ_METHOD_TEXT[way]}`,
   'safe-ts.advanced': ({ region, store, ts, index }) =>

@@ -19,7 +19,7 @@ const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   'first-commit': () => 'points the application at the downstream cluster',
 };
 
-export const recoveryLines: LogLinesFor<RecoveryEvent['kind']> = {
+export const recoveryLogLines: LogLinesFor<RecoveryEvent['kind']> = {
   'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
     `Changefeed ${changefeed}: downstream at ${formatTs(secondaryTs)} is upstream at ${formatTs(primaryTs)}, and a row there says so`,
   'syncpoint.repeated': ({ changefeed, primaryTs, ignoredTs }) =>

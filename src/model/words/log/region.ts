@@ -2,7 +2,7 @@ import type { RegionChange, RegionEvent } from '../../events/region.ts';
 import { formatBoundary, formatKeyRange } from '../formats.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const regionLines: LogLinesFor<RegionEvent['kind']> = {
+export const regionLogLines: LogLinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
     `Region ${event.region}: store ${event.store} ${CHANGES[event.reason]} ${formatKeyRange(event)}, epoch ${event.confVer}.${event.version}`,
   'region.store-not-match': ({ store, region, from, meantFor }) =>

@@ -1,7 +1,7 @@
 import type { RunEvent } from '../../events/run.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const runLines: LogLinesFor<RunEvent['kind']> = {
+export const runLogLines: LogLinesFor<RunEvent['kind']> = {
   'run.drained': () => 'All writes are done and none is in flight: both clusters must now be equal',
   'run.recovered': () => 'Every Region serves, and everything has caught up',
   'run.stuck': ({ words }) => `The run makes no more progress: ${words}`,

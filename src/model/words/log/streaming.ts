@@ -3,7 +3,7 @@ import { formatDuration } from '../../time.ts';
 import { restartCauseText } from '../streaming.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const streamLines: LogLinesFor<StreamEvent['kind']> = {
+export const streamLogLines: LogLinesFor<StreamEvent['kind']> = {
   'stream.configured': ({ stream, scope, isolation, intervalUs, frequency }) =>
     `${stream}: scope ${scope}, isolation ${isolation ? 'on' : 'off'}, a barrier every ${formatDuration(intervalUs)}, checkpoint frequency ${frequency}`,
   'stream.defined': ({ stream, view, process, sql }) => `${stream}: ${view} on ${process} is ${sql}`,

@@ -2,7 +2,7 @@ import type { TargetEvent } from '../../events/target.ts';
 import { formatTs } from '../../ts.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const targetLines: LogLinesFor<TargetEvent['kind']> = {
+export const targetLogLines: LogLinesFor<TargetEvent['kind']> = {
   'queue.appended': ({ process, topic, partition, offset, messages, keys }) =>
     `${process} appends ${messages === 1 ? 'one message' : `${messages} messages`} with ${keys.length === 1 ? 'one change' : `${keys.length} changes`} to ${topic}, partition ${partition}, at offset ${offset}`,
   'queue.watermark': ({ changefeed, topic, partition, ts }) =>

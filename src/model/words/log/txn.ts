@@ -4,7 +4,7 @@ import type { Ts } from '../../ts.ts';
 import { formatTs, TS_ZERO } from '../../ts.ts';
 import type { LogLinesFor } from './lines.ts';
 
-export const txnLines: LogLinesFor<TxnEvent['kind']> = {
+export const txnLogLines: LogLinesFor<TxnEvent['kind']> = {
   'txn.begun': ({ client, startTs, words }) => `${client} begins transaction ${formatTs(startTs)}: ${words}`,
   'txn.read': ({ client, startTs, keys }) =>
     `${client}: transaction ${formatTs(startTs)} has read ${keys.length === 1 ? (keys[0] ?? '') : `${keys.length} keys`} as of its start`,

@@ -3,7 +3,7 @@ import type { SimTime } from '../../time.ts';
 import { formatDuration, formatTimeToMs } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
-import type { StatementOf, WordsFor } from '../statement.ts';
+import type { StatementOf, TranslationsFor } from '../statement.ts';
 
 /** Messages for the violations that the checks of change data capture find. `request` identifies a subscription. */
 export type CaptureViolations = {
@@ -158,7 +158,7 @@ export type SubscriptionState = StatementOf<SubscriptionStates>;
 export type DownstreamFinding = StatementOf<DownstreamFindingSentences>;
 export type KeyDifference = StatementOf<DifferenceSentences>;
 
-export const captureViolations: WordsFor<
+export const captureViolations: TranslationsFor<
   CaptureViolations & SubscriptionStates & DownstreamFindingSentences & DifferenceSentences
 > = {
   'resolved-ts-safety.late-write': (region, key, ts, store, publisher, resolved, published, at) =>

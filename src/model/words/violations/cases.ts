@@ -6,7 +6,7 @@ type ViolationId = ViolationStatement[0];
 type ViolationsById = { [Says in ViolationStatement as Says[0]]: Says };
 
 /** One row of a lookup table that maps some kinds of violation to a value. */
-export interface ViolationCase<T> {
+export interface ViolationMatchCase<T> {
   readonly ids: readonly ViolationId[];
   readonly answer: (says: never) => T;
 }
@@ -15,12 +15,12 @@ export interface ViolationCase<T> {
 export function violationCase<Id extends ViolationId, T>(
   ids: readonly Id[],
   answer: (says: ViolationsById[Id]) => T,
-): ViolationCase<T> {
+): ViolationMatchCase<T> {
   return { ids, answer };
 }
 
 export function matchViolation<T>(
-  cases: readonly ViolationCase<T>[],
+  cases: readonly ViolationMatchCase<T>[],
   says: ViolationStatement,
 ): T | undefined {
   return cases.find(({ ids }) => ids.includes(says[0]))?.answer(says as never);

@@ -1,4 +1,4 @@
-import type { StatementOf, WordsFor } from '../statement.ts';
+import type { StatementOf, TranslationsFor } from '../statement.ts';
 import { captureViolations } from './capture.ts';
 import type {
   CaptureViolations,
@@ -44,7 +44,7 @@ export type ViolationSentences = Violations &
   TargetSentences &
   DifferenceSentences;
 
-export const violationWords: WordsFor<ViolationSentences> = {
+export const violationWords: TranslationsFor<ViolationSentences> = {
   ...raftViolations,
   ...regionViolations,
   ...writeViolations,

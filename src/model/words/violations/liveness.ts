@@ -1,5 +1,5 @@
 import type { RegionId } from '../../ids.ts';
-import type { WordsFor } from '../statement.ts';
+import type { TranslationsFor } from '../statement.ts';
 
 /** Messages for what is stuck in a run that is required to recover. */
 export type LivenessViolations = {
@@ -13,7 +13,7 @@ export type LivenessViolations = {
   'replicas-differ.region': [region: RegionId];
 };
 
-export const livenessViolations: WordsFor<LivenessViolations> = {
+export const livenessViolations: TranslationsFor<LivenessViolations> = {
   'not-drained.unhealed': (what) =>
     `the run does not come to rest, and nothing has healed or resumed ${what}`,
   'not-drained.region': (region) => `the run was healed, and Region ${region} does not serve`,

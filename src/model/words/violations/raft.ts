@@ -1,5 +1,5 @@
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../ids.ts';
-import type { WordsFor } from '../statement.ts';
+import type { TranslationsFor } from '../statement.ts';
 
 /** Messages for the violations that the Raft checks find. `entry` is a log index. */
 export type RaftViolations = {
@@ -104,7 +104,7 @@ export type RaftViolations = {
   ];
 };
 
-export const raftViolations: WordsFor<RaftViolations> = {
+export const raftViolations: TranslationsFor<RaftViolations> = {
   'log-kept': (process, panic) => `${process} panics: “${panic}”`,
 
   'election-safety.two-leaders': (region, store, other, term) =>

@@ -1,6 +1,6 @@
 import type { RegionChange } from '../../events/region.ts';
 import type { ClusterName, RegionId, StoreId } from '../../ids.ts';
-import type { StatementOf, WordsFor } from '../statement.ts';
+import type { StatementOf, TranslationsFor } from '../statement.ts';
 
 /** Messages for the violations that the Region checks find. `keys` is a range such as `[a, m)`, and an epoch is written `version/confVer`. */
 export type RegionViolations = {
@@ -81,7 +81,7 @@ export type EpochRules = {
 
 export type EpochRule = StatementOf<EpochRules>;
 
-export const regionViolations: WordsFor<RegionViolations & EpochRules> = {
+export const regionViolations: TranslationsFor<RegionViolations & EpochRules> = {
   'range-partition.two-ranges': (region, version, keys, store, otherKeys, other) =>
     `Region ${region} at version ${version} is ${keys} on store ${store}, but ${otherKeys} on store ${other}`,
   'range-partition.gap': (cluster, keys) =>

@@ -1,7 +1,7 @@
 import type { ChangefeedId, ProcessId } from '../../ids.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
-import type { WordsFor } from '../statement.ts';
+import type { TranslationsFor } from '../statement.ts';
 
 type Misplaced = [changefeed: ChangefeedId, key: string, ts: Ts, verb: string, table: string, jobTs: Ts];
 type Uncovered = [changefeed: ChangefeedId, ts: Ts, table: string, id: number];
@@ -32,7 +32,7 @@ export type SchemaViolations = {
   'tables-covered.unchosen': [changefeed: ChangefeedId, table: string, ts: Ts];
 };
 
-export const schemaViolations: WordsFor<SchemaViolations> = {
+export const schemaViolations: TranslationsFor<SchemaViolations> = {
   'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) =>
     `Changefeed ${changefeed} wrote ${key} of ${formatTs(ts)} before the earlier ${verb} on ${table} of ${formatTs(jobTs)} had arrived`,
   'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) =>

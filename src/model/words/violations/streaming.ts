@@ -1,5 +1,5 @@
 import { formatDuration } from '../../time.ts';
-import type { WordsFor } from '../statement.ts';
+import type { TranslationsFor } from '../statement.ts';
 
 /** Messages for the violations that the checks of streaming clusters find. */
 export type StreamViolations = {
@@ -20,7 +20,7 @@ export type StreamViolations = {
   'stream-answer.went-back': [stream: string, text: string, epoch: number, before: number];
 };
 
-export const streamViolations: WordsFor<StreamViolations> = {
+export const streamViolations: TranslationsFor<StreamViolations> = {
   'stream-content.differs': (stream, view, epoch, rows, expected) =>
     `${stream}: ${view} commits ${rows} rows at epoch ${epoch} that are not the ${expected} rows of its definition at its position in the changefeed`,
   'stream-content.two-positions': (stream, view, epoch, table) =>

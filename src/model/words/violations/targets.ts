@@ -3,7 +3,7 @@ import type { SimTime } from '../../time.ts';
 import { formatTimeToMs } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
-import type { StatementOf, WordsFor } from '../statement.ts';
+import type { StatementOf, TranslationsFor } from '../statement.ts';
 
 /** Messages for violations found in the bytes that a queue, a bucket or a database received. */
 export type TargetViolations = {
@@ -53,7 +53,7 @@ export type TargetRowMistake = StatementOf<MistakeSentences>;
 export type WrongKeyCause = StatementOf<CulpritSentences>;
 export type TargetSentences = TargetViolations & MistakeSentences & CulpritSentences;
 
-export const targetWords: WordsFor<TargetSentences> = {
+export const targetWords: TranslationsFor<TargetSentences> = {
   'target-contents.unreadable': (changefeed, server) =>
     `Changefeed ${changefeed} wrote something to ${server} that no consumer can read`,
   'target-contents.untrue': (changefeed, type, key, server, mistake) =>

@@ -3,7 +3,7 @@ import { formatDuration } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs, TS_ZERO } from '../../ts.ts';
 import { quoted } from '../formats.ts';
-import type { WordsFor } from '../statement.ts';
+import type { TranslationsFor } from '../statement.ts';
 
 /** Messages for the violations that the transaction checks find. */
 export type TxnViolations = {
@@ -63,7 +63,7 @@ export type TxnViolations = {
   ];
 };
 
-export const txnViolations: WordsFor<TxnViolations> = {
+export const txnViolations: TranslationsFor<TxnViolations> = {
   'txn-atomicity.half': (cluster, startTs, committed, commitTs, rolledBack) =>
     `Half a transaction ${cluster === 'recovery' ? 'downstream' : 'upstream'}: of transaction ${formatTs(startTs)}, ${committed} is committed at ${formatTs(commitTs)} and ${rolledBack} is rolled back`,
   'txn-atomicity.two-commits': (startTs, key, ts, other, otherTs) =>

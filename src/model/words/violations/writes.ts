@@ -4,7 +4,7 @@ import { formatDuration } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
 import { quoted } from '../formats.ts';
-import type { StatementOf, WordsFor } from '../statement.ts';
+import type { StatementOf, TranslationsFor } from '../statement.ts';
 
 /** Messages for the violations that the checks of timestamps and key operations find. Values are truncated, and null means no value. */
 export type WriteViolations = {
@@ -80,7 +80,7 @@ export type TsFloorSentences = {
 
 export type TsFloorStatement = StatementOf<TsFloorSentences>;
 
-export const writeViolations: WordsFor<WriteViolations & TsFloorSentences> = {
+export const writeViolations: TranslationsFor<WriteViolations & TsFloorSentences> = {
   'tso-monotonic.granted-again': (pd, to, from, before, last) =>
     `${pd} granted ${to} timestamps from ${formatTs(from)} on, although ${before} had already granted ${formatTs(last)}`,
   'tso-single-issuer.deposed': (pd, to, elected) =>

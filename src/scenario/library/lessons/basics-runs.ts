@@ -1,6 +1,6 @@
 import { FAST_TIMERS_CONFIG } from '../../document/defaults.ts';
-import { at, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
-import { scenarioFromParts } from '../story.ts';
+import { atSeconds, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
+import { scenarioFromDefinition } from '../story.ts';
 import { IDLE_READ_WORKLOAD } from './basics-turns.ts';
 
 /**
@@ -9,11 +9,11 @@ import { IDLE_READ_WORKLOAD } from './basics-turns.ts';
  */
 const PLAIN = {
   config: FAST_TIMERS_CONFIG,
-  untilUs: at(8),
+  untilUs: atSeconds(8),
   rate: 0.2,
 };
 
-export const ELECTION_SCENARIO = scenarioFromParts({
+export const ELECTION_SCENARIO = scenarioFromDefinition({
   ...PLAIN,
   id: 'basics-election',
   title: 'An election',
@@ -23,20 +23,20 @@ export const ELECTION_SCENARIO = scenarioFromParts({
   cluster: { splitKeys: [] },
   workload: [IDLE_READ_WORKLOAD],
   commands: [
-    { at: at(0.5), do: 'put', key: 'a', value: '1' },
-    { at: at(1.6), do: 'kill', process: 'store-1' },
-    { at: at(1.61), do: 'put', key: 'a', value: '2' },
-    { at: at(4), do: 'restart', process: 'store-1' },
+    { at: atSeconds(0.5), do: 'put', key: 'a', value: '1' },
+    { at: atSeconds(1.6), do: 'kill', process: 'store-1' },
+    { at: atSeconds(1.61), do: 'put', key: 'a', value: '2' },
+    { at: atSeconds(4), do: 'restart', process: 'store-1' },
   ],
 });
 
-export const MERGE_SCENARIO = scenarioFromParts({
+export const MERGE_SCENARIO = scenarioFromDefinition({
   ...PLAIN,
   id: 'basics-merge',
   title: 'A merge',
   shows: 'A Region stops taking writes, and its neighbour takes over its keys.',
   seed: 1,
   cluster: { splitKeys: ['m'] },
-  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: at(7) }],
-  commands: [{ at: at(2), do: 'mergeRegion', region: 1 }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: atSeconds(7) }],
+  commands: [{ at: atSeconds(2), do: 'mergeRegion', region: 1 }],
 });

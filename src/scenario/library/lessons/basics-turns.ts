@@ -1,7 +1,7 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame, RegionRow } from '../../../model/frame.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
-import { at, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
+import { atSeconds, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
 import { defineFeedback } from './answer.ts';
 import type { LessonStop } from './step.ts';
 import { killRestartButton, type ExerciseButton } from './switches.ts';
@@ -25,9 +25,9 @@ export const IDLE_READ_WORKLOAD = {
   ...SCRIPTED_STORY_LOAD,
   threads: 1,
   readPercent: 100,
-  startAtUs: at(7),
+  startAtUs: atSeconds(7),
   endAtUs: 0,
-  thinkUs: at(5),
+  thinkUs: atSeconds(5),
 };
 
 const writesIn = (past: readonly ScenarioCommand[]) => past.filter((each) => each.do === 'put').length;

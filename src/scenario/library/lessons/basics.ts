@@ -1,7 +1,7 @@
 import type { PaneOptions } from '../staging.ts';
 import { ELECTION_SCENARIO, MERGE_SCENARIO } from './basics-runs.ts';
 import { DISK_EXERCISE, ELECTION_EXERCISE, IDLE_READ_WORKLOAD, REGION_EXERCISE } from './basics-turns.ts';
-import { at, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 
 const WRITES: PaneOptions = { showsWrites: true };
 const VOTES: PaneOptions = { showsWrites: true, showsElection: true };
@@ -15,21 +15,21 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'leader',
-        on: at(0.5003),
+        on: triggerAtSeconds(0.5003),
         caption:
           'Three servers, called stores, keep the same log: a list of writes. One of them, **the leader**, takes the client’s writes.',
         points: 'write:leader',
       },
       {
         id: 'memory',
-        on: at(0.5013),
+        on: triggerAtSeconds(0.5013),
         caption:
           'The leader has put a=1 in its log, but **only in memory**. A power failure would lose it, so the client must wait.',
         points: 'write:memory',
       },
       {
         id: 'saved',
-        on: at(0.506),
+        on: triggerAtSeconds(0.506),
         caption:
           'The leader has sent it to the others, its followers, and it is on disk. It is safe, or committed: the client gets **OK**.',
         points: 'write:request',
@@ -37,7 +37,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'stalled',
-        on: at(1.106),
+        on: triggerAtSeconds(1.106),
         caption:
           'A follower’s disk has stalled, so store 3 has **a=2** only in memory. The client did not have to wait for it.',
         points: 'write:memory',
@@ -45,14 +45,14 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'majority',
-        on: at(2.106),
+        on: triggerAtSeconds(2.106),
         caption:
           'The leader has a=3 only in memory, and still answers. A write needs **a majority**: any two disks of the three.',
         points: 'write:count',
       },
       {
         id: 'stall-disks',
-        on: at(2.5),
+        on: triggerAtSeconds(2.5),
         caption:
           'Your turn: all disks work again. Stall any of them, and write. Can you make **the client** wait?',
         points: 'write:client',
@@ -66,7 +66,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'too-few',
-        on: at(3.3),
+        on: triggerAtSeconds(3.3),
         caption:
           'Two disks have stalled. The followers have **a=4 in memory**, but confirm nothing to the leader. Why keep the client waiting?',
         points: 'write:memory',
@@ -74,7 +74,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'dark',
-        on: at(3.45),
+        on: triggerAtSeconds(3.45),
         caption:
           'The power fails, and **both copies are gone**. The client was promised nothing, and will retry. What if the followers had confirmed early?',
         points: 'write:lost',
@@ -82,7 +82,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'disk-rule',
-        on: at(3.45),
+        on: triggerAtSeconds(3.45),
         caption:
           'The rule: a follower confirms only what is on its disk. Without it, the client is told OK, and **its write is lost**.',
         points: 'write:loss',
@@ -96,7 +96,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'heartbeats',
-        on: at(1.5),
+        on: triggerAtSeconds(1.5),
         caption:
           'What if the leader dies? Its followers must notice, so it sends them **heartbeats** for as long as it lives.',
         points: 'write:speech',
@@ -105,7 +105,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'timer',
-        on: at(2.2),
+        on: triggerAtSeconds(2.2),
         caption:
           'Nobody is told of the death. But each follower has **a timer** of random length, and no heartbeat resets it any more.',
         points: 'write:timer',
@@ -114,7 +114,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'request',
-        on: at(2.5786),
+        on: triggerAtSeconds(2.5786),
         slowMotion: { from: 2_578_100, to: 2_578_600 },
         caption:
           'Store 3’s timer ran out first, so it is **a candidate**. It begins a new numbered term of office, and asks for votes.',
@@ -123,7 +123,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'elected',
-        on: at(2.75),
+        on: triggerAtSeconds(2.75),
         slowMotion: { from: 2_578_600, to: 2_580_600 },
         caption:
           'Its own vote and store 2’s are **a majority**, so it leads. Each store votes once per term, so no term has two leaders.',
@@ -132,7 +132,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'returned',
-        on: at(4.08),
+        on: triggerAtSeconds(4.08),
         slowMotion: { from: 4_074_200, to: 4_076_300 },
         caption:
           '**The old leader** is back. It hears of the newer term, follows store 3, and gets the write it missed. This protocol is Raft.',
@@ -140,7 +140,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'kill-stores',
-        on: at(5.2),
+        on: triggerAtSeconds(5.2),
         caption:
           'Your turn: kill **the leader**, or any other store, and restart them. Can one store alone elect itself?',
         points: 'write:leader',
@@ -154,7 +154,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'behind',
-        on: at(2.9),
+        on: triggerAtSeconds(2.9),
         caption:
           'May any store lead? The second write is committed, but its way to store 3 is slow, so it is **still missing** there.',
         points: 'write:missing',
@@ -162,7 +162,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'refused',
-        on: at(3.1),
+        on: triggerAtSeconds(3.1),
         slowMotion: { from: 3_002_400, to: 3_004_600 },
         caption:
           'Store 3 asks for votes, and **both others refuse**. A leader’s log overrules all others, and store 3’s lacks the second write.',
@@ -171,7 +171,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'vote-rule',
-        on: at(3.1),
+        on: triggerAtSeconds(3.1),
         caption:
           'The rule: never vote for a log that is behind your own. Without it, store 3 wins, and **a committed write is lost**.',
         points: 'write:loss',
@@ -185,7 +185,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'one',
-        on: at(1),
+        on: triggerAtSeconds(1),
         caption:
           'A range of keys is a Region. **This one** holds all keys. Its leader appends writes to copies in other data centres, or zones.',
         points: 'region:1',
@@ -193,7 +193,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'hot',
-        on: at(1.8),
+        on: triggerAtSeconds(1.8),
         caption:
           'The dots are requests, and **the leader** counts them per second. A Region that stays this busy is hot, and is split in two.',
         points: 'peer:1@1',
@@ -202,7 +202,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'halves',
-        on: at(2.49),
+        on: triggerAtSeconds(2.49),
         caption:
           'Each half is a Region, with an election and a leader of its own. But no data has moved, and **store 1** leads both.',
         points: 'store:1',
@@ -212,7 +212,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'spread',
-        on: at(3.6),
+        on: triggerAtSeconds(3.6),
         caption:
           'The cluster’s manager, the Placement Driver (PD), has moved **one leader** to store 2. Now two stores share the load.',
         points: 'peer:1@2',
@@ -225,7 +225,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'small',
-        on: at(1.9),
+        on: triggerAtSeconds(1.9),
         caption:
           'Every Region costs messages: the arrows. To save them, PD can merge **Region 1** into its neighbour, if both are small.',
         points: 'region:1',
@@ -233,7 +233,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'frozen',
-        on: at(2.054),
+        on: triggerAtSeconds(2.054),
         caption:
           'First, Region 1 **takes no more writes**. Its leader has told the followers, so all three copies stop with the same data.',
         points: 'peer:1@1',
@@ -241,14 +241,14 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'merged',
-        on: at(2.4),
+        on: triggerAtSeconds(2.4),
         caption:
           'Milliseconds later, **Region 2** has taken over those keys on every store. Its leader now takes all writes.',
         points: 'peer:2@2',
       },
       {
         id: 'reshape',
-        on: at(2.4),
+        on: triggerAtSeconds(2.4),
         caption:
           'Your turn: split **the Region**, merge the parts, or move their leaders. Can you give every store a Region to lead?',
         points: 'stage:regions',

@@ -1,5 +1,5 @@
 import { defineFeedback } from './answer.ts';
-import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
 import { killRestartButton } from './switches.ts';
 
 /**
@@ -51,21 +51,21 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'leader',
-        on: at(1.5),
+        on: triggerAtSeconds(1.5),
         caption:
           'TiKV keeps copies of its data on several servers, called stores. **The leader** takes each write, and sends it to all the others.',
         points: 'role:leader',
       },
       {
         id: 'roles',
-        on: at(1.7),
+        on: triggerAtSeconds(1.7),
         caption:
           'Under the Raft protocol, a write is safe once the leader and one of its two followers have it. **Learners** only keep a copy.',
         points: 'role:learner',
       },
       {
         id: 'zones',
-        on: at(1.9),
+        on: triggerAtSeconds(1.9),
         caption:
           'The stores stand in three data centres, or zones. Traffic between zones is billed, and **each write enters each far zone twice**.',
         points: 'ribbons:paid',
@@ -73,7 +73,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'agents',
-        on: at(2.2),
+        on: triggerAtSeconds(2.2),
         caption:
           'Follower replication sends it only once. A follower, **the agent**, passes it on for free. This was proposed for TiKV, and never shipped.',
         points: 'role:relay',
@@ -88,7 +88,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'table',
-        on: at(1.8362),
+        on: triggerAtSeconds(1.8362),
         caption:
           'The leader keeps **a table** of each store’s zone. From it, the leader chooses one agent in each other zone.',
         points: 'relay:card',
@@ -97,7 +97,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'broadcast',
-        on: at(1.8367),
+        on: triggerAtSeconds(1.8367),
         caption:
           'A write becomes an entry in every store’s log. **One message** carries the entry, and says which entries each of the agent’s neighbours needs.',
         points: 'relay:card',
@@ -105,28 +105,28 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'append',
-        on: at(1.8373),
+        on: triggerAtSeconds(1.8373),
         caption: 'The agent adds entry 32 to its own log, and **forwards it** to store 5.',
         points: 'relay:card',
         button: 'Restart store 5',
       },
       {
         id: 'behind',
-        on: at(4.1517),
+        on: triggerAtSeconds(4.1517),
         caption:
           'Store 5 has missed two seconds of entries. The leader sends only **their numbers**, because the agent already has them.',
         points: 'relay:card',
       },
       {
         id: 'disk',
-        on: at(4.153),
+        on: triggerAtSeconds(4.153),
         caption:
           'These old entries have left the agent’s memory. It **reads them from disk** in the background, so that new writes need not wait.',
         points: 'relay:card',
       },
       {
         id: 'caught-up',
-        on: at(4.1549),
+        on: triggerAtSeconds(4.1549),
         caption: 'Then it sends them all, over **the free link** within its zone.',
         points: 'ribbon:2-5',
       },
@@ -139,7 +139,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'five',
-        on: at(2.99),
+        on: triggerAtSeconds(2.99),
         caption:
           'This cluster has five stores and no learners, so a write needs three of them. Store 4 depends on its agent, **store 3**.',
         points: 'relay:3',
@@ -147,7 +147,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'direct',
-        on: at(4.2),
+        on: triggerAtSeconds(4.2),
         caption:
           'The leader still tracks what every store has. So it **sends to store 4 itself**, until the zone has an agent again.',
         points: 'ribbon:1-4',
@@ -155,13 +155,13 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'relayed-again',
-        on: at(7),
+        on: triggerAtSeconds(7),
         caption: 'Store 3 has caught up, and **relays again**. One paid copy serves its whole zone.',
         points: 'ribbon:3-4',
       },
       {
         id: 'your-turn',
-        on: at(7),
+        on: triggerAtSeconds(7),
         caption: 'Your turn: kill and restart any stores. Who relays when **the leader** is gone?',
         points: 'role:leader',
         answers: AGENTS,
@@ -175,7 +175,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'logs',
-        on: at(2.19),
+        on: triggerAtSeconds(2.19),
         caption:
           'A write needs three of these five logs. But the leader cannot reach two followers, and **store 3** cannot relay to store 4.',
         points: 'log:3',
@@ -183,7 +183,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'two-copies',
-        on: at(2.24),
+        on: triggerAtSeconds(2.24),
         caption:
           'We break a rule: the agent also acknowledges for store 4. So the client is told OK, although **only two** logs have the write.',
         points: 'entry:new',
@@ -191,7 +191,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'new-leader',
-        on: at(4.99),
+        on: triggerAtSeconds(4.99),
         caption:
           '**The only copies** are offline. The other three stores elect a leader, whose term of office begins without that write.',
         points: 'entry:new',
@@ -199,7 +199,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'lost',
-        on: at(5.1),
+        on: triggerAtSeconds(5.1),
         caption:
           '**An acknowledged write is lost.** With the rule, each store acknowledges for itself: the client gets no early OK, and tries again.',
         points: 'run:receipt',
@@ -213,14 +213,14 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'saving',
-        on: at(2),
+        on: triggerAtSeconds(2),
         caption:
           'The same load runs without agents and with them. Two paid copies instead of four nearly halve **the bill**.',
         points: 'relay:bill',
       },
       {
         id: 'price',
-        on: at(2),
+        on: triggerAtSeconds(2),
         caption: 'The price is **one more hop**: the stores behind an agent get each write slightly later.',
         points: 'ribbons:relayed',
       },

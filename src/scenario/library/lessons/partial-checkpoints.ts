@@ -1,7 +1,7 @@
 import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { defineFeedback } from './answer.ts';
-import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
 import type { ExerciseButton } from './switches.ts';
 
 /**
@@ -61,21 +61,21 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'views',
-        on: at(2.3),
+        on: triggerAtSeconds(2.3),
         caption:
           'A streaming database, such as RisingWave, updates query results as data flows in. Each card is one result, a view: **“rich”** selects wealthy accounts.',
         points: 'card:rich',
       },
       {
         id: 'epochs',
-        on: at(2.6),
+        on: triggerAtSeconds(2.6),
         caption:
           'The stream is cut into **epochs** of one second. Readers see only committed ones, shown in blue, so their data is always slightly old.',
         points: 'epochs:rich',
       },
       {
         id: 'barriers',
-        on: at(2.99),
+        on: triggerAtSeconds(2.99),
         caption:
           'All views commit an epoch together, in one checkpoint. What if **“alike”**, which joins two others, turns slow?',
         points: 'card:alike',
@@ -83,14 +83,14 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'queue',
-        on: at(8),
+        on: triggerAtSeconds(8),
         caption:
           'A marker, the barrier, ends each epoch. **Three barriers** queue at each input of the slow join, and the checkpoint waits for them.',
         points: 'waits:alike',
       },
       {
         id: 'stale',
-        on: at(8),
+        on: triggerAtSeconds(8),
         caption:
           '**“Rich”** reads only “accounts”, and has finished those epochs, shown in amber. Yet its readers get data that is just as old.',
         points: 'card:rich',
@@ -103,7 +103,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'partial',
-        on: at(5.3),
+        on: triggerAtSeconds(5.3),
         caption:
           'With partial checkpoints, each view commits by itself. Here the slow view **“levels”** groups the accounts by balance, and “total” adds up their money.',
         points: 'card:levels',
@@ -111,7 +111,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'log',
-        on: at(5.49),
+        on: triggerAtSeconds(5.49),
         caption:
           '**“Accounts”** stays fresh. The price is a log: it must keep each epoch’s changes until “levels” has read them.',
         points: 'card:accounts',
@@ -119,7 +119,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'query',
-        on: at(5.7),
+        on: triggerAtSeconds(5.7),
         caption:
           'A query of “accounts” alone reads **its newest epoch**. The balances add up to 1000, as they always must.',
         points: 'epochs:read',
@@ -127,7 +127,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'join',
-        on: at(7.7),
+        on: triggerAtSeconds(7.7),
         caption:
           'A join must read **an epoch that both views have**. The sum is right, but the data is older than in the previous answer.',
         points: 'epochs:read',
@@ -148,7 +148,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'tempting',
-        on: at(7.69),
+        on: triggerAtSeconds(7.69),
         caption:
           '“Accounts” has **much newer epochs** than that query has read. Why not take the newest of each view?',
         points: 'logged:accounts',
@@ -156,13 +156,13 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'mixed',
-        on: at(7.9),
+        on: triggerAtSeconds(7.9),
         caption: 'This join reads **two different epochs**, so it matches new balances against old ones.',
         points: 'epochs:read',
       },
       {
         id: 'wrong',
-        on: at(7.9),
+        on: triggerAtSeconds(7.9),
         caption: 'The sum is **108**, and should be 1000. The query has read a state that never existed.',
         points: 'sql:answer',
       },
@@ -179,7 +179,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'both',
-        on: at(5.49),
+        on: triggerAtSeconds(5.49),
         caption:
           'The same views run twice: with one global checkpoint, and with partial ones. In both, **“levels” and “alike”** share a machine, node 2.',
         points: 'node:2',
@@ -187,14 +187,14 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'global',
-        on: at(8.4),
+        on: triggerAtSeconds(8.4),
         caption:
           'Views that commit together also restart together. With a global checkpoint, **even “accounts” stops**, although its own node is healthy.',
         points: 'view:global/accounts',
       },
       {
         id: 'contained',
-        on: at(8.4),
+        on: triggerAtSeconds(8.4),
         caption:
           'With partial checkpoints, **“accounts” goes on**, and so does “rich”. Only the views that need node 2 stop.',
         points: 'view:partial/accounts',
@@ -207,7 +207,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'shipped',
-        on: at(2.99),
+        on: triggerAtSeconds(2.99),
         caption:
           'Partial checkpoints stayed a proposal: RisingWave shipped one checkpoint per database. What would they gain when **the join “alike”** turns slow?',
         points: 'card:alike',
@@ -215,7 +215,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'result',
-        on: at(10.5),
+        on: triggerAtSeconds(10.5),
         caption:
           'With a global checkpoint, every view is stale. With partial ones only the join is, and inputs like **“accounts”** keep a growing log.',
         points: 'view:partial/accounts',
@@ -223,7 +223,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'your-turn',
-        on: at(16.5),
+        on: triggerAtSeconds(16.5),
         caption:
           'Your turn: slow any view, and release it again. Which ones can make **“rich”** stale, even with partial checkpoints?',
         points: 'view:partial/rich',

@@ -4,7 +4,7 @@ import type { LearningPathId } from '../paths.ts';
  * A quiz question of a lesson. It is asked between two captions at which the lesson pauses, over the picture of the first, and is not
  * numbered like them. A lesson has at most one.
  */
-export interface Question {
+export interface QuizQuestion {
   readonly path: LearningPathId;
   /** The id of the lesson's caption that reveals the answer to the quiz question. */
   readonly before: string;
@@ -15,10 +15,10 @@ export interface Question {
   readonly options: Readonly<Record<string, readonly [option: string, reply: string]>>;
 }
 
-export type QuestionId = keyof typeof QUESTIONS;
+export type QuizQuestionId = keyof typeof QUIZ_QUESTIONS;
 
 /** The lessons' quiz questions. `tests/stories/questions.test.ts` checks each right option against its lesson's run. */
-export const QUESTIONS = {
+export const QUIZ_QUESTIONS = {
   write: {
     path: 'basics',
     before: 'majority',
@@ -226,4 +226,4 @@ export const QUESTIONS = {
       ],
     },
   },
-} satisfies Record<string, Question>;
+} satisfies Record<string, QuizQuestion>;

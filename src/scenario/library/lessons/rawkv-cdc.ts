@@ -4,7 +4,7 @@ import {
   TIMESTAMP_BUTTONS,
   EXERCISE_SETUP,
 } from './rawkv-turn.ts';
-import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
 
 export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
   {
@@ -13,7 +13,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'stores',
-        on: at(0.45),
+        on: triggerAtSeconds(0.45),
         caption:
           'TiKV keeps keys on servers called **stores**. Their clocks stamp raw, non-transactional writes, so that change data capture (CDC) can copy them in order.',
         points: 'clocks:stores',
@@ -21,7 +21,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'clocks',
-        on: at(2.99),
+        on: triggerAtSeconds(2.99),
         caption:
           'Each is a hybrid logical clock (HLC): milliseconds from the time service, PD, plus a counter. Cut off, **store 2’s clock** stands still.',
         points: 'clock:store-2',
@@ -29,7 +29,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'first-write',
-        on: at(3.04),
+        on: triggerAtSeconds(3.04),
         caption:
           'One store, the leader, takes all writes of key a. That is store 1, and it has stamped **v1** with its own clock.',
         points: 'version:v1',
@@ -37,14 +37,14 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'new-leader',
-        on: at(3.29),
+        on: triggerAtSeconds(3.29),
         caption: 'Now store 2 is the leader. Its clock is **3.0 s behind** the timestamp of v1.',
         points: 'clock:store-2',
         button: 'Write v2',
       },
       {
         id: 'second-write',
-        on: at(3.49),
+        on: triggerAtSeconds(3.49),
         caption:
           'A read returns the version with the largest timestamp. But **the newer write** was stamped by store 2’s stopped clock.',
         points: 'version:v2',
@@ -52,7 +52,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'lost',
-        on: at(3.6),
+        on: triggerAtSeconds(3.6),
         caption:
           '**The read returns v1**: the newer write is lost. So the design has a rule: a new leader’s clock jumps forward.',
         points: 'clocks:read',
@@ -66,7 +66,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'regions',
-        on: at(2.99),
+        on: triggerAtSeconds(2.99),
         caption:
           'How far must it jump? Keys are divided into ranges called Regions, each with its own leader. Key a is in **Region 1**.',
         points: 'region:1',
@@ -74,7 +74,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'max-ts',
-        on: at(3.09),
+        on: triggerAtSeconds(3.09),
         caption:
           'The leader copies each write into every store’s log. So store 2 also knows the Region’s largest timestamp: its **max ts**.',
         points: 'clocks:max-ts',
@@ -82,7 +82,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'split-entry',
-        on: at(3.3),
+        on: triggerAtSeconds(3.3),
         caption:
           'The Raft protocol keeps the followers’ logs equal to the leader’s. The split is **one entry**, so every store sees v1 before it.',
         points: 'entry:split',
@@ -90,21 +90,21 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'inherited',
-        on: at(3.69),
+        on: triggerAtSeconds(3.69),
         caption: 'Key a is now in the new Region 3, which **inherits the max ts** of Region 1.',
         points: 'clocks:max-ts',
         button: 'Move the leader',
       },
       {
         id: 'jump',
-        on: at(3.74),
+        on: triggerAtSeconds(3.74),
         caption: 'Store 2 takes over, and **its clock jumps** past the max ts. It need not ask PD.',
         points: 'clock:store-2',
         button: 'Write v2, and read',
       },
       {
         id: 'ordered',
-        on: at(4.4),
+        on: triggerAtSeconds(4.4),
         caption: 'This time v2 is stamped after v1, so **the read returns v2**.',
         points: 'clocks:read',
       },
@@ -119,7 +119,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'two-regions',
-        on: at(3.04),
+        on: triggerAtSeconds(3.04),
         caption:
           'Store 1 leads Region 1, and has stamped v1. Store 2, whose clock runs late, leads the neighbour, **Region 2**.',
         points: 'region:2',
@@ -127,7 +127,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'merge-entry',
-        on: at(3.154),
+        on: triggerAtSeconds(3.154),
         caption:
           'A merge begins with **one entry** in the log of Region 1. No write may follow it, so its max ts is final.',
         points: 'entry:prepare-merge',
@@ -135,7 +135,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'merged',
-        on: at(3.44),
+        on: triggerAtSeconds(3.44),
         caption:
           'They are **one Region** now, led by store 2. It should inherit the max ts, but we break that rule.',
         points: 'region:2',
@@ -143,14 +143,14 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'inverted',
-        on: at(3.49),
+        on: triggerAtSeconds(3.49),
         caption: 'Store 2’s clock has not jumped, so **v2** is stamped before v1 again.',
         points: 'version:v2',
         button: 'Read key a',
       },
       {
         id: 'lost-again',
-        on: at(4.6),
+        on: triggerAtSeconds(4.6),
         caption:
           'Without the rule, **the read returns v1**. With it, a merged Region keeps the larger max ts of the two.',
         points: 'clocks:read',
@@ -159,7 +159,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'your-turn',
-        on: at(9.6),
+        on: triggerAtSeconds(9.6),
         caption:
           'Your turn: only the merge rule is broken, and a cut stops **store 2’s clock**. Can you make a write’s timestamp go back?',
         points: 'clock:store-2',
@@ -174,14 +174,14 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'test',
-        on: at(1.1),
+        on: triggerAtSeconds(1.1),
         caption:
           'As shipped, a new leader simply asks PD for fresh timestamps. The test writes v, then v + 1, while **leaders keep moving**.',
         points: 'list:regions',
       },
       {
         id: 'capture',
-        on: at(1.6),
+        on: triggerAtSeconds(1.6),
         caption:
           'Each square is a key. A process called **a capture** copies them from this cluster, upstream, to another, downstream. It is still catching up.',
         points: 'copies:capture',
@@ -207,20 +207,20 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'tide',
-        on: at(1.6),
+        on: triggerAtSeconds(1.6),
         caption:
           'Dots are writes. The surface is the **resolved ts**: no older write can still come. Copying follows it, and has reached the checkpoint.',
         points: 'tide:resolved-ts',
       },
       {
         id: 'cost',
-        on: at(1.6),
+        on: triggerAtSeconds(1.6),
         caption: 'The price is more traffic between zones, and **a lag**: the copy is about a second behind.',
         points: 'stage:lag',
       },
       {
         id: 'overhead',
-        on: at(1.6),
+        on: triggerAtSeconds(1.6),
         caption:
           'The design allowed ten percent slower writes. But **the dots**, writes with CDC, still centre on the lower line, the median without it.',
         points: 'stage:chart',

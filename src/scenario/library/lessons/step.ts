@@ -1,7 +1,7 @@
 import { US_PER_S, type SimTime } from '../../../model/time.ts';
 import type { CaptionSpec, ScenarioCommand, ScenarioDoc } from '../../document/document.ts';
 import type { StoryId } from '../catalogue.ts';
-import type { Pane, PaneOptions } from '../staging.ts';
+import type { StoryPaneId, PaneOptions } from '../staging.ts';
 import type { ExerciseFeedbackRules } from './answer.ts';
 import type { ExerciseButton } from './switches.ts';
 
@@ -38,14 +38,14 @@ export type LearningPathStep = { readonly panes?: PaneOptions; readonly stops: r
   | { readonly rule: string }
 );
 
-export const HIDE_ALL_PANES: readonly Pane[] = ['cluster', 'regions', 'sink', 'chart'];
-export const HIDE_ALL_BUT_REGIONS: readonly Pane[] = ['cluster', 'sink', 'chart'];
+export const HIDE_ALL_PANES: readonly StoryPaneId[] = ['cluster', 'regions', 'sink', 'chart'];
+export const HIDE_ALL_BUT_REGIONS: readonly StoryPaneId[] = ['cluster', 'sink', 'chart'];
 
 export function captionOfStop(stop: LessonStop): CaptionSpec {
   const { panes: _panes, pairOf: _pairOf, without: _without, slowMotion: _slowMotion, ...beat } = stop;
   return beat;
 }
 
-export function at(seconds: number): CaptionSpec['on'] {
+export function triggerAtSeconds(seconds: number): CaptionSpec['on'] {
   return { at: Math.round(seconds * US_PER_S) };
 }

@@ -2,7 +2,7 @@ import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { commandAbsentFrom, sameCommand } from '../../document/commands.ts';
+import { absentCommandPredicate, sameCommand } from '../../document/commands.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 
 type Commands = readonly ScenarioCommand[];
@@ -53,7 +53,7 @@ export function buttonLabelsOf(each: ExerciseButton): string[] {
  */
 export function isPressed(each: ExerciseButton, commands: Commands, now: SimTime): boolean | undefined {
   if ('does' in each) return undefined;
-  if ('replays' in each) return !each.replays.some(commandAbsentFrom(commands));
+  if ('replays' in each) return !each.replays.some(absentCommandPredicate(commands));
   const lastOf = (actions: readonly Action[]) =>
     commandsUpTo(now, commands).findLastIndex((command) =>
       actions.some((action) => sameCommand({ ...action, at: command.at }, command)),

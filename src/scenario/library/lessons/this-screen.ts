@@ -1,8 +1,8 @@
 import { US_PER_MS } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../document/document.ts';
-import { aStoreDies } from '../a-store-dies.ts';
+import { aStoreDiesStory } from '../a-store-dies.ts';
 import type { PaneOptions } from '../staging.ts';
-import { at, captionOfStop, type LessonStop } from './step.ts';
+import { triggerAtSeconds, captionOfStop, type LessonStop } from './step.ts';
 
 const UPSTREAM: PaneOptions = { hides: ['sink', 'chart'] };
 const DOWNSTREAM: PaneOptions = { hides: ['cluster', 'chart'] };
@@ -10,7 +10,7 @@ const DOWNSTREAM: PaneOptions = { hides: ['cluster', 'chart'] };
 const stops: readonly LessonStop[] = [
   {
     id: 'zones',
-    on: at(2),
+    on: triggerAtSeconds(2),
     caption:
       'TiKV is a key-value database. **Each row** is one of its servers, called a store, in an availability zone of its own.',
     points: 'stage:zones',
@@ -18,7 +18,7 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'region',
-    on: at(2.2),
+    on: triggerAtSeconds(2.2),
     caption:
       'The keys are cut into ranges. Each column is one range, called **a Region**. Every store here holds a replica of it.',
     points: 'region:4',
@@ -26,7 +26,7 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'raft',
-    on: at(2.4),
+    on: triggerAtSeconds(2.4),
     caption:
       'One replica, **the leader**, takes the writes. The arrows are Raft messages: a write is safe once two replicas have it.',
     points: 'peer:4@1',
@@ -34,7 +34,7 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'hlc',
-    on: at(2.6),
+    on: triggerAtSeconds(2.6),
     caption:
       '**Its store** timestamps each write with milliseconds from PD, the time service, and its own counter: a hybrid logical clock, or HLC.',
     points: 'store:1',
@@ -42,7 +42,7 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'cached',
-    on: at(2.7),
+    on: triggerAtSeconds(2.7),
     caption:
       'The HLC was the prototype’s clock. TiKV shipped another design: each store caches timestamps from **PD**.',
     points: 'process:pd-1',
@@ -50,7 +50,7 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'watermark',
-    on: at(2.9),
+    on: triggerAtSeconds(2.9),
     caption:
       '**The resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
     points: 'tide:resolved-ts',
@@ -58,7 +58,7 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'captures',
-    on: at(3.4),
+    on: triggerAtSeconds(3.4),
     caption:
       '**A capture** copies the writes of its keys to a second cluster, downstream. Below the checkpoint, all have arrived.',
     points: 'process:capture-b',
@@ -67,14 +67,14 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'split',
-    on: at(4.5),
+    on: triggerAtSeconds(4.5),
     caption: '**The chart** shows what that cost: a test write, sent during the split, had to try again.',
     points: 'stage:chart',
     button: 'Kill capture B',
   },
   {
     id: 'kill',
-    on: at(6.3),
+    on: triggerAtSeconds(6.3),
     caption:
       'Writes are as fast as before. But nobody copies capture B’s keys, so **the second cluster** falls behind.',
     points: 'changefeed:cf-1',
@@ -82,7 +82,7 @@ const stops: readonly LessonStop[] = [
   },
   {
     id: 'yours',
-    on: at(8.5),
+    on: triggerAtSeconds(8.5),
     caption:
       '**Capture A** has taken over, and no write was lost. Capture B has been restarted. Now the cluster is yours.',
     points: 'process:capture-a',
@@ -90,10 +90,10 @@ const stops: readonly LessonStop[] = [
   },
 ];
 
-const { config } = aStoreDies;
+const { config } = aStoreDiesStory;
 
 const run: ScenarioDoc = {
-  ...aStoreDies,
+  ...aStoreDiesStory,
   title: 'This screen, explained',
   shows: 'What each part of the first screen is, and what two of its buttons do.',
   config: { ...config, causalTs: { ...config.causalTs, generation: 'hlc' } },

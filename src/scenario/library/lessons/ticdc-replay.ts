@@ -1,6 +1,6 @@
-import { at as us } from '../scripted-story.ts';
-import { MOVE_SPAN_TO_A } from '../queue-parts.ts';
-import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { atSeconds as us } from '../scripted-story.ts';
+import { MOVE_SPAN_TO_CAPTURE_A } from '../queue-parts.ts';
+import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
 
 /** The last lesson about TiCDC. It plays its scenario's commands earlier and with a smaller bank, so that it is quick to open. */
 export const TICDC_REPLAY_STEP: LearningPathStep = {
@@ -8,7 +8,7 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
   load: { accounts: 20, threads: 2, thinkUs: us(0.08), endAtUs: us(4.5) },
   sets: {
     commands: [
-      { ...MOVE_SPAN_TO_A, at: us(1) },
+      { ...MOVE_SPAN_TO_CAPTURE_A, at: us(1) },
       {
         at: us(2.5),
         do: 'fault',
@@ -23,14 +23,14 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
   stops: [
     {
       id: 'tiles',
-      on: at(2.2),
+      on: triggerAtSeconds(2.2),
       caption:
         'This changefeed copies a bank’s database to MySQL. **Each tile** is a transaction that has arrived there, with one or more whole transfers.',
       points: 'sink:tapes',
     },
     {
       id: 'balances',
-      on: at(2.49),
+      on: triggerAtSeconds(2.49),
       caption:
         'The bars are the balances in MySQL. Transfers only move money, so a reader who adds them up gets **2,000**.',
       points: 'sink:sum',
@@ -38,7 +38,7 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
     },
     {
       id: 'queued',
-      on: at(4.39),
+      on: triggerAtSeconds(4.39),
       caption:
         'MySQL’s disk has become slow. Rows queue up in **capture A**, and the copy falls further behind.',
       points: 'process:capture-a',
@@ -46,7 +46,7 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
     },
     {
       id: 'replayed',
-      on: at(9),
+      on: triggerAtSeconds(9),
       caption:
         'Capture B resumes at the checkpoint, and replays transfers that had already arrived. Old balances overwrite newer ones, so **the sum is wrong**.',
       points: 'sink:sum',
@@ -55,7 +55,7 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
     },
     {
       id: 'healed',
-      on: at(9.8),
+      on: triggerAtSeconds(9.8),
       caption:
         'The replay has caught up, and the sum is **2,000** again. TiCDC delivers every change at least once, but not exactly once.',
       points: 'sink:sum',

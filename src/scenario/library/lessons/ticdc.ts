@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../../model/time.ts';
-import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
 import { killRestartButton } from './switches.ts';
 import { CAPTURE_FEEDBACK } from './ticdc-turn.ts';
 
@@ -11,21 +11,21 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'regions',
-        on: at(2.8),
+        on: triggerAtSeconds(2.8),
         caption:
           'TiCDC streams a database’s changes to other systems. Each column is a range of keys, a **Region**. Dots are its writes, newest on top.',
         points: 'stage:regions',
       },
       {
         id: 'resolved-ts',
-        on: at(3),
+        on: triggerAtSeconds(3),
         caption:
           'Each Region reports its own writes. The water’s surface is a timestamp, its **resolved ts**: every older write has been reported.',
         points: 'tide:resolved-ts',
       },
       {
         id: 'checkpoint',
-        on: at(3.2),
+        on: triggerAtSeconds(3.2),
         caption:
           'A TiCDC process, the capture, forwards only writes under water. Everything below the **checkpoint** has reached the destination, downstream.',
         points: 'tide:checkpoint',
@@ -34,7 +34,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'unsubscribed',
-        on: at(3.2553),
+        on: triggerAtSeconds(3.2553),
         caption:
           'The capture subscribes to each Region. A split **ends that subscription** with the error EpochNotMatch, which means that the Region has changed.',
         points: 'subscription:ended',
@@ -42,7 +42,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'scan',
-        on: at(3.359),
+        on: triggerAtSeconds(3.359),
         caption:
           'The capture subscribes to both halves. One still waits for **its scan**, which fetches the writes missed in between, so none is lost.',
         points: 'subscription:scanning',
@@ -51,7 +51,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'stuck',
-        on: at(7),
+        on: triggerAtSeconds(7),
         caption:
           'Region 2’s server, store 2, stops applying its writes, so **its resolved ts** stands still. The others move on, but the checkpoint must wait.',
         points: 'tide:2',
@@ -64,21 +64,21 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'transfer',
-        on: at(1.93),
+        on: triggerAtSeconds(1.93),
         caption:
           'Why wait? A bank transfer changes **two rows, ids 0 and 8**. They lie in different Regions, and reach the capture separately.',
         points: 'sorter:transfer',
       },
       {
         id: 'sorter',
-        on: at(1.93),
+        on: triggerAtSeconds(1.93),
         caption:
           'There the **sorter** lines them up by commit time. They wait until the lowest resolved ts, called the watermark, has passed them.',
         points: 'sorter:name',
       },
       {
         id: 'watermark',
-        on: at(2.14),
+        on: triggerAtSeconds(2.14),
         caption:
           'The watermark has passed our transfer, so it left whole, decoded into **SQL for ids 0 and 8**. Two newer transfers now wait.',
         points: 'sorter:sent',
@@ -86,7 +86,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'halves',
-        on: at(5.35),
+        on: triggerAtSeconds(5.35),
         caption:
           'Region 2, on store 2, is late and holds the watermark down. It must: three transfers still lack **their other half**.',
         points: 'sorter:coming',
@@ -100,7 +100,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'no-gate',
-        on: at(2.14),
+        on: triggerAtSeconds(2.14),
         caption:
           'Once more, two transfers are above **the watermark**. What if the sorter does not wait for it, and Region 2 is late again?',
         points: 'sorter:watermark',
@@ -108,14 +108,14 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'early',
-        on: at(5.35),
+        on: triggerAtSeconds(5.35),
         caption:
           '**These rows** should still be waiting here, but were sent early, three of them without their other half.',
         points: 'sorter:early',
       },
       {
         id: 'wrong-sum',
-        on: at(5.35),
+        on: triggerAtSeconds(5.35),
         caption:
           'A transfer never changes the total of 1000. But the copy adds up to **994**: a state that never existed.',
         points: 'sorter:sum',
@@ -130,14 +130,14 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'sinks',
-        on: at(3.9),
+        on: triggerAtSeconds(3.9),
         caption:
           'A destination is called a sink. TiCDC writes to **three kinds**: messages for Kafka, files for S3, and SQL transactions for MySQL.',
         points: 'sink:names',
       },
       {
         id: 'changefeeds',
-        on: at(3.99),
+        on: triggerAtSeconds(3.99),
         caption:
           'A file or transaction bundles many rows. Each sink has its own job, a changefeed, whose **lag** is the age of its checkpoint.',
         points: 'sink:lags',
@@ -145,7 +145,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'isolated',
-        on: at(7.9),
+        on: triggerAtSeconds(7.9),
         caption:
           'MySQL is down, and **its lag grows**. The other two changefeeds have their own checkpoints, and go on.',
         points: 'lag:mysql-1',
@@ -158,7 +158,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'owner',
-        on: at(1.9),
+        on: triggerAtSeconds(1.9),
         caption:
           'Six tables are copied to a target. One capture is elected **the owner**, and decides who copies which. So far it is alone.',
         points: 'process:capture-a',
@@ -166,7 +166,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'move',
-        on: at(3.9),
+        on: triggerAtSeconds(3.9),
         caption:
           'A table moves in two phases. Capture B first **prepares** while capture A still writes, and then takes over. The target hardly waits.',
         points: 'spans:prepares',
@@ -174,7 +174,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'lease',
-        on: at(7.9),
+        on: triggerAtSeconds(7.9),
         caption:
           'Three captures now share the tables, and the target is no further behind. What if **capture B** dies?',
         points: 'process:capture-b',
@@ -182,7 +182,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'orphans',
-        on: at(9.5),
+        on: triggerAtSeconds(9.5),
         caption:
           'Each live capture keeps renewing a lease in etcd, a coordination service. Capture B is dead, so **its tables** wait until that lease expires.',
         points: 'spans:orphan',
@@ -190,7 +190,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'reassigned',
-        on: at(12.5),
+        on: triggerAtSeconds(12.5),
         caption:
           '**The owner** has reassigned both tables, one to itself. They resume at the last checkpoint, so some rows may arrive twice.',
         points: 'process:capture-a',
@@ -198,14 +198,14 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'elected',
-        on: at(18.5),
+        on: triggerAtSeconds(18.5),
         caption:
           'The owner died too. Once its lease had expired, **capture C** won the election in etcd, and took over every table.',
         points: 'process:capture-c',
       },
       {
         id: 'your-turn',
-        on: at(18.5),
+        on: triggerAtSeconds(18.5),
         caption:
           'Your turn: kill and restart the captures. Does **the target** catch up, even after all three were down?',
         points: 'spans:target',

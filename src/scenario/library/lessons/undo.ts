@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { defineFeedback } from './answer.ts';
-import { at, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
 import type { ExerciseButton } from './switches.ts';
 
 /** The delay from the disaster to the undo: long enough to see the damage before it is repaired. */
@@ -52,14 +52,14 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'standby',
-        on: at(4.6),
+        on: triggerAtSeconds(4.6),
         caption:
           'A bank copies its database, upstream, to a standby, downstream. Money only moves between these ten accounts, so **the sum** must stay 1000.',
         points: 'accounts:sum',
       },
       {
         id: 'captures',
-        on: at(5.1),
+        on: triggerAtSeconds(5.1),
         caption:
           'Two processes, called captures, do the copying. **Capture B** has accounts 0 to 4, and capture A does not wait for it.',
         points: 'process:capture-b',
@@ -67,7 +67,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'torn',
-        on: at(5.89),
+        on: triggerAtSeconds(5.89),
         caption:
           'Capture B is cut off, so transfers arrive in halves, and **the sum is wrong**. It would heal once B caught up.',
         points: 'accounts:sum',
@@ -75,7 +75,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'lost',
-        on: at(7.2),
+        on: triggerAtSeconds(7.2),
         caption:
           'But a disaster destroys upstream and its captures. The copy is left with **969**, and cannot tell which transfers are incomplete.',
         points: 'accounts:sum',
@@ -88,7 +88,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'threads',
-        on: at(1.99),
+        on: triggerAtSeconds(1.99),
         caption:
           'Each pair of boxes is a transfer upstream. Its rows may reach **different commits downstream**, so even a healthy copy is briefly wrong.',
         points: 'histories:commits',
@@ -96,7 +96,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'due',
-        on: at(2.55),
+        on: triggerAtSeconds(2.55),
         caption:
           'The cure is a regular syncpoint. Changes after **this line** are held back until all earlier ones have arrived.',
         points: 'histories:due',
@@ -113,7 +113,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'safe',
-        on: at(5.75),
+        on: triggerAtSeconds(5.75),
         caption:
           'One syncpoint later, transfers arrive in halves again. But no curve crosses the line, so there is **a right state** to go back to.',
         points: 'histories:safe',
@@ -127,7 +127,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'disaster',
-        on: at(6.99),
+        on: triggerAtSeconds(6.99),
         caption:
           'Upstream is lost, and the sum is **967**. Undo will take downstream back to the syncpoint, using only downstream’s own history.',
         points: 'histories:now',
@@ -143,7 +143,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'one',
-        on: at(7.207),
+        on: triggerAtSeconds(7.207),
         caption:
           'The newest commit is undone first. The sum is back at **985**, as it was before that commit.',
         points: 'histories:now',
@@ -151,7 +151,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'two',
-        on: at(7.211),
+        on: triggerAtSeconds(7.211),
         caption:
           'The order matters, because commits can change the same account. Two are undone, and the sum is **995**.',
         points: 'histories:now',
@@ -159,7 +159,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'three',
-        on: at(7.2155),
+        on: triggerAtSeconds(7.2155),
         caption: 'The sum is **998**, and one commit is left.',
         points: 'histories:now',
         button: 'Undo this commit',
@@ -179,7 +179,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'owner',
-        on: at(3.14),
+        on: triggerAtSeconds(3.14),
         caption:
           'One capture, **the owner**, records the syncpoints. It has let later changes pass, but its saved progress is still at this syncpoint.',
         points: 'process:capture-b',
@@ -187,7 +187,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'later',
-        on: at(4),
+        on: triggerAtSeconds(4),
         caption:
           'The owner is down. Capture A will take over from the saved progress and repeat this syncpoint, although **later changes** have arrived.',
         points: 'histories:now',
@@ -217,21 +217,21 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
     stops: [
       {
         id: 'risk',
-        on: at(3.6),
+        on: triggerAtSeconds(3.6),
         caption:
           'Undo would lose everything since the last syncpoint. **The chart** shows how many seconds that is: the recovery point objective, or RPO.',
         points: 'stage:chart',
       },
       {
         id: 'redo',
-        on: at(3.6),
+        on: triggerAtSeconds(3.6),
         caption:
           'Undo was never built. The copying tool, TiCDC, chose **a redo log**, which risks less: it saves changes elsewhere, to replay after a disaster.',
         points: 'chart:baseline',
       },
       {
         id: 'your-turn',
-        on: at(3.6),
+        on: triggerAtSeconds(3.6),
         caption:
           'Your turn: choose when upstream is lost. Undo follows, and the downtime is the RTO. Does a later disaster always lose more **transfers**?',
         points: 'histories:at-risk',

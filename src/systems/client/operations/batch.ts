@@ -5,7 +5,7 @@ import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
 import type { ConsoleAnswer as Answered, ClientFailure } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RawBatchGetResponse, RawFound, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { Ending, OperationHost, OperationKind } from '../operation.ts';
@@ -58,7 +58,7 @@ export const batch: OperationKind = {
     return { op: op === 'batchPut' ? 'put' : 'delete', key: items[0]?.key ?? '' };
   },
 
-  begin(slot: Slot, host: OperationHost, ctx: Context): void {
+  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
     const { op, items } = specOf(slot);
     const last = new Map<string, number>();
     items.forEach(({ key }, i) => last.set(key, i));
@@ -90,7 +90,7 @@ export const batch: OperationKind = {
       );
   },
 
-  onScattered(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: Context): void {
+  onScattered(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void {
     const { items } = specOf(slot);
     const inside: number[] = [];
     const rest: number[] = [];
@@ -102,7 +102,7 @@ export const batch: OperationKind = {
     send(slot, rest, host, ctx);
   },
 
-  onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: Context): void {
+  onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
     const { op, items } = specOf(slot);
     const part = partOf(slot, call);
     const { requests, ...work } = workOf(slot);
@@ -128,7 +128,7 @@ export const batch: OperationKind = {
     finish(slot, host, ctx);
   },
 
-  onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
     const { op, items } = specOf(slot);
     const part = partOf(slot, call);
     const work = workOf(slot);
@@ -148,7 +148,7 @@ export const batch: OperationKind = {
 /** What the history calls each key's part of it. */
 const OPS = { batchPut: 'put', batchGet: 'get', batchDelete: 'delete' } as const;
 
-function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Context): void {
+function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: ActorContext): void {
   const { op, items, ttlS } = specOf(slot);
   const work = workOf(slot);
   const tag = work.parts.length;
@@ -166,7 +166,7 @@ function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Con
 }
 
 /** Ends it when nothing is left. */
-function finish(slot: Slot, host: OperationHost, ctx: Context): void {
+function finish(slot: Slot, host: OperationHost, ctx: ActorContext): void {
   const { op, items } = specOf(slot);
   const { left, how, error, answered, parts } = workOf(slot);
   if (left > 0) return;

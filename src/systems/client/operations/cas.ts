@@ -3,7 +3,7 @@ import { encodeRawKey } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RawCasResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
@@ -36,7 +36,7 @@ export const cas: OperationKind = {
 
   onceOnly: true,
 
-  begin(slot: Slot, host: OperationHost, ctx: Context): void {
+  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
     const { key, value, expected, store = 0 } = slot.spec as CasSpec;
     const { request } = slot;
     ctx.trace({ kind: 'client.invoked', client: host.process, request, op: 'cas', key, value, expected });
@@ -51,7 +51,7 @@ export const cas: OperationKind = {
     host.call(slot, call, ctx);
   },
 
-  onAnswer(slot: Slot, _call: Call, answer: Answer, host: OperationHost, ctx: Context): void {
+  onAnswer(slot: Slot, _call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
     const { key } = slot.spec as CasSpec;
     const { previous, ts, succeeded } = answer as RawCasResponse;
     const { request } = slot;
@@ -72,7 +72,7 @@ export const cas: OperationKind = {
     host.end(slot, 'acked', ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
     const { key } = slot.spec as CasSpec;
     const { request } = slot;
     const how = slot.undetermined ? 'unknown' : 'failed';

@@ -2,7 +2,7 @@ import { US_PER_S } from '../../../model/time.ts';
 import { TIDB_DEFAULTS } from '../../../model/txn.ts';
 import type { TxnMode } from '../../../model/txn.ts';
 import type { ConsoleAnswer } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { OperationHost } from '../operation.ts';
 import type { Slot } from '../slot.ts';
 import type { Script, Statement, TxnSpec } from './txn-program.ts';
@@ -43,7 +43,7 @@ export function enqueue(slot: Slot, statement: Statement, typed: string): void {
 }
 
 /** Adds the next statement to the plan. False if there is none, and the transaction is idle. */
-export function takeStatement(slot: Slot, host: OperationHost, ctx: Context): boolean {
+export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext): boolean {
   const { program, reads, statements = [] } = slot.spec as TxnSpec;
   const {
     name,
@@ -75,12 +75,17 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: Context): bo
   return true;
 }
 
-export function renewDeadline(slot: Slot, ctx: Context): void {
+export function renewDeadline(slot: Slot, ctx: ActorContext): void {
   slot.deadlineUs = ctx.monotonicUs() + ctx.limit('client.op-seconds') * US_PER_S;
 }
 
 /** The statement under way is over. Each is answered once. */
-export function answerStatement(slot: Slot, answer: ConsoleAnswer, host: OperationHost, ctx: Context): void {
+export function answerStatement(
+  slot: Slot,
+  answer: ConsoleAnswer,
+  host: OperationHost,
+  ctx: ActorContext,
+): void {
   const script = scriptOf(slot);
   if (script === null || slot.typed === '') return;
   change(slot, { busyUs: script.busyUs + ctx.monotonicUs() - slot.invokedAtUs });
@@ -93,7 +98,7 @@ export function skipStatement(
   typed: string,
   request: number,
   client: string,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   ctx.trace({ kind: 'client.answered', client, request, typed, answer: ['answer.txn-skipped', txn] });
 }

@@ -2,7 +2,7 @@ import { must } from '../../../base/assert.ts';
 import { encodeRawKey, RAW_KEYS_END } from '../../../model/key.ts';
 import type { ScanRange } from '../../../model/trace.ts';
 import type { ConsoleAnswer as Answered, ClientFailure, RowStatement } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RawScanResponse, ScannedRow } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
@@ -32,7 +32,7 @@ interface ScanWork {
 export const scan: OperationKind = {
   writeOf: () => null,
 
-  begin(slot: Slot, host: OperationHost, ctx: Context): void {
+  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
     const { from, to, limit, reverse, keyOnly } = specOf(slot);
     const { request } = slot;
     const range: ScanRange = { from, to, limit, reverse, keyOnly };
@@ -47,7 +47,7 @@ export const scan: OperationKind = {
     }
   },
 
-  onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: Context): void {
+  onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
     const { reverse } = specOf(slot);
     const work = workOf(slot);
     const rows = [...work.rows, ...(answer as RawScanResponse).rows];
@@ -60,12 +60,12 @@ export const scan: OperationKind = {
     goOn(slot, host, ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
     fail(slot, error, host, ctx);
   },
 };
 
-function goOn(slot: Slot, host: OperationHost, ctx: Context): void {
+function goOn(slot: Slot, host: OperationHost, ctx: ActorContext): void {
   const { limit, reverse, keyOnly } = specOf(slot);
   const { startKey, endKey, rows, regions } = workOf(slot);
   if (rows.length >= limit || startKey >= endKey) {
@@ -86,7 +86,7 @@ function goOn(slot: Slot, host: OperationHost, ctx: Context): void {
   host.call(slot, { encodedKey, body, readOnly: true, tag: 0, pinned: 0 }, ctx);
 }
 
-function fail(slot: Slot, error: ClientFailure, host: OperationHost, ctx: Context): void {
+function fail(slot: Slot, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
   const { request } = slot;
   ctx.trace({ kind: 'client.scan-failed', client: host.process, request, error });
   host.tell(slot, ['answer.failed', error], ctx);

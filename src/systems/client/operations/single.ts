@@ -4,7 +4,7 @@ import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
 import type { ConsoleAnswer as Answered, ClientFailure } from '../../../model/words/clients.ts';
-import type { Context, Message } from '../../../sim/actor.ts';
+import type { ActorContext, Message } from '../../../sim/actor.ts';
 import type { RawGetResponse, RawPair, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
@@ -36,7 +36,7 @@ export const single: OperationKind = {
     return op === 'get' ? null : { op, key };
   },
 
-  begin(slot: Slot, host: OperationHost, ctx: Context): void {
+  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
     const { op, key, value, store = 0 } = specOf(slot);
     ctx.trace({ kind: 'client.invoked', client: host.process, request: slot.request, op, key, value });
     const call = {
@@ -49,7 +49,7 @@ export const single: OperationKind = {
     host.call(slot, call, ctx);
   },
 
-  onAnswer(slot: Slot, _call: Call, answer: Answer, host: OperationHost, ctx: Context): void {
+  onAnswer(slot: Slot, _call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
     const { op, key, value } = specOf(slot);
     const response = answer as RawWriteResponse | RawGetResponse;
     const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
@@ -63,7 +63,7 @@ export const single: OperationKind = {
     host.end(slot, 'acked', ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: Context): void {
+  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
     const { op, key } = specOf(slot);
     const { request } = slot;
     const how = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';

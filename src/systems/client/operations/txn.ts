@@ -3,7 +3,7 @@ import { ruleOn } from '../../../model/config.ts';
 import type { ClientConfig, TxnConfig } from '../../../model/config.ts';
 import { readableValue } from '../../../model/table-row.ts';
 import { type Ts, TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
 import type { Ending, TxnHost, TxnNews, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
 import { workOf } from '../../tikv-client/txn/send.ts';
@@ -54,7 +54,7 @@ export function onStatement(
   slot: Slot,
   { statement, typed }: { readonly statement: Statement; readonly typed: string },
   host: OperationHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   enqueue(slot, statement, typed);
   if (slot.isIdle && takeStatement(slot, host, ctx)) transaction.resume(slot, new WorkloadTxn(host), ctx);
@@ -83,7 +83,7 @@ class WorkloadTxn implements TxnHost {
     return mutationsOf(specOf(slot), values, slot.request);
   }
 
-  call(slot: Slot, spec: CallSpec, ctx: Context): void {
+  call(slot: Slot, spec: CallSpec, ctx: ActorContext): void {
     this.host.call(slot, spec, ctx);
   }
 
@@ -91,19 +91,19 @@ class WorkloadTxn implements TxnHost {
     this.host.cancel(slot);
   }
 
-  askTs(slot: Slot, ctx: Context): void {
+  askTs(slot: Slot, ctx: ActorContext): void {
     this.host.askTs(slot, ctx);
   }
 
-  sleep(slot: Slot, us: number, ctx: Context): void {
+  sleep(slot: Slot, us: number, ctx: ActorContext): void {
     this.host.sleep(slot, us, ctx);
   }
 
-  background(slot: Slot, ctx: Context): Slot {
+  background(slot: Slot, ctx: ActorContext): Slot {
     return this.host.background(slot, ctx);
   }
 
-  end(slot: Slot, how: Ending, ctx: Context): void {
+  end(slot: Slot, how: Ending, ctx: ActorContext): void {
     const script = slot.isBackground ? null : scriptOf(slot);
     if (script !== null) {
       answerStatement(slot, ['answer.txn-committed', TS_ZERO, null], this.host, ctx);
@@ -114,7 +114,7 @@ class WorkloadTxn implements TxnHost {
   }
 
   /** A named transaction answers its statement and takes the next one, if one is queued. */
-  private finishStatement(slot: Slot, startTs: Ts, ctx: Context): void {
+  private finishStatement(slot: Slot, startTs: Ts, ctx: ActorContext): void {
     const { host } = this;
     const rows = scriptOf(slot)?.updates.at(-1)?.keys.length;
     answerStatement(
@@ -127,7 +127,7 @@ class WorkloadTxn implements TxnHost {
     if (takeStatement(slot, host, ctx)) transaction.resume(slot, this, ctx);
   }
 
-  tell(slot: Slot, news: TxnNews, ctx: Context): void {
+  tell(slot: Slot, news: TxnNews, ctx: ActorContext): void {
     const { host } = this;
     const { process: client } = host;
     const { request } = slot;

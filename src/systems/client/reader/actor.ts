@@ -8,7 +8,7 @@ import { US_PER_MS } from '../../../model/time.ts';
 import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
-import type { Context, Message, Timer } from '../../../sim/actor.ts';
+import type { ActorContext, Message, Timer } from '../../../sim/actor.ts';
 import type { GetReadState, GetReadStateResponse } from '../../pd/msg.ts';
 import type { Answer, Call, CallSpec } from '../../tikv-client/call.ts';
 import type { Choice } from '../../tikv-client/caller.ts';
@@ -80,12 +80,12 @@ export class ReaderActor extends ClientActor {
 
   /* ---- Actor -------------------------------------------------------------------------------------- */
 
-  override start(ctx: Context): void {
+  override start(ctx: ActorContext): void {
     super.start(ctx);
     this.poll(ctx);
   }
 
-  override receive(from: ProcessId, message: Message, ctx: Context): void {
+  override receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const known = message as ReadOnce | SetReads | GetReadStateResponse;
     switch (known.kind) {
       case 'client.read':
@@ -102,7 +102,7 @@ export class ReaderActor extends ClientActor {
     }
   }
 
-  override timer(timer: Timer, ctx: Context): void {
+  override timer(timer: Timer, ctx: ActorContext): void {
     // A wait for PD has no error of its own until the read is given up.
     if (timer.kind === 'client.sweep') this.noteWaitForPd(ctx);
     if (timer.kind === POLL.kind) this.poll(ctx);
@@ -134,7 +134,7 @@ export class ReaderActor extends ClientActor {
   /* ---- the timestamp of a read ---------------------------------------------------------------------- */
 
   /** Reads of the present get timestamps anyway, and would have to queue behind that of a poll. */
-  private poll(ctx: Context): void {
+  private poll(ctx: ActorContext): void {
     ctx.setTimer(this.options.config.reads.pollUs, POLL);
     this.askState(ctx);
     if (this.isPollingTso || this.reads.policy.stalenessUs === 0) return;
@@ -142,7 +142,7 @@ export class ReaderActor extends ClientActor {
     super.askTs(this.callerOf(POLLER), ctx);
   }
 
-  private askState(ctx: Context): void {
+  private askState(ctx: ActorContext): void {
     const request: GetReadState = { kind: 'pd.get-read-state', bytes: 16, askedUs: ctx.monotonicUs() };
     ctx.send(this.tikv.pdMember, request);
   }
@@ -152,14 +152,14 @@ export class ReaderActor extends ClientActor {
   }
 
   /** A stale read asks PD only for a moment that PD is not known to have passed (client-go: oracle/oracles/pd.go, ValidateReadTS). */
-  override askTs(slot: Slot, ctx: Context): void {
+  override askTs(slot: Slot, ctx: ActorContext): void {
     const { oracle } = this;
     const ts = readsPast(slot) ? oracle.staleTs(specOf(slot).policy, ctx.monotonicUs()) : null;
     if (ts !== null && ts <= oracle.lastTso && oracle.hasHeard) this.startInPast(slot, ts, ctx);
     else super.askTs(slot, ctx);
   }
 
-  override onTs(caller: number, ts: Ts, ctx: Context): void {
+  override onTs(caller: number, ts: Ts, ctx: ActorContext): void {
     const { oracle } = this;
     const slot = this.callerOf(caller);
     oracle.onTso(ts, ctx.monotonicUs());
@@ -170,13 +170,13 @@ export class ReaderActor extends ClientActor {
     else this.startInPast(slot, minTs(ts, oracle.staleTs(specOf(slot).policy, ctx.monotonicUs())), ctx);
   }
 
-  private startAt(slot: Slot, ts: Ts, ctx: Context): void {
+  private startAt(slot: Slot, ts: Ts, ctx: ActorContext): void {
     this.recent.update(slot.index, { stampedAt: ctx.monotonicUs() });
     super.onTs(slot.index, ts, ctx);
   }
 
   /** A transaction tells the time from its start ts and the moment when that was new. */
-  private startInPast(slot: Slot, ts: Ts, ctx: Context): void {
+  private startInPast(slot: Slot, ts: Ts, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
     this.startAt(slot, ts, ctx);
     slot.work = { ...workOf(slot), startedUs: nowUs - this.oracle.ageUs(ts, nowUs) } satisfies TxnWork;
@@ -184,11 +184,11 @@ export class ReaderActor extends ClientActor {
 
   /* ---- its replica ---------------------------------------------------------------------------------- */
 
-  override call(slot: Slot, spec: CallSpec, ctx: Context): void {
+  override call(slot: Slot, spec: CallSpec, ctx: ActorContext): void {
     super.call(slot, spec.body.kind === 'kv.get' ? { ...spec, pinned: specOf(slot).pinned } : spec, ctx);
   }
 
-  choose(call: Call, target: Target, ctx: Context): Choice | null {
+  choose(call: Call, target: Target, ctx: ActorContext): Choice | null {
     // What a read does about a lock is for leaders.
     if (call.spec.body.kind !== 'kv.get') return { store: target.store };
     const { region } = target;
@@ -207,7 +207,12 @@ export class ReaderActor extends ClientActor {
       this.recent.update(caller, { key: (spec.body as KvGet).key, region, store });
   }
 
-  private attemptAfter(before: readonly Attempt[], call: Call, target: Target, ctx: Context): Attempt | null {
+  private attemptAfter(
+    before: readonly Attempt[],
+    call: Call,
+    target: Target,
+    ctx: ActorContext,
+  ): Attempt | null {
     const slot = this.callerOf(call.caller);
     const { policy, pinned } = specOf(slot);
     if (pinned !== 0) return { store: pinned, mode: readsPast(slot) ? 'stale' : 'replica' };
@@ -227,7 +232,7 @@ export class ReaderActor extends ClientActor {
     );
   }
 
-  override onRetry(call: Call, failure: ClientFailure, ctx: Context): void {
+  override onRetry(call: Call, failure: ClientFailure, ctx: ActorContext): void {
     this.note(this.callerOf(call.caller), failure, ctx);
     if (failure[1] === 'DataIsNotReady') this.recent.update(call.caller, { refusedBy: call.store });
     const tries = call.tries as Tries | null;
@@ -241,7 +246,7 @@ export class ReaderActor extends ClientActor {
 
   /* ---- its beginning and its end -------------------------------------------------------------------- */
 
-  override begin(slot: Slot, spec: OpSpec, typed: string, ctx: Context): void {
+  override begin(slot: Slot, spec: OpSpec, typed: string, ctx: ActorContext): void {
     if (slot.owner !== ONE_OFF) {
       const { reads, isOfPast = false } = spec as ReadSpec;
       this.tally.onIssued(ctx.monotonicUs());
@@ -250,7 +255,7 @@ export class ReaderActor extends ClientActor {
     super.begin(slot, spec, typed, ctx);
   }
 
-  override onAnswered(call: Call, answer: Answer, ctx: Context): void {
+  override onAnswered(call: Call, answer: Answer, ctx: ActorContext): void {
     const slot = this.callerOf(call.caller);
     const { way, value } = answer as KvGetResponse;
     if (way === undefined) {
@@ -276,7 +281,7 @@ export class ReaderActor extends ClientActor {
   }
 
   /** The key was refused, or this answers one of the calls about a lock in its way. */
-  private onObstacle(slot: Slot, call: Call, answer: KvGetResponse, ctx: Context): void {
+  private onObstacle(slot: Slot, call: Call, answer: KvGetResponse, ctx: ActorContext): void {
     const { keyError } = answer;
     this.note(
       slot,
@@ -291,24 +296,24 @@ export class ReaderActor extends ClientActor {
     super.onAnswered(call, answer, ctx);
   }
 
-  private whyNotVisible(ts: Ts, ctx: Context): ClientFailure | null {
+  private whyNotVisible(ts: Ts, ctx: ActorContext): ClientFailure | null {
     const failure = this.oracle.whyNotVisible(ts, this.options.config.reads.gcNoticeUs, ctx.monotonicUs());
     ctx.sometimes('read.below-safe-point', failure?.[0] === 'failure.gc-too-early');
     ctx.sometimes('read.safe-point-unknown', failure?.[0] === 'failure.safe-point-unknown');
     return failure;
   }
 
-  override onGaveUp(call: Call, error: ClientFailure, ctx: Context): void {
+  override onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void {
     this.note(this.callerOf(call.caller), error, ctx);
     super.onGaveUp(call, error, ctx);
   }
 
-  override onNoTs(caller: number, ctx: Context): void {
+  override onNoTs(caller: number, ctx: ActorContext): void {
     this.note(this.callerOf(caller), ['failure.no-timestamp'], ctx);
     super.onNoTs(caller, ctx);
   }
 
-  override end(slot: Slot, how: Ending, ctx: Context): void {
+  override end(slot: Slot, how: Ending, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
     if (slot.owner === ONE_OFF) {
       if (how !== 'acked') this.tell(slot, ['answer.failed', this.trouble], ctx);
@@ -323,13 +328,13 @@ export class ReaderActor extends ClientActor {
     super.end(slot, how, ctx);
   }
 
-  private note(slot: Slot, trouble: ClientFailure, ctx: Context): void {
+  private note(slot: Slot, trouble: ClientFailure, ctx: ActorContext): void {
     this.trouble = trouble;
     this.recent.update(slot.index, { trouble });
     if (slot.owner !== ONE_OFF) this.tally.onTrouble(trouble, ctx.monotonicUs());
   }
 
-  private noteWaitForPd(ctx: Context): void {
+  private noteWaitForPd(ctx: ActorContext): void {
     const lateUs = ctx.monotonicUs() - pdTimeoutUs(this.client) / 2;
     const waits = (slot: Slot) => slot.invokedAtUs < lateUs && workOf(slot).phase === 'start-ts';
     const slot = this.slots.busy().find(waits);

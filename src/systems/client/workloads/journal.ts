@@ -1,5 +1,5 @@
 import type { Rng } from '../../../base/rng.ts';
-import { decodeJob, lastSchemaVersionOf, tablesAfter } from '../../../model/catalogue.ts';
+import { decodeJob, lastSchemaVersionOf, tablesAfterDdlJob } from '../../../model/catalogue.ts';
 import { ddlJobKey, recordKey } from '../../../model/record-key.ts';
 import { tablesPassingFilter } from '../../../model/table-filter.ts';
 import { ACCOUNTS_TABLE, encodeRow } from '../../../model/table-row.ts';
@@ -105,7 +105,7 @@ export class JournalWorkload extends Workload {
     this.reloadAtUs = this.reloadedAtUs + (job === null ? this.spec.reloadUs : 0);
     if (job?.version !== this.version + 1) return;
     this.version = lastSchemaVersionOf(job);
-    this.tables = tablesAfter(this.tables, job);
+    this.tables = tablesAfterDdlJob(this.tables, job);
   }
 
   override clone(): Workload {

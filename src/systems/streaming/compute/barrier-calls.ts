@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../model/ids.ts';
 import type { RestartCause } from '../../../model/streaming/spec.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { sized } from '../msg.ts';
 import type { ActorId, BarrierComplete, Collected, InjectBarrier } from '../msg.ts';
 
@@ -23,7 +23,7 @@ export class BarrierCalls {
 
   constructor(private readonly meta: ProcessId) {}
 
-  onInject({ barrier, actors }: InjectBarrier, ctx: Context): void {
+  onInject({ barrier, actors }: InjectBarrier, ctx: ActorContext): void {
     const ids = actors.map(({ actor }) => actor);
     if (!this.refuse(ids, ctx))
       ctx.send(this.meta, sized({ kind: 'stream.inject-barrier-response', barrier, actors: ids }));
@@ -47,7 +47,7 @@ export class BarrierCalls {
   }
 
   /** Answers each BarrierComplete whose actors have all reported, or of which one has failed. */
-  answer(running: ReadonlyMap<ActorId, unknown>, ctx: Context): void {
+  answer(running: ReadonlyMap<ActorId, unknown>, ctx: ActorContext): void {
     this.reports = this.reports.filter(({ actor }) => running.has(actor));
     this.open = this.open.filter(({ epoch, actors }) => {
       if (this.refuse(actors, ctx)) return false;
@@ -61,7 +61,7 @@ export class BarrierCalls {
   }
 
   /** A call about a failed actor ends with that error, which names all actors that it took down. */
-  private refuse(ids: readonly ActorId[], ctx: Context): boolean {
+  private refuse(ids: readonly ActorId[], ctx: ActorContext): boolean {
     const first = this.failures.find(({ actor }) => ids.includes(actor));
     if (first === undefined) return false;
     const { cause, culprit } = first;

@@ -5,7 +5,7 @@ import { ACCOUNTS_TABLE } from '../../../model/table-row.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import { maxTs, minTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Fetch, FetchResponse, QueueRecord } from '../../broker/msg.ts';
 import type { Change } from '../msg.ts';
 import type { Env } from '../server.ts';
@@ -87,7 +87,7 @@ export class ChangefeedReader {
     return this.countUpTo(this.watermark);
   }
 
-  poll(ctx: Context): void {
+  poll(ctx: ActorContext): void {
     const atUs = ctx.monotonicUs();
     if (this.asked !== null && atUs < this.asked.atUs + FETCH_TIMEOUT_US) return;
     if (this.ready >= this.env.spec.channelRows) return;

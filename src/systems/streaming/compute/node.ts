@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../model/ids.ts';
 import { metaProcessOf, NODE_HEARTBEAT_US, computeProcessesOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import type { Actor, Context, Message, Timer } from '../../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer } from '../../../sim/actor.ts';
 import type { FetchResponse } from '../../broker/msg.ts';
 import type { ObjectResponse } from '../../object-store/msg.ts';
 import { sized } from '../msg.ts';
@@ -29,7 +29,7 @@ export class ComputeNode extends StreamServer implements Actor {
   /** An actor has sent to another of this node. */
   private posted = false;
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     ctx.setTimer(POLL_US / 2, POLL);
     this.beat(ctx);
   }
@@ -44,7 +44,7 @@ export class ComputeNode extends StreamServer implements Actor {
     return this.costs.get(view.id) ?? view.rowUs;
   }
 
-  receive(from: ProcessId, received: Message, ctx: Context): void {
+  receive(from: ProcessId, received: Message, ctx: ActorContext): void {
     const message = received as ToNode | ObjectResponse | FetchResponse;
     switch (message.kind) {
       case 's3.response':
@@ -84,7 +84,7 @@ export class ComputeNode extends StreamServer implements Actor {
     this.run(ctx);
   }
 
-  timer(fired: Timer, ctx: Context): void {
+  timer(fired: Timer, ctx: ActorContext): void {
     const timer = fired as ChunkTimer | StorageTimer | typeof POLL | typeof BEAT;
     if (timer.kind === 'stream.beat') this.beat(ctx);
     else if (timer.kind === 'stream.poll') {
@@ -96,7 +96,7 @@ export class ComputeNode extends StreamServer implements Actor {
     } else this.onStorageTimer(timer, ctx);
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     if (peer === metaProcessOf(this.env.spec.id)) this.fail([...this.actors.values()], 'node', ctx.self, ctx);
     for (const actor of this.actors.values())
       if (actor.outputs.some(({ to }) => to.process === peer)) actor.failure = 'channel';
@@ -111,7 +111,7 @@ export class ComputeNode extends StreamServer implements Actor {
     return fresh;
   }
 
-  private beat(ctx: Context): void {
+  private beat(ctx: ActorContext): void {
     const { spec } = this.env;
     ctx.send(
       metaProcessOf(spec.id),
@@ -120,7 +120,7 @@ export class ComputeNode extends StreamServer implements Actor {
     ctx.setTimer(NODE_HEARTBEAT_US, BEAT);
   }
 
-  private onStorageTimer(timer: StorageTimer, ctx: Context): void {
+  private onStorageTimer(timer: StorageTimer, ctx: ActorContext): void {
     for (const { state } of this.actors.values()) {
       if (this.uploadFails && state.storage.isPut(timer.id)) {
         this.uploadFails = false;
@@ -131,12 +131,12 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   /** All actors of a node share its uploader, which stops at its first failure. */
-  private checkUploads(ctx: Context): void {
+  private checkUploads(ctx: ActorContext): void {
     if ([...this.actors.values()].some(({ state }) => state.storage.failed))
       this.fail([...this.actors.values()], 'upload', ctx.self, ctx);
   }
 
-  private run(ctx: Context): void {
+  private run(ctx: ActorContext): void {
     const post = this.poster(ctx);
     const collected = (report: Collected) =>
       this.calls === null
@@ -152,7 +152,7 @@ export class ComputeNode extends StreamServer implements Actor {
     this.calls?.answer(this.actors, ctx);
   }
 
-  private poster(ctx: Context): Post {
+  private poster(ctx: ActorContext): Post {
     return (to, message) => {
       if (to !== ctx.self) return ctx.send(to, sized(message));
       this.actors.get(message.actor)?.receive(to, message);
@@ -160,7 +160,12 @@ export class ComputeNode extends StreamServer implements Actor {
     };
   }
 
-  private fail(failed: readonly StreamActor[], cause: RestartCause, culprit: string, ctx: Context): void {
+  private fail(
+    failed: readonly StreamActor[],
+    cause: RestartCause,
+    culprit: string,
+    ctx: ActorContext,
+  ): void {
     const actors: ActorId[] = [];
     for (const { id: actor, isRunning, opening } of failed) {
       this.actors.delete(actor);

@@ -5,7 +5,7 @@ import { metaProcessOf } from '../../../model/streaming/spec.ts';
 import type { Epoch, RestartCause } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { sized } from '../msg.ts';
 import type { ActorId, Barrier, Change, Collected, Opening, Outlet, ToActor, Upload } from '../msg.ts';
 import type { Env } from '../server.ts';
@@ -104,7 +104,7 @@ export class StreamActor {
   }
 
   /** Does all that takes no time, and begins the next chunk. */
-  run(post: Post, collected: (report: Collected) => void, ctx: Context): void {
+  run(post: Post, collected: (report: Collected) => void, ctx: ActorContext): void {
     if (this.phase === 'loading') this.load(ctx);
     if (this.phase !== 'running') return;
     for (;;) {
@@ -119,7 +119,7 @@ export class StreamActor {
     this.report(collected);
   }
 
-  endChunk({ input, place, rows }: ChunkTimer, post: Post, ctx: Context): void {
+  endChunk({ input, place, rows }: ChunkTimer, post: Post, ctx: ActorContext): void {
     const { operators } = this.state;
     this.busy = false;
     const changes = this.reader?.take(rows, operators.rows) ?? this.takeFrom(input, place, rows, post);
@@ -140,7 +140,7 @@ export class StreamActor {
     return takeRows(items, place, rows);
   }
 
-  private load(ctx: Context): void {
+  private load(ctx: ActorContext): void {
     const { storage, paths } = this.state;
     const all = [paths, ...this.opening.snapshots];
     if (!storage.fetch(all.flat(), ctx)) return;
@@ -202,7 +202,7 @@ export class StreamActor {
   }
 
   /** Only the first epochs are in memory, however far behind the reader is. */
-  private readLog({ items, sender }: Input, ctx: Context): void {
+  private readLog({ items, sender }: Input, ctx: ActorContext): void {
     const { storage } = this.state;
     let room = sender === null ? this.env.spec.logBufferEpochs : 0;
     for (const [i, item] of items.entries()) {
@@ -223,7 +223,7 @@ export class StreamActor {
     }
   }
 
-  private passBarrier(ctx: Context): boolean {
+  private passBarrier(ctx: ActorContext): boolean {
     const aligned = this.align(ctx);
     const [barrier] = this.barriers;
     if (barrier === undefined || (barrier.epoch > 0 && !aligned)) return false;
@@ -242,7 +242,7 @@ export class StreamActor {
     return true;
   }
 
-  private align(ctx: Context): boolean {
+  private align(ctx: ActorContext): boolean {
     for (const [i, input] of this.inputs.entries()) {
       const [head] = input.items;
       if (head?.is !== 'barrier' || input.arrived) continue;
@@ -266,7 +266,7 @@ export class StreamActor {
         : { position: [this.reader.position], offsets: this.reader.offsets };
   }
 
-  private beginChunk(ctx: Context): void {
+  private beginChunk(ctx: ActorContext): void {
     const chunk = this.nextChunk(Math.max(1, Math.floor(CHUNK_US / this.rowUs)), ctx);
     if (chunk === null) return;
     this.busy = true;
@@ -275,7 +275,7 @@ export class StreamActor {
     ctx.setTimer(chunk.rows * this.rowUs, timer);
   }
 
-  private nextChunk(wanted: number, ctx: Context): Pick<ChunkTimer, 'input' | 'place' | 'rows'> | null {
+  private nextChunk(wanted: number, ctx: ActorContext): Pick<ChunkTimer, 'input' | 'place' | 'rows'> | null {
     const { reader } = this;
     if (reader !== null && !this.held) {
       const rows = reader.chunk(wanted);

@@ -1,6 +1,6 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { Epoch } from '../../../model/streaming/spec.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Opening, Upload } from '../msg.ts';
 import { Operators } from '../operators.ts';
 import type { Env } from '../server.ts';
@@ -31,7 +31,7 @@ export class ViewState {
     return state.length === 0 || this.cursorPath === null ? state : [...state, this.cursorPath];
   }
 
-  load(objects: readonly StateObject[], ctx: Context): Cursor {
+  load(objects: readonly StateObject[], ctx: ActorContext): Cursor {
     const { actor, view } = this.opening;
     const epochs: Epoch[] = [];
     for (const [name, table] of this.operators.tables) {
@@ -55,7 +55,7 @@ export class ViewState {
   }
 
   /** Begins to upload what has changed since the last checkpoint. */
-  save(epoch: Epoch, cursor: Cursor, ctx: Context): Omit<Upload, 'workUs' | 'left'> {
+  save(epoch: Epoch, cursor: Cursor, ctx: ActorContext): Omit<Upload, 'workUs' | 'left'> {
     const { actor, view } = this.opening;
     const { rows } = this.operators;
     const prev = this.epoch;

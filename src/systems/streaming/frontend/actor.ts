@@ -6,7 +6,7 @@ import { parseSql } from '../../../model/streaming/sql.ts';
 import type { Select } from '../../../model/streaming/sql.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { SqlOutcome } from '../../../model/words/streaming.ts';
-import type { Actor, Context, Message, Timer } from '../../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer } from '../../../sim/actor.ts';
 import type { ObjectResponse } from '../../object-store/msg.ts';
 import { sized } from '../msg.ts';
 import type { ToFrontend } from '../msg.ts';
@@ -60,12 +60,12 @@ export class FrontendActor extends StreamServer implements Actor {
   private readonly waiting: string[] = [];
   private reconnecting = false;
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.reconnecting = false;
     ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.subscribe' }));
   }
 
-  receive(_from: ProcessId, received: Message, ctx: Context): void {
+  receive(_from: ProcessId, received: Message, ctx: ActorContext): void {
     const message = received as ToFrontend | ObjectResponse;
     const { running } = this;
     if (message.kind === 'stream.sql') this.waiting.push(message.text);
@@ -81,7 +81,7 @@ export class FrontendActor extends StreamServer implements Actor {
     this.proceed(ctx);
   }
 
-  timer(fired: Timer, ctx: Context): void {
+  timer(fired: Timer, ctx: ActorContext): void {
     const timer = fired as Timeout | StorageTimer | typeof RECONNECT;
     if (timer.kind === 'stream.reconnect') this.start(ctx);
     else if (timer.kind === 'stream.storage') this.running?.storage.onTimer(timer, ctx);
@@ -91,7 +91,7 @@ export class FrontendActor extends StreamServer implements Actor {
     }
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.running?.storage.disconnected(peer, ctx);
     if (peer !== metaProcessOf(this.env.spec.id)) return;
     if (!this.reconnecting) ctx.setTimer(RECONNECT_US, RECONNECT);
@@ -117,7 +117,7 @@ export class FrontendActor extends StreamServer implements Actor {
     return before(session.seen).filter((name) => read.some(({ view }) => view === name));
   }
 
-  private proceed(ctx: Context): void {
+  private proceed(ctx: ActorContext): void {
     while ((this.running ??= this.next(ctx)) !== null) {
       const { text } = this.running;
       const outcome = this.running.outcome ?? this.attempt(this.running, ctx);
@@ -133,7 +133,7 @@ export class FrontendActor extends StreamServer implements Actor {
     }
   }
 
-  private next(ctx: Context): Running | null {
+  private next(ctx: ActorContext): Running | null {
     const text = this.waiting.shift();
     if (text === undefined) return null;
     const timeout: Timeout = { kind: 'stream.timeout', id: requestId(ctx) };
@@ -142,7 +142,7 @@ export class FrontendActor extends StreamServer implements Actor {
   }
 
   /** Null: it waits. */
-  private attempt(running: Running, ctx: Context): Outcome | null {
+  private attempt(running: Running, ctx: ActorContext): Outcome | null {
     const { version } = this;
     const parsed = parseSql(running.text);
     if (!parsed.ok) return said(false, parsed.error);
@@ -172,7 +172,7 @@ export class FrontendActor extends StreamServer implements Actor {
     return flush !== null && this.awaitedViews().length === 0 ? said(true, ['sql.flushed', flush]) : null;
   }
 
-  private select(select: Select, running: Running, version: Version, ctx: Context): Outcome | null {
+  private select(select: Select, running: Running, version: Version, ctx: ActorContext): Outcome | null {
     if (running.query === null) {
       const prepared = prepare(select, version, this.session);
       if (!prepared.ok) return said(false, prepared.error);

@@ -1,5 +1,5 @@
 import type { Epoch, QueryPolicy } from '../../../model/streaming/spec.ts';
-import type { EpochChoice } from '../../../model/words/streaming.ts';
+import type { QueryEpochReason } from '../../../model/words/streaming.ts';
 import { epochOf } from '../version.ts';
 import type { StoredView, Version } from '../version.ts';
 
@@ -13,7 +13,7 @@ export interface Session {
 export interface Choice {
   /** One for each view of the query. */
   readonly epochs: readonly Epoch[];
-  readonly why: EpochChoice;
+  readonly why: QueryEpochReason;
 }
 
 /** The epoch at which a query reads these views. Null: it has to wait for a newer version. */
@@ -24,7 +24,7 @@ export function readEpoch(
 ): Choice | null {
   const each = views.map(({ name, committed }) => `${name} ${committed}`).join(', ');
   const common = Math.min(...views.map(({ committed }) => committed));
-  const at = (why: Exclude<EpochChoice, readonly ['read.latest', string]>): Choice => ({
+  const at = (why: Exclude<QueryEpochReason, readonly ['read.latest', string]>): Choice => ({
     epochs: views.map(() => why[1]),
     why,
   });

@@ -5,7 +5,7 @@ import { frontendProcessOf, computeProcessOf } from '../../../model/streaming/sp
 import type { RestartCause } from '../../../model/streaming/spec.ts';
 import type { SystemStatement } from '../../../model/streaming/sql.ts';
 import type { SqlOutcome } from '../../../model/words/streaming.ts';
-import type { Actor, Context, Message, Timer, QueuedWork } from '../../../sim/actor.ts';
+import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../../sim/actor.ts';
 import type { ObjectResponse } from '../../object-store/msg.ts';
 import { sized } from '../msg.ts';
 import type { ToMeta } from '../msg.ts';
@@ -54,11 +54,11 @@ export class MetaActor extends StreamServer implements Actor {
     this.state = new MetaState(env, version);
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     ctx.write(TERM, DELTA_BYTES);
   }
 
-  receive(from: ProcessId, received: Message, ctx: Context): void {
+  receive(from: ProcessId, received: Message, ctx: ActorContext): void {
     const { state } = this;
     const message = received as ToMeta | ObjectResponse;
     switch (message.kind) {
@@ -102,7 +102,7 @@ export class MetaActor extends StreamServer implements Actor {
     this.proceed(ctx);
   }
 
-  timer(fired: Timer, ctx: Context): void {
+  timer(fired: Timer, ctx: ActorContext): void {
     const timer = fired as Tick | Expiry | typeof COMMIT | typeof WAKE;
     if (timer.kind === 'stream.commit') this.writeCommit(ctx);
     else if (timer.kind === 'stream.expiry') onExpiry(this.state, timer, ctx);
@@ -110,13 +110,13 @@ export class MetaActor extends StreamServer implements Actor {
     this.proceed(ctx);
   }
 
-  override written(work: QueuedWork, ctx: Context): void {
+  override written(work: QueuedWork, ctx: ActorContext): void {
     if (work.kind === TERM.kind) this.beginTerm(ctx);
     else this.endCommit(ctx);
     this.proceed(ctx);
   }
 
-  disconnected(peer: ProcessId, ctx: Context): void {
+  disconnected(peer: ProcessId, ctx: ActorContext): void {
     const { state } = this;
     const failed = state.version.views.filter(
       (view) => computeProcessOf(state.stream, view.node) === peer && state.job(view).phase !== 'closed',
@@ -129,7 +129,7 @@ export class MetaActor extends StreamServer implements Actor {
     return new MetaActor(this.env, this.state.version, this.term);
   }
 
-  private proceed(ctx: Context): void {
+  private proceed(ctx: ActorContext): void {
     if (!this.serving) return;
     const { state } = this;
     askForCompletion(state, ctx);
@@ -139,7 +139,7 @@ export class MetaActor extends StreamServer implements Actor {
     if (state.commit === null) this.beginCommit(ctx);
   }
 
-  private beginTerm(ctx: Context): void {
+  private beginTerm(ctx: ActorContext): void {
     const { state } = this;
     state.nextActor = this.term++ * ACTORS_PER_TERM + 1;
     this.serving = true;
@@ -149,7 +149,7 @@ export class MetaActor extends StreamServer implements Actor {
     else for (const view of state.version.views) traceDefined(state.stream, view, ctx);
   }
 
-  private configure(ctx: Context): void {
+  private configure(ctx: ActorContext): void {
     const {
       scope,
       isolation,
@@ -167,12 +167,12 @@ export class MetaActor extends StreamServer implements Actor {
     this.resetTimer(ctx);
   }
 
-  private resetTimer(ctx: Context): void {
+  private resetTimer(ctx: ActorContext): void {
     const tick: Tick = { kind: 'stream.tick', round: ++this.round };
     ctx.setTimer(this.state.version.params.barrierIntervalUs, tick);
   }
 
-  private tick(forced: boolean, ctx: Context): void {
+  private tick(forced: boolean, ctx: ActorContext): void {
     const { state } = this;
     state.epoch = Math.max(state.epoch + 1, ctx.wallMs());
     if (++this.sinceCheckpoint >= state.version.params.checkpointFrequency || forced) {
@@ -182,7 +182,7 @@ export class MetaActor extends StreamServer implements Actor {
     this.resetTimer(ctx);
   }
 
-  private execute(id: number, statement: SystemStatement, ctx: Context): void {
+  private execute(id: number, statement: SystemStatement, ctx: ActorContext): void {
     if (statement.is === 'flush') {
       this.tick(true, ctx);
       this.answer(id, true, ['sql.flushed', this.state.epoch], ctx);
@@ -192,7 +192,7 @@ export class MetaActor extends StreamServer implements Actor {
     } else this.statements.push({ id, ddl: statement });
   }
 
-  private beginCommit(ctx: Context): void {
+  private beginCommit(ctx: ActorContext): void {
     const { state, env } = this;
     const move = hasViewsToMove(state) ? { version: state.version, shares: [], answer: null } : null;
     const next = this.nextStatement(ctx) ?? cutCheckpoint(state) ?? move;
@@ -203,7 +203,7 @@ export class MetaActor extends StreamServer implements Actor {
     ctx.setTimer(env.spec.commitUs, COMMIT);
   }
 
-  private nextStatement(ctx: Context): Omit<Commit, 'sinceUs'> | null {
+  private nextStatement(ctx: ActorContext): Omit<Commit, 'sinceUs'> | null {
     for (let next = this.statements.shift(); next !== undefined; next = this.statements.shift()) {
       const changed = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes);
       if (changed.ok)
@@ -217,7 +217,7 @@ export class MetaActor extends StreamServer implements Actor {
     return null;
   }
 
-  private writeCommit(ctx: Context): void {
+  private writeCommit(ctx: ActorContext): void {
     const { shares, answer } = must(this.state.commit, 'commit');
     if (!this.commitFails) return ctx.write(COMMIT, DELTA_BYTES * (1 + shares.length));
     this.commitFails = false;
@@ -226,7 +226,7 @@ export class MetaActor extends StreamServer implements Actor {
     this.restartAll('commit', ctx);
   }
 
-  private endCommit(ctx: Context): void {
+  private endCommit(ctx: ActorContext): void {
     const { state } = this;
     const commit = must(state.commit, 'commit');
     const { params } = state.version;
@@ -237,11 +237,11 @@ export class MetaActor extends StreamServer implements Actor {
     if (commit.answer !== null) this.answer(commit.answer.id, true, commit.answer.says, ctx);
   }
 
-  private restartAll(cause: RestartCause, ctx: Context): void {
+  private restartAll(cause: RestartCause, ctx: ActorContext): void {
     restart(this.state, namesOf(this.state.version.views), cause, ctx.self, ctx);
   }
 
-  private answer(id: number, ok: boolean, says: SqlOutcome, ctx: Context): void {
+  private answer(id: number, ok: boolean, says: SqlOutcome, ctx: ActorContext): void {
     ctx.send(
       frontendProcessOf(this.state.stream),
       sized({ kind: 'stream.statement-response', id, ok, says }),

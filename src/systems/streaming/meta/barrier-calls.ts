@@ -1,4 +1,4 @@
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { ActorId } from '../msg.ts';
 import type { StoredView } from '../version.ts';
 import { namesOf } from './state.ts';
@@ -37,7 +37,7 @@ export function onInjected(meta: MetaState, barrier: number, actors: readonly Ac
 }
 
 /** Calls BarrierComplete for each barrier that all of its nodes have taken. */
-export function askForCompletion(meta: MetaState, ctx: Context): void {
+export function askForCompletion(meta: MetaState, ctx: ActorContext): void {
   for (const { pending } of meta.jobs.values()) {
     const newest = pending.at(-1);
     if (newest?.stage !== 'injected') continue;

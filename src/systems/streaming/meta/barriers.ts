@@ -1,6 +1,6 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { Epoch } from '../../../model/streaming/spec.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Collected, LogRead } from '../msg.ts';
 import { isTied, tiedUpstreams } from '../scope.ts';
 import { checkpointsAfter, cursorOn, isTable, readersOf, upstreamsOf } from '../version.ts';
@@ -12,13 +12,13 @@ import type { Job, MetaState, Pending } from './state.ts';
 type Due = Pick<Pending, 'epoch' | 'checkpoint' | 'atUs'>;
 
 /** Gives every graph the barriers that are due. Of the ticks that a graph had to skip, it gets the last. */
-export function injectDue(meta: MetaState, ctx: Context): void {
+export function injectDue(meta: MetaState, ctx: ActorContext): void {
   for (const graph of meta.graphs)
     for (let due = nextBarrier(meta, graph, ctx); due !== null; due = nextBarrier(meta, graph, ctx))
       inject(meta, graph, due, ctx);
 }
 
-function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: Context): Due | null {
+function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: ActorContext): Due | null {
   const { version, env } = meta;
   const jobs = graph.map((view) => meta.job(view));
   const [first] = graph;
@@ -55,7 +55,7 @@ export function mergingInto(meta: MetaState, graph: readonly StoredView[]): Stor
   );
 }
 
-function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Context): void {
+function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: ActorContext): void {
   const { epoch, checkpoint } = due;
   const barrier = meta.nextBarrier++;
   const held = graph.filter((view) => isTable(view) && laggardOf(view, meta.version) !== undefined);
@@ -121,7 +121,7 @@ export function laggardOf(view: StoredView, version: Version): StoredView | unde
 }
 
 /** True when the barrier is collected from all of its views now. */
-export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ctx: Context): boolean {
+export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ctx: ActorContext): boolean {
   const pending = meta.jobOf(actor)?.pending ?? [];
   const own = pending.find((each) => each.epoch === epoch);
   if (own === undefined) return false;

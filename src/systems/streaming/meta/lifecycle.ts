@@ -4,7 +4,7 @@ import type { RestartCause, ViewName } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { CoveragePointId } from '../../../model/coverage-points.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { channelUpstreams, groupsOf, whoRestarts } from '../scope.ts';
 import {
   cursorOn,
@@ -45,7 +45,7 @@ export function restart(
   failed: readonly ViewName[],
   cause: RestartCause,
   culprit: string,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const groups = whoRestarts(failed, meta.version);
   if (groups.length === 0) return;
@@ -77,14 +77,14 @@ export function restart(
   }
 }
 
-function backoffUs(attempts: number, ctx: Context): number {
+function backoffUs(attempts: number, ctx: ActorContext): number {
   if (attempts === 0) return 0;
   const fullUs = Math.min(BACKOFF_MAX_US, BACKOFF_BASE_US << Math.min(attempts - 1, 10));
   return ctx.rng('backoff').between(fullUs / 2, fullUs);
 }
 
 /** Moves every view on that is not yet running in its graph. */
-export function bringUp(meta: MetaState, ctx: Context): void {
+export function bringUp(meta: MetaState, ctx: ActorContext): void {
   if ([...meta.jobs.values()].every(({ phase, joined }) => phase === 'running' && joined)) return;
   for (const group of groupsOf(meta.version.views, meta.version.params.scope)) {
     const closed = group.filter((view) => meta.job(view).phase === 'closed');
@@ -95,7 +95,7 @@ export function bringUp(meta: MetaState, ctx: Context): void {
     if (graph.every((view) => meta.job(view).phase === 'opened')) start(meta, graph, ctx);
 }
 
-function mayOpen(meta: MetaState, view: StoredView, ctx: Context): boolean {
+function mayOpen(meta: MetaState, view: StoredView, ctx: ActorContext): boolean {
   const isMoving = meta.commit?.version.views.some(({ id, node }) => id === view.id && node !== view.node);
   if (isMoving === true || !meta.heardUs.has(view.node)) return false;
   const committing = meta.commit?.shares.some(({ name }) => name === view.name) === true;
@@ -104,7 +104,7 @@ function mayOpen(meta: MetaState, view: StoredView, ctx: Context): boolean {
   );
 }
 
-function open(meta: MetaState, view: StoredView, ctx: Context): void {
+function open(meta: MetaState, view: StoredView, ctx: ActorContext): void {
   const job = meta.job(view);
   const actor = meta.nextActor++;
   job.phase = 'opening';
@@ -132,7 +132,7 @@ function isLevel(meta: MetaState, view: StoredView): boolean {
   );
 }
 
-function start(meta: MetaState, graph: readonly StoredView[], ctx: Context): void {
+function start(meta: MetaState, graph: readonly StoredView[], ctx: ActorContext): void {
   ctx.trace({ kind: 'stream.running', stream: meta.stream, views: namesOf(graph) });
   for (const view of graph) {
     const job = meta.job(view);
@@ -144,7 +144,7 @@ function start(meta: MetaState, graph: readonly StoredView[], ctx: Context): voi
 }
 
 /** Tells a running actor to whom it sends. */
-export function connect(meta: MetaState, view: StoredView, ctx: Context): void {
+export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): void {
   const { phase, actor } = meta.job(view);
   if (phase !== 'running') return;
   const outlets = meta.version.views.flatMap((reader) =>
@@ -165,7 +165,7 @@ export function connect(meta: MetaState, view: StoredView, ctx: Context): void {
 }
 
 /** A view that has nearly caught up makes the next barrier of its graph wait, and joins when it is level. */
-function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], ctx: Context): void {
+function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], ctx: ActorContext): void {
   const job = meta.job(view);
   const upstreams = channelUpstreams(view, meta.version);
   const ready =

@@ -1,5 +1,5 @@
 import { computeProcessOf } from '../../../model/streaming/spec.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { whoRestarts } from '../scope.ts';
 import type { Version } from '../version.ts';
 import { restart } from './lifecycle.ts';
@@ -21,12 +21,12 @@ export interface Expiry {
 const LATE_US = 100_000;
 
 /** Meta keeps no heartbeat on disk, so each start counts anew. */
-export function admitNodes(meta: MetaState, ctx: Context): void {
+export function admitNodes(meta: MetaState, ctx: ActorContext): void {
   for (let node = 1; node <= meta.env.spec.computeNodes; node++) meta.heardUs.set(node, ctx.monotonicUs());
   awaitExpiry(meta, ctx);
 }
 
-export function onHeartbeat(meta: MetaState, node: number, ctx: Context): void {
+export function onHeartbeat(meta: MetaState, node: number, ctx: ActorContext): void {
   if (!meta.heardUs.has(node)) {
     // It joins empty, unless its views have nowhere else to go.
     if (meta.heardUs.size > 0 && meta.version.views.some((view) => view.node === node)) return;
@@ -35,7 +35,7 @@ export function onHeartbeat(meta: MetaState, node: number, ctx: Context): void {
   meta.heardUs.set(node, ctx.monotonicUs());
 }
 
-export function onExpiry(meta: MetaState, { dueUs }: Expiry, ctx: Context): void {
+export function onExpiry(meta: MetaState, { dueUs }: Expiry, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   for (const [node, heardUs] of [...meta.heardUs]) {
     // Heartbeats may still be queued behind this timer.
@@ -45,7 +45,7 @@ export function onExpiry(meta: MetaState, { dueUs }: Expiry, ctx: Context): void
   awaitExpiry(meta, ctx);
 }
 
-function awaitExpiry({ heardUs, env }: MetaState, ctx: Context): void {
+function awaitExpiry({ heardUs, env }: MetaState, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   const expiry: Expiry = {
     kind: 'stream.expiry',
@@ -55,7 +55,7 @@ function awaitExpiry({ heardUs, env }: MetaState, ctx: Context): void {
 }
 
 /** Its graphs stop now, and open as soon as the move is committed. Their earlier failures say nothing of the new node. */
-export function dropNode(meta: MetaState, node: number, ctx: Context): void {
+export function dropNode(meta: MetaState, node: number, ctx: ActorContext): void {
   if (!meta.heardUs.delete(node)) return;
   const stranded = namesOf(meta.version.views.filter((view) => view.node === node));
   for (const view of whoRestarts(stranded, meta.version).flat()) meta.job(view).attempts = 0;

@@ -1,6 +1,6 @@
 import { frontendProcessOf, computeProcessOf, storageProcessOf } from '../../../model/streaming/spec.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { DeleteObject } from '../../object-store/msg.ts';
 import { sized } from '../msg.ts';
 import { REQUEST_BYTES } from '../storage.ts';
@@ -12,7 +12,7 @@ import { Job, namesOf } from './state.ts';
 import type { MetaState } from './state.ts';
 
 /** A commit is durable: meta acts on what differs from the version before, and tells the front end. */
-export function publish(meta: MetaState, { version, shares }: Commit, ctx: Context): void {
+export function publish(meta: MetaState, { version, shares }: Commit, ctx: ActorContext): void {
   const { stream, version: before } = meta;
   meta.version = version;
   for (const { name, barrier } of shares) {
@@ -70,7 +70,7 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Conte
 export function traceDefined(
   stream: string,
   { name, sql, node, creating, cursors }: StoredView,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   ctx.trace({
     kind: 'stream.defined',
@@ -87,7 +87,7 @@ function traceCheckpoint(
   stream: string,
   { name: view, history }: StoredView,
   { snapshotRows: total }: StoredView,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   for (const { epoch, prev, position, rows, digest, left } of history.slice(-1))
     if (total !== null) ctx.trace({ kind: 'stream.backfilled', stream, view, done: total - left, total });
@@ -95,7 +95,7 @@ function traceCheckpoint(
 }
 
 /** Deletes the objects of a view before the first that is kept. */
-function vacuum(stream: string, { history }: StoredView, kept: string | undefined, ctx: Context): void {
+function vacuum(stream: string, { history }: StoredView, kept: string | undefined, ctx: ActorContext): void {
   for (const { path } of history) {
     if (path === kept) return;
     const request: DeleteObject = { kind: 's3.delete', bytes: REQUEST_BYTES, id: 0, path };

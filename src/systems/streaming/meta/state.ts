@@ -1,7 +1,7 @@
 import { must } from '../../../base/assert.ts';
 import { computeProcessOf } from '../../../model/streaming/spec.ts';
 import type { Epoch, RestartCause, ViewName } from '../../../model/streaming/spec.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { sized } from '../msg.ts';
 import type { ActorId, ToNode, Upload } from '../msg.ts';
 import { channelUpstreams, groupsOf } from '../scope.ts';
@@ -104,7 +104,7 @@ export class MetaState {
     });
   }
 
-  tell(view: StoredView, message: ToNode, ctx: Context): void {
+  tell(view: StoredView, message: ToNode, ctx: ActorContext): void {
     ctx.send(computeProcessOf(this.stream, view.node), sized(message));
   }
 }

@@ -5,7 +5,7 @@ import {
   createsTableId,
   ddlVerbAndTable,
   tableAt,
-  tablesAfter,
+  tablesAfterDdlJob,
   tablesAt,
 } from '../../../model/catalogue.ts';
 import type { Catalogue, CommittedDdlJob } from '../../../model/catalogue.ts';
@@ -15,7 +15,7 @@ import { DEFAULT_SINK } from '../../../model/sink-uri.ts';
 import { tablesPassingFilter, filterAccepts, filterAcceptsJob } from '../../../model/table-filter.ts';
 import type { Table } from '../../../model/table-row.ts';
 import { maxTs, minTs, TS_MAX, type Ts } from '../../../model/ts.ts';
-import type { HoldReason } from '../../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 import type { ChangefeedStateReason } from '../../../model/words/servers.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import type { Position } from '../keys.ts';
@@ -55,7 +55,7 @@ export class DdlManager {
   private unknown: boolean;
   private pending: readonly CommittedDdlJob[] = [];
   private sending: DdlSink | null = null;
-  private jobsHeldBy: readonly HoldReason[] = [];
+  private jobsHeldBy: readonly ResolvedTsHoldReason[] = [];
   private refused: ChangefeedStateReason | null = null;
   /** Null without a redo log. */
   readonly log: DdlLog | null;
@@ -144,7 +144,7 @@ export class DdlManager {
     this.tablesNow =
       leftover?.job.ts === job.ts
         ? leftover.tables
-        : tablesPassingFilter(this.spec.filter, tablesAfter(tablesNow ?? [], job));
+        : tablesPassingFilter(this.spec.filter, tablesAfterDdlJob(tablesNow ?? [], job));
   }
 
   barriers({ env: { rules } }: CaptureContext): DdlBarriers {
@@ -170,7 +170,7 @@ export class DdlManager {
   }
 
   /** Why the checkpoint goes no further than `checkpointMax`. */
-  blame(nowUs: number): readonly HoldReason[] {
+  blame(nowUs: number): readonly ResolvedTsHoldReason[] {
     const [job] = this.pending;
     if (job === undefined) return [['held.ddl-jobs', this.knownTs], ...this.jobsHeldBy];
     if (this.sending === null && this.log !== null) return [['held.ddl-redo', ...ddlVerbAndTable(job)]];

@@ -11,7 +11,7 @@ import { ddlJobKey } from '../../../model/record-key.ts';
 import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
 import type { QueueTarget } from '../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { HoldReason } from '../../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 import type { ChangefeedStateReason, SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import { bytesOf } from '../../broker/msg.ts';
@@ -74,7 +74,7 @@ export class DdlSink {
   }
 
   /** Why it is not done. */
-  blame(nowUs: number): HoldReason {
+  blame(nowUs: number): ResolvedTsHoldReason {
     const name = ddlVerbAndTable(this.job);
     if (this.traced === 'ddl.postponed') return ['held.ddl-index', ...name, nowUs - this.sentAtUs];
     const error = this.lastError ?? (this.reason && this.warning);

@@ -1,4 +1,4 @@
-import { decodeJob, ddlFeedIdOf, withCommittedJob } from '../../../model/catalogue.ts';
+import { decodeJob, ddlSubscriptionIdOf, withCommittedJob } from '../../../model/catalogue.ts';
 import type { Catalogue } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId } from '../../../model/ids.ts';
@@ -25,7 +25,7 @@ export class JobPuller {
     private known: Catalogue,
   ) {
     // With a stream of its own: rows that wait for a slow sink must not hold up the job that would let them go.
-    this.kv = new KvClient(key, ddlFeedIdOf(changefeed), spanOfTable(DDL_JOB_TABLE_ID), 1 as Ts, {
+    this.kv = new KvClient(key, ddlSubscriptionIdOf(changefeed), spanOfTable(DDL_JOB_TABLE_ID), 1 as Ts, {
       ownStream: true,
     });
   }

@@ -2,7 +2,7 @@ import type { AwaitedReply } from '../../../model/awaited.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { LimitId } from '../../../model/server-limits.ts';
 import type { SinkError } from '../../../model/words/servers.ts';
-import type { Context, Message } from '../../../sim/actor.ts';
+import type { ActorContext, Message } from '../../../sim/actor.ts';
 import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import { backoffUs } from './backoff.ts';
@@ -179,20 +179,20 @@ export class ServerRequest {
     return copy;
   }
 
-  private giveUp(asked: Asked, ctx: Context): false {
+  private giveUp(asked: Asked, ctx: ActorContext): false {
     const { tries } = this.patience;
     if (typeof tries !== 'number') ctx.reaches(tries, asked.tries);
     return false;
   }
 
   /** A database's driver closes the connection, so the try holds no row locks during the backoff. */
-  private timedOut(asked: Asked, ctx: Context): Asked {
+  private timedOut(asked: Asked, ctx: ActorContext): Asked {
     if (this.patience.statement === undefined) return asked;
     rollBack(this, ctx);
     return { ...asked, id: null };
   }
 
-  private backOff(asked: Asked, ctx: Context): void {
+  private backOff(asked: Asked, ctx: ActorContext): void {
     const { tries, triesMax } = asked;
     const waitUs = tries === triesMax ? 0 : backoffUs(this.patience.backoff, tries, ctx.rng('sink-backoff'));
     this.asked = { ...asked, broken: true, atUs: ctx.monotonicUs() + waitUs };

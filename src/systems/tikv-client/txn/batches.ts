@@ -3,7 +3,7 @@ import { encodeRawKey } from '../../../model/key.ts';
 import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockRequest } from './lock-request.ts';
 import { send, workOf } from './send.ts';
@@ -21,13 +21,18 @@ import type { Item, TxnWork } from './work.ts';
  */
 
 /** Begins a phase that sends every key of the transaction. */
-export function beginPhase(caller: TxnCaller, phase: TxnWork['phase'], host: TxnHost, ctx: Context): void {
+export function beginPhase(
+  caller: TxnCaller,
+  phase: TxnWork['phase'],
+  host: TxnHost,
+  ctx: ActorContext,
+): void {
   const work = workOf(caller);
   caller.work = { ...work, phase, items: [], queue: work.mutations } satisfies TxnWork;
   sendBatches(caller, host, ctx);
 }
 
-export function sendBatches(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+export function sendBatches(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   for (let work = workOf(caller); mayBeginBatch(work, host, ctx); work = workOf(caller)) {
     const { items, queue } = work;
     const writes = queue.slice(0, batchLength(work, ctx));
@@ -43,7 +48,7 @@ export function regroup(
   index: number,
   range: KeyRange,
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const work = workOf(caller);
   const { writes } = must(work.items[index], 'batch');
@@ -55,7 +60,7 @@ export function regroup(
   sendBatches(caller, host, ctx);
 }
 
-export function sendItem(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
+export function sendItem(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const item = must(work.items[index], 'item');
   const body =
@@ -70,7 +75,7 @@ export function isOnePc({ phase, options, mutations }: TxnWork, writes: readonly
   return phase === 'prewrite' && options.onePc && writes.length === mutations.length;
 }
 
-function mayBeginBatch({ phase, items, queue, locks }: TxnWork, host: TxnHost, ctx: Context): boolean {
+function mayBeginBatch({ phase, items, queue, locks }: TxnWork, host: TxnHost, ctx: ActorContext): boolean {
   if (queue.length === 0) return false;
   // The first batch has the primary, and its commit decides the transaction (R-TXN-PRIMARY-FIRST).
   if (phase === 'commit' && host.primaryFirst) return items.length === 0;
@@ -80,7 +85,7 @@ function mayBeginBatch({ phase, items, queue, locks }: TxnWork, host: TxnHost, c
 }
 
 /** A batch is closed when it reaches the limit. Values count only in prewrites. */
-function batchLength({ phase, queue }: TxnWork, ctx: Context): number {
+function batchLength({ phase, queue }: TxnWork, ctx: ActorContext): number {
   let bytes = 0;
   for (const [length, write] of queue.entries()) {
     if (ctx.reaches('txn.batch-bytes', bytes)) return length;

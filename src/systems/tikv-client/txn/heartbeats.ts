@@ -1,4 +1,4 @@
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { TxnCaller, TxnHost } from './host.ts';
 import { ageMs, send, workOf } from './send.ts';
 import type { TxnWork } from './work.ts';
@@ -8,14 +8,14 @@ import type { TxnWork } from './work.ts';
 const DECIDED: readonly TxnWork['phase'][] = ['secondaries', 'release', 'rollback', 'cleanup'];
 
 /** Schedules the next heartbeat. */
-export function armHeartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+export function armHeartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const everyUs = Math.floor((work.options.lockTtlMs * 1_000) / 2);
   caller.work = { ...work, beatUs: ctx.monotonicUs() + everyUs } satisfies TxnWork;
   host.sleep(caller, everyUs, ctx);
 }
 
-export function heartBeat(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+export function heartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const isDue = work.options.keepAlive && ctx.monotonicUs() >= work.beatUs;
   if (!isDue || work.locks === 'none' || DECIDED.includes(work.phase)) return;

@@ -2,7 +2,7 @@ import type { ClientConfig, TxnConfig } from '../../../model/config.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { CommitProtocol, TxnMode } from '../../../model/txn.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { CallSpec } from '../call.ts';
 import type { Caller } from '../caller.ts';
@@ -87,13 +87,13 @@ export interface TxnHost {
   planOf(caller: TxnCaller): TxnPlan;
   /** What to write, given what was read. Nothing: the transaction ends. */
   writesOf(caller: TxnCaller, values: readonly (string | null)[]): readonly TxnWrite[];
-  call(caller: TxnCaller, spec: CallSpec, ctx: Context): void;
+  call(caller: TxnCaller, spec: CallSpec, ctx: ActorContext): void;
   /** Cancels the calls under way: none is sent again, and their answers are ignored. */
   cancel(caller: TxnCaller): void;
-  askTs(caller: TxnCaller, ctx: Context): void;
-  sleep(caller: TxnCaller, us: number, ctx: Context): void;
+  askTs(caller: TxnCaller, ctx: ActorContext): void;
+  sleep(caller: TxnCaller, us: number, ctx: ActorContext): void;
   /** Another caller, which takes over the work of this one and goes on after it has ended; null for a host that must write nothing more. */
-  background(caller: TxnCaller, ctx: Context): TxnCaller | null;
-  tell(caller: TxnCaller, news: TxnNews, ctx: Context): void;
-  end(caller: TxnCaller, how: Ending, ctx: Context): void;
+  background(caller: TxnCaller, ctx: ActorContext): TxnCaller | null;
+  tell(caller: TxnCaller, news: TxnNews, ctx: ActorContext): void;
+  end(caller: TxnCaller, how: Ending, ctx: ActorContext): void;
 }

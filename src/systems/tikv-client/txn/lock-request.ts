@@ -1,17 +1,17 @@
 import { must } from '../../../base/assert.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { TxnHost } from './host.ts';
 import { ageMs } from './send.ts';
 import type { KvBody } from './send.ts';
 import type { Item, TxnWork } from './work.ts';
 
 /** How long the statement may still wait for locks, µs. */
-export function lockWaitLeftUs({ waitsSinceUs }: TxnWork, host: TxnHost, ctx: Context): number {
+export function lockWaitLeftUs({ waitsSinceUs }: TxnWork, host: TxnHost, ctx: ActorContext): number {
   const nowUs = ctx.monotonicUs();
   return must(host.txn, 'settings of transactions').lockWaitTimeoutUs - (nowUs - (waitsSinceUs ?? nowUs));
 }
 
-export function lockRequest(work: TxnWork, { writes }: Item, host: TxnHost, ctx: Context): KvBody {
+export function lockRequest(work: TxnWork, { writes }: Item, host: TxnHost, ctx: ActorContext): KvBody {
   return {
     kind: 'kv.pessimistic-lock',
     keys: writes.map(({ key }) => key),

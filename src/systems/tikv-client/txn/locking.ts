@@ -1,6 +1,6 @@
 import { must } from '../../../base/assert.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { sendBatches } from './batches.ts';
 import { armHeartBeat } from './heartbeats.ts';
 import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
@@ -13,7 +13,12 @@ import type { TxnWork } from './work.ts';
  * It uses the transaction's last ts, as TiDB does for an update by primary key, and takes a fresh one only after a conflict.
  */
 
-export function beginLocking(caller: TxnCaller, keys: readonly string[], host: TxnHost, ctx: Context): void {
+export function beginLocking(
+  caller: TxnCaller,
+  keys: readonly string[],
+  host: TxnHost,
+  ctx: ActorContext,
+): void {
   const work = workOf(caller);
   const queue = keys.map((key): TxnWrite => ({ op: 'lock', key, value: null }));
   const mutations = [...work.mutations, ...queue];
@@ -27,7 +32,7 @@ export function onLocked(
   index: number,
   read: readonly (string | null)[],
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): boolean {
   const before = workOf(caller);
   const { startTs, forUpdateTs = startTs } = before;
@@ -48,7 +53,7 @@ export function onLocked(
 }
 
 /** A key has a newer version: the statement is repeated for the keys that it still lacks. */
-export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const lacking = work.items.flatMap(({ state, writes }) => (state === 'done' ? [] : writes));
   host.cancel(caller);
@@ -57,7 +62,7 @@ export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: Context): 
   host.askTs(caller, ctx);
 }
 
-export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: Context): void {
+export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: ActorContext): void {
   caller.work = { ...workOf(caller), phase: 'lock', forUpdateTs } satisfies TxnWork;
   sendBatches(caller, host, ctx);
 }

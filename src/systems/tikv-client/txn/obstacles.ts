@@ -1,6 +1,6 @@
 import { US_PER_MS } from '../../../model/time.ts';
 import { physicalMs, TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { KvCheckSecondaryLocksResponse, KvCheckTxnStatusResponse, LockInfo } from '../../tikv/msg.ts';
 import { backoffUs } from '../backoff.ts';
 import type { TxnCaller, TxnHost } from './host.ts';
@@ -32,7 +32,7 @@ export function onObstacle(
   index: number,
   locks: readonly [LockInfo, ...LockInfo[]],
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const work = workOf(caller);
   const [lock] = locks;
@@ -56,7 +56,7 @@ export function onStatus(
   index: number,
   status: KvCheckTxnStatusResponse,
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): Next {
   const work = workOf(caller);
   const obstacle = work.items[index]?.obstacle ?? null;
@@ -83,7 +83,7 @@ export function onSecondary(
   index: number,
   answer: KvCheckSecondaryLocksResponse,
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const obstacle = workOf(caller).items[index]?.obstacle ?? null;
   ctx.sometimes('txn.async-commit-recovered');
@@ -100,7 +100,13 @@ export function onTold(caller: TxnCaller, index: number): Next {
 }
 
 /** The inquiry goes on: remembers how far it is and sends its requests. */
-function take(caller: TxnCaller, index: number, { inquiry, asks }: Step, host: TxnHost, ctx: Context): void {
+function take(
+  caller: TxnCaller,
+  index: number,
+  { inquiry, asks }: Step,
+  host: TxnHost,
+  ctx: ActorContext,
+): void {
   const { lock, phase, commitTs } = inquiry;
   if (phase === 'telling') {
     ctx.sometimes('txn.lock-committed-by-other', commitTs !== TS_ZERO);
@@ -112,7 +118,13 @@ function take(caller: TxnCaller, index: number, { inquiry, asks }: Step, host: T
 }
 
 /** Waits before looking at a locked key again, at most until the lock expires. */
-function sleepOnLock(caller: TxnCaller, index: number, lock: LockInfo, host: TxnHost, ctx: Context): Next {
+function sleepOnLock(
+  caller: TxnCaller,
+  index: number,
+  lock: LockInfo,
+  host: TxnHost,
+  ctx: ActorContext,
+): Next {
   const work = workOf(caller);
   const kind = work.phase === 'read' ? 'txnLockFast' : 'txnLock';
   const leftMs = Math.max(0, physicalMs(lock.startTs) + lock.ttlMs - physicalMs(nowTs(work, ctx))) + 1;

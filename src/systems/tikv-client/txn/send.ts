@@ -1,7 +1,7 @@
 import { encodeRawKey } from '../../../model/key.ts';
 import { composeTs, physicalMs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { KvGet, TxnCommandMessage, Unrouted } from '../../tikv/msg.ts';
 import type { CallSpec } from '../call.ts';
 import type { TxnCaller, TxnHost } from './host.ts';
@@ -23,7 +23,7 @@ export function send(
   key: string,
   body: KvBody,
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const isPrewrite = body.kind === 'kv.prewrite';
   const keys = keysOf(body) ?? [key];
@@ -46,12 +46,12 @@ function keysOf(body: KvBody): readonly string[] | null {
   return 'keys' in body ? body.keys : null;
 }
 
-export function ageMs(work: TxnWork, ctx: Context): number {
+export function ageMs(work: TxnWork, ctx: ActorContext): number {
   return Math.floor((ctx.monotonicUs() - work.startedUs) / 1_000);
 }
 
 /** PD's time now, from the start ts and what has passed since. client-go takes the last TSO that it has seen instead. */
-export function nowTs(work: TxnWork, ctx: Context): Ts {
+export function nowTs(work: TxnWork, ctx: ActorContext): Ts {
   return composeTs(physicalMs(work.startTs) + ageMs(work, ctx), 0);
 }
 

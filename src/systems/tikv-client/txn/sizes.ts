@@ -1,6 +1,6 @@
 import { MIB } from '../../../model/settings/setting.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from './host.ts';
 
@@ -33,7 +33,7 @@ export function totalBytes(mutations: readonly Mutation[]): number {
 export function commitOptions(
   plan: Pick<TxnPlan, keyof CommitOptions>,
   mutations: readonly Mutation[],
-  ctx: Pick<Context, 'limit' | 'reaches'>,
+  ctx: Pick<ActorContext, 'limit' | 'reaches'>,
 ): CommitOptions {
   const bytes = totalBytes(mutations);
   const bySizeMs = bytes < ctx.limit('txn.batch-bytes') ? 0 : TTL_MS_PER_ROOT_MIB * Math.sqrt(bytes / MIB);

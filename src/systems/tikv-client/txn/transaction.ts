@@ -7,7 +7,7 @@ import { maxTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { CommitProtocol } from '../../../model/txn.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { KeyError, KvPrewriteResponse, TxnResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../call.ts';
 import { beginPhase, isOnePc, regroup, sendBatches, sendItem } from './batches.ts';
@@ -31,12 +31,12 @@ type KvAnswer = Answer & TxnResponse;
  * transaction is committed by then.
  */
 export const transaction = {
-  begin(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  begin(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
     caller.work = FRESH;
     host.askTs(caller, ctx);
   },
 
-  onTs(caller: TxnCaller, ts: Ts, host: TxnHost, ctx: Context): void {
+  onTs(caller: TxnCaller, ts: Ts, host: TxnHost, ctx: ActorContext): void {
     const work = workOf(caller);
     if (work.phase === 'start-ts') start(caller, ts, host, ctx);
     else if (work.phase === 'for-update-ts') onForUpdateTs(caller, ts, host, ctx);
@@ -45,11 +45,11 @@ export const transaction = {
   },
 
   /** The plan of an idle transaction has grown. */
-  resume(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  resume(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
     nextStatement(caller, host, ctx);
   },
 
-  onAnswer(caller: TxnCaller, call: Call, answer: Answer, host: TxnHost, ctx: Context): void {
+  onAnswer(caller: TxnCaller, call: Call, answer: Answer, host: TxnHost, ctx: ActorContext): void {
     const response = answer as KvAnswer;
     const index = call.spec.tag;
     const { phase } = workOf(caller);
@@ -97,20 +97,20 @@ export const transaction = {
     }
   },
 
-  onGaveUp(caller: TxnCaller, call: Call, error: ClientFailure, host: TxnHost, ctx: Context): void {
+  onGaveUp(caller: TxnCaller, call: Call, error: ClientFailure, host: TxnHost, ctx: ActorContext): void {
     if (call.spec.body.kind === 'kv.txn-heart-beat') onHeartBeatEnded(caller);
     else giveUp(caller, error, host, ctx);
   },
 
-  onScattered(caller: TxnCaller, call: Call, range: KeyRange, host: TxnHost, ctx: Context): void {
+  onScattered(caller: TxnCaller, call: Call, range: KeyRange, host: TxnHost, ctx: ActorContext): void {
     regroup(caller, call.spec.tag, range, host, ctx);
   },
 
-  onNoTs(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Context): void {
+  onNoTs(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: ActorContext): void {
     giveUp(caller, error, host, ctx);
   },
 
-  onWake(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+  onWake(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
     const work = workOf(caller);
     heartBeat(caller, host, ctx);
     work.items.forEach((item, index) => {
@@ -127,7 +127,7 @@ function progressOf({ kind, keyError }: KvAnswer, phase: TxnWork['phase']): Prog
 
 /* ---- statements --------------------------------------------------------------------------------------------- */
 
-function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: Context): void {
+function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: ActorContext): void {
   const work: TxnWork = { ...FRESH, phase: 'idle', startTs, startedUs: ctx.monotonicUs() };
   if (host.planOf(caller).mode === 'pessimistic') {
     const lockTtlMs = Math.floor(must(host.txn, 'settings of transactions').managedTtlUs / US_PER_MS);
@@ -138,7 +138,7 @@ function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: Context): voi
   nextStatement(caller, host, ctx);
 }
 
-function nextStatement(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+function nextStatement(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const { reads, statements = [reads.length], ending = 'commit' } = host.planOf(caller);
   const before = workOf(caller);
   const end = statements[before.statements];
@@ -163,7 +163,13 @@ function nextStatement(caller: TxnCaller, host: TxnHost, ctx: Context): void {
   else beginLocking(caller, keys, host, ctx);
 }
 
-function onRead(caller: TxnCaller, index: number, value: string | null, host: TxnHost, ctx: Context): void {
+function onRead(
+  caller: TxnCaller,
+  index: number,
+  value: string | null,
+  host: TxnHost,
+  ctx: ActorContext,
+): void {
   const before = workOf(caller);
   const values = before.values.with(index - before.items.length, value);
   const work = withItem({ ...before, values }, index, { state: 'done', obstacle: null });
@@ -171,14 +177,14 @@ function onRead(caller: TxnCaller, index: number, value: string | null, host: Tx
   if (allDone(work)) onAllRead(caller, host, ctx);
 }
 
-function onAllRead(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+function onAllRead(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const { startTs, values: all, items } = workOf(caller);
   const [keys, values] = [items.map(({ key }) => key), all.slice(all.length - items.length)];
   host.tell(caller, { type: 'read', startTs, forUpdateTs: null, keys, values }, ctx);
   nextStatement(caller, host, ctx);
 }
 
-function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHost, ctx: Context): void {
+function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHost, ctx: ActorContext): void {
   const before = workOf(caller);
   const work: TxnWork = { ...before, waitsSinceUs: before.waitsSinceUs ?? call.sentAtUs };
   caller.work = work;
@@ -191,7 +197,7 @@ function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHo
 
 /* ---- prewriting --------------------------------------------------------------------------------------------- */
 
-function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHost, ctx: Context): void {
+function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHost, ctx: ActorContext): void {
   const before = workOf(caller);
   host.tell(caller, { type: 'committing', startTs: before.startTs, keys: writes.length }, ctx);
   if (writes.length === 0) {
@@ -221,7 +227,7 @@ function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHo
 }
 
 /** The commit ts will be above `floor`. */
-function prewrite(caller: TxnCaller, floor: Ts, host: TxnHost, ctx: Context): void {
+function prewrite(caller: TxnCaller, floor: Ts, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const minCommitTs = (maxTs(floor, work.startTs) + 1) as Ts;
   caller.work = { ...work, minCommitTs, locks: 'prewritten' } satisfies TxnWork;
@@ -237,7 +243,7 @@ function onPrewritten(
   index: number,
   response: KvPrewriteResponse,
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const before = workOf(caller);
   if (before.phase !== 'prewrite') return;
@@ -265,7 +271,7 @@ function onPrewritten(
   host.askTs(caller, ctx);
 }
 
-function endInOnePhase(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: Context): void {
+function endInOnePhase(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: ActorContext): void {
   caller.work = { ...workOf(caller), commitTs } satisfies TxnWork;
   tellCommitted(caller, 'onePc', host, ctx);
   host.end(caller, 'acked', ctx);
@@ -273,14 +279,14 @@ function endInOnePhase(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: Cont
 
 /* ---- committing ---------------------------------------------------------------------------------------------- */
 
-function commit(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: Context): void {
+function commit(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: ActorContext): void {
   caller.work = { ...workOf(caller), commitTs } satisfies TxnWork;
   // Only a lost answer to the commit leaves the result of two phases in doubt.
   caller.undetermined = false;
   beginPhase(caller, 'commit', host, ctx);
 }
 
-function onCommitted(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
+function onCommitted(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
   const work = withItem(workOf(caller), index, { state: 'done' });
   const isDecided = work.phase === 'commit' && (host.primaryFirst || allDone(work));
   caller.work = isDecided ? ({ ...work, phase: 'secondaries' } satisfies TxnWork) : work;
@@ -290,7 +296,13 @@ function onCommitted(caller: TxnCaller, index: number, host: TxnHost, ctx: Conte
   else sendBatches(caller, host, ctx);
 }
 
-function onCommitError(caller: TxnCaller, index: number, error: KeyError, host: TxnHost, ctx: Context): void {
+function onCommitError(
+  caller: TxnCaller,
+  index: number,
+  error: KeyError,
+  host: TxnHost,
+  ctx: ActorContext,
+): void {
   const work = workOf(caller);
   if (work.phase === 'secondaries') {
     // It is committed: what is wrong with this key now is not this transaction's business any more.
@@ -313,7 +325,7 @@ function onCommitError(caller: TxnCaller, index: number, error: KeyError, host: 
   rollback(caller, ['failure.error', error.type], true, host, ctx);
 }
 
-function tellCommitted(caller: TxnCaller, protocol: CommitProtocol, host: TxnHost, ctx: Context): void {
+function tellCommitted(caller: TxnCaller, protocol: CommitProtocol, host: TxnHost, ctx: ActorContext): void {
   const { startTs, commitTs, mutations } = workOf(caller);
   const keys = mutations.map((mutation) => mutation.key);
   host.tell(caller, { type: 'committed', startTs, commitTs, keys, protocol }, ctx);
@@ -321,7 +333,13 @@ function tellCommitted(caller: TxnCaller, protocol: CommitProtocol, host: TxnHos
 
 /* ---- giving up ------------------------------------------------------------------------------------------------ */
 
-function onKeyError(caller: TxnCaller, index: number, error: KeyError, host: TxnHost, ctx: Context): void {
+function onKeyError(
+  caller: TxnCaller,
+  index: number,
+  error: KeyError,
+  host: TxnHost,
+  ctx: ActorContext,
+): void {
   const { phase, startTs } = workOf(caller);
   if (phase !== 'read' && phase !== 'prewrite') return;
   if (error.type === 'KeyIsLocked') {
@@ -347,7 +365,7 @@ function rollback(
   error: ClientFailure,
   again: boolean,
   host: TxnHost,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const work = workOf(caller);
   // Other keys may still wait for a prewrite or a lock's status, and the next attempt would take those answers for its own
@@ -358,7 +376,7 @@ function rollback(
   else beginPhase(caller, 'rollback', host, ctx);
 }
 
-function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
+function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
   const work = withItem(workOf(caller), index, { state: 'done' });
   caller.work = work;
   if (!allDone(work)) sendBatches(caller, host, ctx);
@@ -367,7 +385,7 @@ function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Cont
   else abort(caller, host, ctx);
 }
 
-function abort(caller: TxnCaller, host: TxnHost, ctx: Context): void {
+function abort(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const { startTs, error, again } = workOf(caller);
   const isRetried =
     again && host.planOf(caller).ending === undefined && ctx.monotonicUs() < caller.deadlineUs;
@@ -381,7 +399,7 @@ function abort(caller: TxnCaller, host: TxnHost, ctx: Context): void {
 }
 
 /** Its time is over. Whether it is committed is in doubt once the commit of its primary was sent. */
-function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Context): void {
+function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const { phase, startTs } = work;
   caller.work = { ...work, queue: [] } satisfies TxnWork;
@@ -403,7 +421,7 @@ function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Con
 }
 
 /** What an obstacle's end, or the lack of one, means for the key. */
-function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx: Context): void {
+function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx: ActorContext): void {
   if (next === 'retry') retryItem(caller, index, host, ctx);
   else if (next === 'late') giveUp(caller, ['failure.error', 'KeyIsLocked'], host, ctx);
 }
@@ -411,7 +429,7 @@ function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx
 /* ---- calls ----------------------------------------------------------------------------------------------------- */
 
 /** Whatever stood in its way is gone, or time has passed: the item's call again. */
-function retryItem(caller: TxnCaller, index: number, host: TxnHost, ctx: Context): void {
+function retryItem(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
   caller.work = withItem(workOf(caller), index, { state: 'open', obstacle: null });
   sendItem(caller, index, host, ctx);
 }

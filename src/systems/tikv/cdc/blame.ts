@@ -1,6 +1,6 @@
 import type { RegionId } from '../../../model/ids.ts';
 import { decodeRawKey } from '../../../model/key.ts';
-import type { HoldReason } from '../../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
 import type { Downstream } from './delegate.ts';
@@ -14,7 +14,7 @@ const HELD_US = 500_000;
  * nearest reason wins: a subscription must first be initialized, then the round must find a quorum, then no guard may be
  * in the way, then the endpoint and the channel must let it through.
  */
-export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): HoldReason | null {
+export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): ResolvedTsHoldReason | null {
   const { id } = peer.region;
   const subscriptions = cdc.subscriptions(id);
   for (const each of subscriptions) if (each.state !== 'normal') return scanning(cdc, each, id, nowUs);
@@ -37,7 +37,12 @@ export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): Ho
   return null;
 }
 
-function scanning(cdc: CdcEndpoint, subscription: Downstream, region: RegionId, nowUs: number): HoldReason {
+function scanning(
+  cdc: CdcEndpoint,
+  subscription: Downstream,
+  region: RegionId,
+  nowUs: number,
+): ResolvedTsHoldReason {
   const { state, sinceUs } = subscription;
   const lastsUs = nowUs - sinceUs;
   const { scansAhead } = cdc.backlog(region, subscription);

@@ -1,6 +1,6 @@
 import type { CdcConfig } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId, StoreId } from '../../../model/ids.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CdcEventBatch, CdcResolved } from '../msg.ts';
 import type { CdcRules } from './rules.ts';
 
@@ -56,7 +56,7 @@ export class Channels {
     return this.byStream.get(stream)?.messages.length ?? 0;
   }
 
-  send(stream: StreamId, untold: EventFeedMessage, ctx: Context): void {
+  send(stream: StreamId, untold: EventFeedMessage, ctx: ActorContext): void {
     let channel = this.byStream.get(stream);
     if (channel === undefined) {
       // The name of a stream of schema changes has a slash of its own.
@@ -78,7 +78,7 @@ export class Channels {
     this.use(message.bytes, ctx);
   }
 
-  private use(bytes: number, ctx: Context): void {
+  private use(bytes: number, ctx: ActorContext): void {
     const { sinkMemoryQuotaBytes: quota } = this.config;
     const before = Math.floor((this.used * 8) / quota);
     this.used += bytes;
@@ -88,7 +88,7 @@ export class Channels {
   }
 
   /** The capture took `bytes` in: what waits for it goes out as far as that reaches. */
-  onWindowUpdate(stream: StreamId, bytes: number, ctx: Context): void {
+  onWindowUpdate(stream: StreamId, bytes: number, ctx: ActorContext): void {
     const channel = this.byStream.get(stream);
     if (channel === undefined) return;
     channel.credit += bytes;
@@ -108,7 +108,7 @@ export class Channels {
   }
 
   /** Every stream to the capture is closed: what waited for them is dropped. */
-  close(connection: ProcessId, ctx: Context): void {
+  close(connection: ProcessId, ctx: ActorContext): void {
     for (const [stream, channel] of this.byStream) {
       if (channel.to !== connection) continue;
       this.byStream.delete(stream);

@@ -1,7 +1,7 @@
 import { encodeRawKey } from '../../../model/key.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import { rangeContains } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CdcError, CdcRow, CdcTxnRow } from '../msg.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { StoredPair } from '../raftstore/command.ts';
@@ -19,7 +19,7 @@ export function onBatch(
   region: RegionId,
   observeId: number,
   commands: readonly Delta[],
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const delegate = c.delegates.get(region);
   if (delegate === undefined || !delegate.observing) return;
@@ -59,7 +59,7 @@ function errorOf(c: CdcState, command: Exclude<Delta, { readonly type: 'write' |
   return c.rules.epochEvent ? adminError(command.change, command.regions) : null;
 }
 
-function broadcast(c: CdcState, delegate: Delegate, rows: readonly CdcRow[], ctx: Context): void {
+function broadcast(c: CdcState, delegate: Delegate, rows: readonly CdcRow[], ctx: ActorContext): void {
   if (rows.length === 0) return;
   for (const downstream of delegate.downstreams) {
     if (downstream.state === 'uninitialized') continue;

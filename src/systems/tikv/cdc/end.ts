@@ -1,5 +1,5 @@
 import type { RegionId } from '../../../model/ids.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CdcError } from '../msg.ts';
 import type { Delegate, Downstream } from './delegate.ts';
 import { sendError } from './event-feed.ts';
@@ -12,7 +12,7 @@ export function endDownstream(
   delegate: Delegate,
   downstream: Downstream,
   error: CdcError,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   ctx.sometimes('cdc.region-changed-before-snapshot', true, delegate.region);
   drop(c, delegate.region, (d) => d.key === downstream.key);
@@ -25,7 +25,7 @@ export function endRegion(
   region: RegionId,
   observeId: number,
   error: CdcError,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const delegate = c.delegates.get(region);
   if (delegate === undefined || delegate.observeId !== observeId) return;
@@ -46,7 +46,7 @@ export function unsubscribe(
   c: CdcState,
   region: RegionId,
   matching: (downstream: Downstream) => boolean,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   for (const { requestId } of c.delegates.get(region)?.downstreams.filter(matching) ?? []) {
     ctx.trace({ kind: 'cdc.unsubscribed', store: c.s.storeId, region, requestId });

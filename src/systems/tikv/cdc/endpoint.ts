@@ -2,7 +2,7 @@ import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context, Timer, QueuedWork } from '../../../sim/actor.ts';
+import type { ActorContext, Timer, QueuedWork } from '../../../sim/actor.ts';
 import type {
   CdcDeregister,
   CdcError,
@@ -49,7 +49,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     this.rounds = new Rounds(store, state.rules, 'cdc');
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     const { c } = this;
     // Observe ids of a former process must not come back.
     c.nextObserveId = c.s.incarnation * 1_000_000 + 1;
@@ -109,34 +109,39 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   /* ---- into the FIFO ------------------------------------------------------------------------------------------- */
 
-  onRegister(from: ProcessId, message: CdcRegister, ctx: Context): void {
+  onRegister(from: ProcessId, message: CdcRegister, ctx: ActorContext): void {
     this.c.enqueue({ kind: 'register', from, message }, ctx);
   }
 
-  onDeregister(from: ProcessId, message: CdcDeregister, ctx: Context): void {
+  onDeregister(from: ProcessId, message: CdcDeregister, ctx: ActorContext): void {
     this.c.enqueue({ kind: 'deregister', from, requestId: message.requestId, region: message.region }, ctx);
   }
 
-  onWindowUpdate(from: ProcessId, message: CdcWindowUpdate, ctx: Context): void {
+  onWindowUpdate(from: ProcessId, message: CdcWindowUpdate, ctx: ActorContext): void {
     this.c.channels.onWindowUpdate(streamId(from, message.stream), message.consumed, ctx);
   }
 
-  onDisconnected(connection: ProcessId, ctx: Context): void {
+  onDisconnected(connection: ProcessId, ctx: ActorContext): void {
     this.c.channels.close(connection, ctx);
     this.c.enqueue({ kind: 'connection-lost', connection }, ctx);
     this.onRound(this.rounds.onDisconnected(connection, ctx), ctx);
   }
 
-  onApplied(region: RegionId, observeId: number, commands: readonly ObservedCommand[], ctx: Context): void {
+  onApplied(
+    region: RegionId,
+    observeId: number,
+    commands: readonly ObservedCommand[],
+    ctx: ActorContext,
+  ): void {
     const deltas = commands.map((command) => deltaOf(this.c.s.engine, command, this.c.rules));
     this.c.enqueue({ kind: 'batch', region, observeId, commands: deltas }, ctx);
   }
 
-  onRoleChanged(region: RegionId, role: RaftRole, leaderStore: number, ctx: Context): void {
+  onRoleChanged(region: RegionId, role: RaftRole, leaderStore: number, ctx: ActorContext): void {
     if (role !== 'leader') this.end(region, { type: 'NotLeader', leaderStore }, ctx);
   }
 
-  onRegionChanged(region: Region, change: RegionChange, ctx: Context): void {
+  onRegionChanged(region: Region, change: RegionChange, ctx: ActorContext): void {
     if (change !== 'split' && change !== 'commit-merge') return;
     // A scan of an epoch that is over would only waste a thread (tikv#15947).
     if (this.subscriptions(region.id).some((d) => d.state !== 'uninitialized')) return;
@@ -144,25 +149,25 @@ export class CdcEndpoint implements RaftstoreObserver {
   }
 
   /** Without R-DESTROY-EVENT the subscribers never hear of it (tikv#7356). */
-  onRegionDestroyed(region: RegionId, ctx: Context): void {
+  onRegionDestroyed(region: RegionId, ctx: ActorContext): void {
     if (this.c.rules.destroyEvent) this.end(region, { type: 'RegionNotFound' }, ctx);
   }
 
-  private end(region: RegionId, error: CdcError, ctx: Context): void {
+  private end(region: RegionId, error: CdcError, ctx: ActorContext): void {
     const observeId = this.c.delegates.get(region)?.observeId;
     if (observeId !== undefined) this.c.enqueue({ kind: 'deregister-region', region, observeId, error }, ctx);
   }
 
   /* ---- out of the FIFO -------------------------------------------------------------------------------------------- */
 
-  worked(work: QueuedWork, ctx: Context): void {
+  worked(work: QueuedWork, ctx: ActorContext): void {
     const done = work as Queued | ScanWork | Question;
     if (done.kind === 'check-leader') this.rounds.answer(done.from, done.message, ctx);
     else if (done.kind === 'scan') onScan(this.c, done, ctx);
     else this.onTask(done, ctx);
   }
 
-  private onTask({ n, task }: Queued, ctx: Context): void {
+  private onTask({ n, task }: Queued, ctx: ActorContext): void {
     const { c } = this;
     c.queued--;
     c.waiting.delete(n);
@@ -194,21 +199,21 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   /* ---- answers of the raftstore ------------------------------------------------------------------------------------- */
 
-  onCaptureReady(peer: Peer, then: Extract<ReadContinuation, { type: 'capture' }>, ctx: Context): void {
+  onCaptureReady(peer: Peer, then: Extract<ReadContinuation, { type: 'capture' }>, ctx: ActorContext): void {
     onCaptureReady(this.c, peer, then, ctx);
   }
 
   onCaptureFailed(
     then: Extract<ReadContinuation, { type: 'capture' }>,
     error: RegionError,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     onCaptureFailed(this.c, then, error, ctx);
   }
 
   /* ---- resolved ts ------------------------------------------------------------------------------------------------------- */
 
-  onTimer(timer: Timer, ctx: Context): void {
+  onTimer(timer: Timer, ctx: ActorContext): void {
     if (timer.kind !== 'cdc.min-ts') {
       this.onRound(this.rounds.onTimeout(timer, ctx), ctx);
       return;
@@ -223,22 +228,22 @@ export class CdcEndpoint implements RaftstoreObserver {
   }
 
   /** From the store's cache, or from PD where it has none; null when there was no timestamp. */
-  onTimestamp(ts: Ts | null, ctx: Context): void {
+  onTimestamp(ts: Ts | null, ctx: ActorContext): void {
     this.onRound(this.rounds.begin([...this.c.delegates.keys()], ts, ctx), ctx);
   }
 
-  onCheckLeader(from: ProcessId, message: CheckLeader, ctx: Context): void {
+  onCheckLeader(from: ProcessId, message: CheckLeader, ctx: ActorContext): void {
     const work: Question = { kind: 'check-leader', from, message };
     // A look at memory: what it takes is part of the way there and back.
     ctx.enqueue(CHECK_LEADER_LANE, work, 0);
   }
 
-  onCheckLeaderResponse(message: CheckLeaderResponse, ctx: Context): void {
+  onCheckLeaderResponse(message: CheckLeaderResponse, ctx: ActorContext): void {
     this.onRound(this.rounds.onAnswer(message, ctx), ctx);
   }
 
   /** Behind everything that was applied before the candidate was chosen (R-FIFO-ENDPOINT). */
-  private onRound(resolved: Resolved | null, ctx: Context): void {
+  private onRound(resolved: Resolved | null, ctx: ActorContext): void {
     if (resolved === null) return;
     if (this.c.rules.fifoEndpoint) this.c.enqueue({ kind: 'min-ts', ...resolved }, ctx);
     else publish(this.c, resolved, ctx);

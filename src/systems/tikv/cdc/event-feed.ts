@@ -4,7 +4,7 @@ import type { RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
 import { readableValue } from '../../../model/table-row.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CdcError, CdcEventBatch, CdcResolved, CdcRow, CdcTxnRow, RegionError } from '../msg.ts';
 import type { StreamId } from './channel.ts';
 import type { Downstream } from './delegate.ts';
@@ -30,7 +30,7 @@ export function sendRows(
   region: RegionId,
   rows: readonly CdcRow[],
   source: RowSource,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const { requestId } = downstream;
   const from: 'delta' | 'scan' = source === 'delta' ? 'delta' : 'scan';
@@ -66,7 +66,7 @@ export function sendTxnRows(
   region: RegionId,
   txns: readonly CdcTxnRow[],
   source: RowSource,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const { requestId } = downstream;
   const from: 'delta' | 'scan' = source === 'delta' ? 'delta' : 'scan';
@@ -104,7 +104,7 @@ export function sendError(
   region: RegionId,
   requestId: number,
   error: CdcError,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   ctx.trace({ kind: 'cdc.error', store: c.s.storeId, region, requestId, error: error.type });
   const message: CdcEventBatch = {
@@ -125,7 +125,7 @@ export function sendResolved(
   stream: StreamId,
   ts: Ts,
   group: { readonly regions: readonly RegionId[]; readonly requestIds: readonly number[] },
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   ctx.trace({ kind: 'cdc.resolved', store: c.s.storeId, ts, ...group });
   const message: CdcResolved = { kind: 'cdc.resolved', bytes: 16 + group.regions.length * 16, ts, ...group };

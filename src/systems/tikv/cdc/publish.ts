@@ -1,7 +1,7 @@
 import type { RegionId } from '../../../model/ids.ts';
 import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { StreamId } from './channel.ts';
 import { sendResolved } from './event-feed.ts';
 import type { Resolved } from '../resolved-ts/rounds.ts';
@@ -16,7 +16,7 @@ interface Group {
 }
 
 /** Tells every subscriber in one message per stream and ts. */
-export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved, ctx: Context): void {
+export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved, ctx: ActorContext): void {
   const limits = new Map(unapplied.map(({ region, ts }) => [region, ts]));
   const groups = new Map<string, Group>();
   for (const region of regions) {

@@ -2,7 +2,7 @@ import { must } from '../../../base/assert.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CdcError, CdcRegister, RegionError } from '../msg.ts';
 import type { Peer, ReadContinuation } from '../raftstore/peer.ts';
 import { streamId } from './channel.ts';
@@ -16,7 +16,7 @@ import type { CdcState } from './state.ts';
 type Capture = Extract<ReadContinuation, { readonly type: 'capture' }>;
 
 /** Subscribes, or says why not. */
-export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx: Context): void {
+export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx: ActorContext): void {
   const { requestId, region } = message;
   const peer = c.s.peers.get(region);
   const stream = streamId(from, message.ownStream === true ? message.changefeed : undefined);
@@ -89,7 +89,7 @@ function refusalOf(
  * The read index is applied: from this very apply position on, deltas are observed, and the snapshot holds everything
  * before it (R-SNAPSHOT-ATOMIC).
  */
-export function onCaptureReady(c: CdcState, peer: Peer, then: Capture, ctx: Context): void {
+export function onCaptureReady(c: CdcState, peer: Peer, then: Capture, ctx: ActorContext): void {
   const { id: region, startKey } = peer.region;
   const delegate = c.delegates.get(region);
   const downstream = delegate?.find(then.downstream) ?? null;
@@ -119,7 +119,7 @@ export function onCaptureReady(c: CdcState, peer: Peer, then: Capture, ctx: Cont
   c.enqueue({ kind: 'init', region, downstream: downstream.key, scan }, ctx);
 }
 
-export function onCaptureFailed(c: CdcState, then: Capture, error: RegionError, ctx: Context): void {
+export function onCaptureFailed(c: CdcState, then: Capture, error: RegionError, ctx: ActorContext): void {
   for (const delegate of c.delegates.values()) {
     const downstream = delegate.find(then.downstream);
     if (downstream !== null) endDownstream(c, delegate, downstream, toCdcError(error), ctx);

@@ -1,6 +1,6 @@
-import { regionWorkTag } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/effect.ts';
 import type { RegionId } from '../../../model/ids.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { readIndex } from '../raftstore/reads.ts';
 import type { Scan } from './delegate.ts';
 import { rowBytes, sendRows, sendTxnRows, txnBytes } from './event-feed.ts';
@@ -18,7 +18,7 @@ const NO_ROOM_RETRY_US = 5_000;
  * Subscriptions wait for one of a few threads, and only then is the Region observed and its snapshot taken: few snapshots are held
  * at a time, and none for long (tikv: components/cdc/src/initializer.rs).
  */
-export function startScans(c: CdcState, ctx: Context): void {
+export function startScans(c: CdcState, ctx: ActorContext): void {
   const { scanConcurrency } = c.s.options.config.cdc;
   while (c.scanQueue.length > 0 && c.scanThreads.size < scanConcurrency) {
     const { region, downstream, version } = c.scanQueue.shift() as Turn;
@@ -34,7 +34,7 @@ export function startScans(c: CdcState, ctx: Context): void {
 }
 
 /** Deltas behind this point of the FIFO are delivered; the scan sends what came before. */
-export function initialize(c: CdcState, region: RegionId, key: number, scan: Scan, ctx: Context): void {
+export function initialize(c: CdcState, region: RegionId, key: number, scan: Scan, ctx: ActorContext): void {
   const delegate = c.delegates.get(region);
   if (delegate === undefined || delegate.find(key) === null) {
     releaseThread(c, key, ctx);
@@ -46,7 +46,7 @@ export function initialize(c: CdcState, region: RegionId, key: number, scan: Sca
 }
 
 /** The subscription has ended or is scanned: the next one may begin. */
-export function releaseThread(c: CdcState, downstream: number, ctx: Context): void {
+export function releaseThread(c: CdcState, downstream: number, ctx: ActorContext): void {
   const thread = threadOf(c, downstream);
   if (thread === null) return;
   c.scanThreads.delete(thread);
@@ -65,12 +65,12 @@ function observeLate(c: CdcState, region: RegionId): void {
   if (peer !== undefined && delegate?.observing === true) peer.observeId = delegate.observeId;
 }
 
-function work(next: ScanWork, costUs: number, ctx: Context): void {
-  ctx.enqueue(`${SCAN_LANE}/${next.scan.thread}`, next, costUs, regionWorkTag(next.scan.region));
+function work(next: ScanWork, costUs: number, ctx: ActorContext): void {
+  ctx.enqueue(`${SCAN_LANE}/${next.scan.thread}`, next, costUs, workerTaskTagOfRegion(next.scan.region));
 }
 
 /** A piece is read, paid for, then sent: the scans of a store share one speed limit. */
-export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: Context): void {
+export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext): void {
   if (!isWanted(c, scan)) {
     ctx.sometimes('cdc.subscription-ended-during-scan', true, scan.region);
     releaseThread(c, scan.downstream.key, ctx);
@@ -98,7 +98,7 @@ export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: Context): vo
   );
 }
 
-function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: Context): void {
+function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext): void {
   const { downstream, region } = scan;
   const { requestId, stream } = downstream;
   // Unlike what was applied, a scan can wait until its subscriber has taken in what it was sent. A chunk that is larger than the

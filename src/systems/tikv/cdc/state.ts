@@ -1,6 +1,6 @@
-import { regionWorkTag } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/effect.ts';
 import type { RegionId } from '../../../model/ids.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Store } from '../raftstore/state.ts';
 import { Channels } from './channel.ts';
 import type { Delegate } from './delegate.ts';
@@ -42,12 +42,12 @@ export class CdcState {
     this.channels = new Channels(store.storeId, store.options.config.cdc, this.rules);
   }
 
-  enqueue(task: Task, ctx: Context): void {
+  enqueue(task: Task, ctx: ActorContext): void {
     this.queued++;
     const work: Queued = { kind: 'task', n: this.nextTask++, task };
     const region = regionOf(task);
     if (region !== null) this.waiting.set(work.n, region);
-    const tag = region === null ? '' : regionWorkTag(region);
+    const tag = region === null ? '' : workerTaskTagOfRegion(region);
     ctx.enqueue(TASK_LANE, work, this.s.options.config.cdc.endpointTaskUs, tag);
   }
 

@@ -1,6 +1,6 @@
 import { encodeRawKey } from '../../../model/key.ts';
 import { rangeContains } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CdcTxnRow } from '../msg.ts';
 import type { Delegate, Downstream, Scan } from './delegate.ts';
 import { endRegion } from './end.ts';
@@ -12,7 +12,7 @@ import type { CdcState } from './state.ts';
  * Locks that were there before anybody observed the Region: they hold its resolved ts down as later ones do, and their
  * values must be known where their commits will be seen (R-TXN-SCAN-LOCKS).
  */
-export function sendLocks(c: CdcState, scan: Scan, ctx: Context): void {
+export function sendLocks(c: CdcState, scan: Scan, ctx: ActorContext): void {
   const delegate = c.delegates.get(scan.region);
   const { locks, rows } = scanLocks(scan.snapshot, scan.range, c.rules);
   if (delegate?.locks.prepared === false) {
@@ -28,7 +28,7 @@ export function broadcastTxns(
   c: CdcState,
   delegate: Delegate,
   txns: readonly CdcTxnRow[],
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   if (txns.length === 0) return;
   for (const downstream of delegate.downstreams) {

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../base/assert.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Command, CommitMergeCommand, TxnCommand, WriteCommand } from './command.ts';
 import {
   applyCommitMerge,
@@ -17,7 +17,13 @@ import type { Store } from './state.ts';
 /** Commands that change Regions. */
 export type AdminCommand = Exclude<Command, WriteCommand | TxnCommand>;
 
-export function applyAdmin(s: Store, peer: Peer, command: AdminCommand, index: number, ctx: Context): void {
+export function applyAdmin(
+  s: Store,
+  peer: Peer,
+  command: AdminCommand,
+  index: number,
+  ctx: ActorContext,
+): void {
   switch (command.type) {
     case 'split':
       applySplit(s, peer, command, index, ctx);
@@ -43,7 +49,12 @@ export function applyAdmin(s: Store, peer: Peer, command: AdminCommand, index: n
 }
 
 /** True when the CommitMerge must wait until this store's source peer has applied everything up to it. */
-export function blockedOnSource(s: Store, peer: Peer, command: CommitMergeCommand, ctx: Context): boolean {
+export function blockedOnSource(
+  s: Store,
+  peer: Peer,
+  command: CommitMergeCommand,
+  ctx: ActorContext,
+): boolean {
   if (sourceReady(s, command)) return false;
   startCatchUp(s, peer, command, ctx);
   return true;

@@ -1,7 +1,7 @@
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { VoterRefusalReason, QuorumRoundKind } from '../../../model/waits.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Store } from './state.ts';
 
 /**
@@ -41,7 +41,7 @@ export function noteAnswer(
   question: Question,
   refusal: VoterRefusalReason | null,
   other: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const { what, region, asker, term } = question;
   s.answers.set(keyOf(question), { term, atUs: ctx.monotonicUs(), refusal, other });
@@ -54,7 +54,7 @@ export function noteRepeatedAnswer(
   question: Question,
   refusal: VoterRefusalReason | null,
   other: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const key = keyOf(question);
   const before = s.answers.get(key);

@@ -1,6 +1,6 @@
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { entrySize } from '../../../raft/index.ts';
 import type { Entry } from '../../../raft/index.ts';
 import { answerWrite, epochNotMatch } from '../errors.ts';
@@ -21,7 +21,7 @@ import type { ObservedCommand } from './observers.ts';
 import { mayRunAhead } from './unpersisted.ts';
 
 /** Committed entries come off the apply lane. */
-export function onApplyWork(s: Store, work: ApplyWork, ctx: Context): void {
+export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void {
   s.applyQueued -= work.entries.length;
   const peer = s.peers.get(work.region);
   if (peer === undefined || peer.id !== work.peer) return;
@@ -35,8 +35,8 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: Context): void {
 }
 
 /** Applies up to a CommitMerge whose source is not ready; the rest waits with the peer. */
-export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx: Context): void {
-  peer.applying = EMPTY;
+export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx: ActorContext): void {
+  peer.applying = SHARED_EMPTY_LIST;
   for (const task of tasks) {
     const next = applyEntries(s, peer, task.entries, task.next, ctx);
     if (next < task.entries.length) {
@@ -56,7 +56,7 @@ export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx:
 }
 
 /** The source has applied its PrepareMerge: the target's apply goes on. */
-function resumeTarget(s: Store, source: Peer, ctx: Context): void {
+function resumeTarget(s: Store, source: Peer, ctx: ActorContext): void {
   const target = s.peers.get(source.awaitedBy);
   source.awaitedBy = 0;
   if (target === undefined || target.waitsFor !== source.region.id) return;
@@ -74,11 +74,23 @@ interface Run {
 }
 
 function runFrom(from: number): Run {
-  return { from, terms: EMPTY, digests: EMPTY, observed: EMPTY, answers: EMPTY };
+  return {
+    from,
+    terms: SHARED_EMPTY_LIST,
+    digests: SHARED_EMPTY_LIST,
+    observed: SHARED_EMPTY_LIST,
+    answers: SHARED_EMPTY_LIST,
+  };
 }
 
 /** Returns the position it stopped at: the end, or a CommitMerge that has to wait. */
-function applyEntries(s: Store, peer: Peer, entries: readonly Entry[], start: number, ctx: Context): number {
+function applyEntries(
+  s: Store,
+  peer: Peer,
+  entries: readonly Entry[],
+  start: number,
+  ctx: ActorContext,
+): number {
   let run = runFrom(entries[start]?.index ?? 0);
   for (let i = start; i < entries.length; i++) {
     const entry = entries[i] as Entry;
@@ -184,7 +196,7 @@ function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run
   if (done > 0) peer.proposals = sliceOrSharedEmpty(proposals, done);
 }
 
-function finishRun(s: Store, peer: Peer, run: Run, ctx: Context): void {
+function finishRun(s: Store, peer: Peer, run: Run, ctx: ActorContext): void {
   if (run.terms.length > 0) {
     peer.applyDueUs = ctx.monotonicUs();
     ctx.trace({
@@ -210,11 +222,11 @@ function finishRun(s: Store, peer: Peer, run: Run, ctx: Context): void {
 }
 
 /** R-OBSERVE-BEFORE-ACK off: the clients were answered and their guards are gone. */
-export function onLateObservation(s: Store, late: LateObservation, ctx: Context): void {
+export function onLateObservation(s: Store, late: LateObservation, ctx: ActorContext): void {
   for (const observer of s.observers) observer.onApplied(late.region, late.observeId, late.commands, ctx);
 }
 
-function answer(s: Store, peer: Peer, run: Run, ctx: Context): void {
+function answer(s: Store, peer: Peer, run: Run, ctx: ActorContext): void {
   for (const { proposal, error } of run.answers) {
     const { write } = proposal;
     if (error !== null) {

@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../../model/time.ts';
 import type { VoterRefusalReason } from '../../../model/waits.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RegionRaftMessage } from '../msg.ts';
 import { noteAnswer, SHOWN_AFTER_US } from './answers.ts';
 import type { Peer } from './peer.ts';
@@ -20,7 +20,7 @@ export function asksForVote({ type }: RaftMessage): boolean {
 }
 
 /** A candidate hands out these messages. A pre-candidate that asks again changes neither role nor term, so only they tell. */
-export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: Context): void {
+export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: ActorContext): void {
   const request = messages.findLast(asksForVote);
   const sinceUs = ctx.monotonicUs();
   if (request === undefined || isStarting(request.term, sinceUs)) return;
@@ -29,7 +29,7 @@ export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: Co
 }
 
 /** Its role has changed. A pre-vote that is won needs no end: the vote takes its place. */
-export function closeBallot(peer: Peer, ctx: Context): void {
+export function closeBallot(peer: Peer, ctx: ActorContext): void {
   const { ballot, role } = peer;
   if (ballot?.ended === null && (role === 'leader' || role === 'follower'))
     peer.ballot = { ...ballot, ended: { at: ctx.monotonicUs(), isWon: role === 'leader' } };
@@ -40,7 +40,7 @@ export function isBallotShown({ ballot }: Peer, nowUs: number): boolean {
 }
 
 /** A message reaches a peer that has a ballot. A refusal carries the term of the voter, a yes the term asked for. */
-export function countVote(peer: Peer, { type, from, term, reject }: RaftMessage, ctx: Context): void {
+export function countVote(peer: Peer, { type, from, term, reject }: RaftMessage, ctx: ActorContext): void {
   const { ballot } = peer;
   if (ballot === null || type !== (ballot.what === 'vote' ? 'MsgVoteResp' : 'MsgPreVoteResp')) return;
   const store = peer.storeOf(from);
@@ -51,7 +51,7 @@ export function countVote(peer: Peer, { type, from, term, reject }: RaftMessage,
 }
 
 /** What the peer is about to answer to a request for its vote. */
-export function noteVote(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Context): void {
+export function noteVote(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): void {
   const { raft } = peer;
   const refusal = raft.whyNoVote(item.message);
   const others = {
@@ -69,7 +69,7 @@ export function answerCandidate(
   { region, fromStore: asker, message }: RegionRaftMessage,
   refusal: VoterRefusalReason | null,
   other: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const { type, term } = message;
   if (!asksForVote(message) || (refusal === null && isStarting(term, ctx.monotonicUs()))) return;

@@ -1,7 +1,7 @@
 import { rangesOverlap } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import type { PeerGoneReason } from '../../../model/words/servers.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
 import { commandOf } from './command.ts';
 import { loseLocks } from './memory-locks.ts';
@@ -28,7 +28,13 @@ export function owesMerge(s: Store, { raft, appliedIndex }: Peer): boolean {
 }
 
 /** The peer leaves this store; everything that waited for it learns that the Region is not here. */
-export function destroyPeer(s: Store, peer: Peer, reason: PeerGoneReason, ctx: Context, why: Gone): void {
+export function destroyPeer(
+  s: Store,
+  peer: Peer,
+  reason: PeerGoneReason,
+  ctx: ActorContext,
+  why: Gone,
+): void {
   const region = peer.region.id;
   const error: RegionError = { type: 'RegionNotFound', region };
   ctx.sometimes('raft.peer-destroyed-with-requests', peer.proposals.length + peer.reads.length > 0, region);

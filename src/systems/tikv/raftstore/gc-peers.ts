@@ -1,6 +1,6 @@
 import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { GcPeer, GcPeerResponse, RegionRaftMessage } from '../msg.ts';
 import { destroyPeer, owesMerge } from './destroy.ts';
 import type { Peer } from './peer.ts';
@@ -19,7 +19,7 @@ export function sendGc(
   region: RegionId,
   peer: PeerId,
   store: StoreId,
-  ctx: Context,
+  ctx: ActorContext,
   mergeTarget?: Region,
 ): void {
   const message: GcPeer = {
@@ -34,7 +34,7 @@ export function sendGc(
 }
 
 /** A leader reminds the stores of those it removed. */
-export function remindRemoved(s: Store, peer: Peer, ctx: Context): void {
+export function remindRemoved(s: Store, peer: Peer, ctx: ActorContext): void {
   for (const { id, store } of peer.removed) sendGc(s, peer.region.id, id, store, ctx);
 }
 
@@ -76,7 +76,7 @@ function isLeftBehind(s: Store, source: Peer | undefined, target: Region): boole
   return hasLeft(s, target);
 }
 
-export function onGcPeer(s: Store, message: GcPeer, ctx: Context): void {
+export function onGcPeer(s: Store, message: GcPeer, ctx: ActorContext): void {
   const { region, peer: id, store, mergeTarget } = message;
   const peer = s.peers.get(region);
   if (mergeTarget !== undefined) {

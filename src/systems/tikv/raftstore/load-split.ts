@@ -1,5 +1,5 @@
 import { compareStrings } from '../../../base/compare.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { askSplitByLoad } from './pd-tasks.ts';
 import type { LoadSample, Peer } from './peer.ts';
 import type { Store } from './state.ts';
@@ -17,7 +17,7 @@ import type { Store } from './state.ts';
 const IMBALANCE_MAX_PERCENT = 25;
 
 /** A read of an (encoded) key was served by this leader. */
-export function sampleRead(s: Store, peer: Peer, key: string, ctx: Context): void {
+export function sampleRead(s: Store, peer: Peer, key: string, ctx: ActorContext): void {
   const { loadSplitWindowUs } = s.options.config.store;
   const nowUs = ctx.monotonicUs();
   const before = peer.load;
@@ -39,7 +39,7 @@ export function sampleRead(s: Store, peer: Peer, key: string, ctx: Context): voi
 }
 
 /** Reservoir sampling: every read of the window is as likely to stay. */
-function draw(load: LoadSample, key: string, ctx: Context): readonly string[] {
+function draw(load: LoadSample, key: string, ctx: ActorContext): readonly string[] {
   if (!ctx.reaches('split.load-samples', load.window.length)) return [...load.window, key];
   const at = ctx.rng('load-split').below(load.reads + 1);
   return at < load.window.length ? load.window.map((each, i) => (i === at ? key : each)) : load.window;

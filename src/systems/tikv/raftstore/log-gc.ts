@@ -1,5 +1,5 @@
-import { EMPTY } from '../../../base/lists.ts';
-import type { Context } from '../../../sim/actor.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { compactLogCommand } from './command.ts';
 import type { CompactLogCommand } from './command.ts';
 import type { Peer } from './peer.ts';
@@ -11,7 +11,7 @@ import type { Store } from './state.ts';
  * old one kept. It keeps what the slowest peer lacks, dead or alive, until the log reaches its limit: from then on that peer
  * needs a snapshot.
  */
-export function collectLog(s: Store, peer: Peer, ctx: Context): void {
+export function collectLog(s: Store, peer: Peer, ctx: ActorContext): void {
   releaseSnapshot(s, peer);
   if (!peer.isLeader || peer.mergeState !== null) return;
   const upTo = collectable(s, peer, ctx) - 1;
@@ -26,7 +26,7 @@ export function collectLog(s: Store, peer: Peer, ctx: Context): void {
 const LEFT_OVER = 3;
 
 /** The first index to keep besides one, 0 when it is too early (TiKV `on_raft_gc_log_tick`). */
-function collectable(s: Store, peer: Peer, ctx: Context): number {
+function collectable(s: Store, peer: Peer, ctx: ActorContext): number {
   const { logGcThreshold, logGcCountLimit, logGcSizeLimitBytes } = s.options.config.raft;
   const first = peer.storage.firstIndex();
   const last = peer.raft.lastIndex;
@@ -54,7 +54,7 @@ function slowestMatch(peer: Peer): number {
   return match;
 }
 
-export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogCommand, ctx: Context): void {
+export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogCommand, ctx: ActorContext): void {
   const { storage } = peer;
   const first = storage.firstIndex();
   // A merge may still have to hand its last entries to a slow peer (tikv#5868).
@@ -67,7 +67,7 @@ export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogComman
 
 /** The last snapshot has arrived or was given up: let its data go. */
 function releaseSnapshot(s: Store, peer: Peer): void {
-  for (const other of peer.snapshotsSent?.keys() ?? EMPTY) {
+  for (const other of peer.snapshotsSent?.keys() ?? SHARED_EMPTY_LIST) {
     if (peer.raft.matchOf(other) >= peer.storage.firstIndex() - 1) peer.forgetSnapshot(other);
   }
   if (peer.snapshotsSent === null && !isAwaited(s, peer)) peer.storage.releaseSnapshot();

@@ -2,7 +2,7 @@ import type { PeerId } from '../../../model/ids.ts';
 import type { PeerRole, Region } from '../../../model/region.ts';
 import { isInJointConsensus, isVoter } from '../../../model/region.ts';
 import type { OperatorStepFailure } from '../../../model/words/operators.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -10,12 +10,17 @@ import type { Store } from './state.ts';
  * What a change of peers must not do to a Region (TiKV `check_conf_change`): leave it with voters who cannot go on without
  * those who leave. `after` is the Region with the change. Returns why not, or null.
  */
-export function unsafeChange(s: Store, peer: Peer, after: Region, ctx: Context): OperatorStepFailure | null {
+export function unsafeChange(
+  s: Store,
+  peer: Peer,
+  after: Region,
+  ctx: ActorContext,
+): OperatorStepFailure | null {
   return unavailable(s, peer, after, ctx) ?? incomplete(peer, after);
 }
 
 /** More than half of the voters answer now, and not after the change. */
-function unavailable(s: Store, peer: Peer, after: Region, ctx: Context): OperatorStepFailure | null {
+function unavailable(s: Store, peer: Peer, after: Region, ctx: ActorContext): OperatorStepFailure | null {
   const { tickUs, electionTicks } = s.options.config.raft;
   // Twice the longest election timeout.
   const since = ctx.monotonicUs() - 2 * 2 * electionTicks * tickUs;

@@ -6,7 +6,7 @@ import { isInJointConsensus, peerOnStore, staysVoter } from '../../../model/regi
 import type { OperatorStepFailure } from '../../../model/words/operators.ts';
 import type { AnyConfChange, ConfChangeType } from '../../../raft/index.ts';
 import { toConfState } from '../../../raft/index.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { changePeersCommand } from './command.ts';
 import type { ChangePeersCommand, PeerChange } from './command.ts';
 import { destroyPeer } from './destroy.ts';
@@ -30,7 +30,7 @@ import { commitEagerly } from './urgent.ts';
 
 /* ---- before the log ------------------------------------------------------------------------------------------------ */
 
-export function tryMemberWishes(s: Store, ctx: Context): void {
+export function tryMemberWishes(s: Store, ctx: ActorContext): void {
   for (const [region, wish] of s.memberWishes) {
     const peer = s.peers.get(region);
     if (peer === undefined || !peer.isLeader || peer.region.epoch.confVer !== wish.epoch.confVer) {
@@ -94,7 +94,12 @@ function refusal(peer: Peer, command: ChangePeersCommand): OperatorStepFailure |
   return after.peers.some(staysVoter) ? null : ['cancel.no-voter-left'];
 }
 
-function unsafe(s: Store, peer: Peer, command: ChangePeersCommand, ctx: Context): OperatorStepFailure | null {
+function unsafe(
+  s: Store,
+  peer: Peer,
+  command: ChangePeersCommand,
+  ctx: ActorContext,
+): OperatorStepFailure | null {
   return command.mode === 'leave-joint'
     ? null
     : unsafeChange(s, peer, changedRegion(peer.region, command), ctx);
@@ -109,7 +114,7 @@ function obstacleNow(s: Store, peer: Peer, command: ChangePeersCommand): Operato
   return late === undefined ? null : ['cancel.not-caught-up', late.peer];
 }
 
-export function proposeChange(s: Store, peer: Peer, command: ChangePeersCommand, ctx: Context): boolean {
+export function proposeChange(s: Store, peer: Peer, command: ChangePeersCommand, ctx: ActorContext): boolean {
   if (peer.raft.proposeConfChange(confChangeOf(command)) !== 'ok') return false;
   markLease(peer, peer.raft.lastIndex, ctx);
   commitEagerly(peer);
@@ -165,7 +170,7 @@ export function applyChangePeers(
   peer: Peer,
   command: ChangePeersCommand,
   index: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const before = peer.region;
   peer.region = changedRegion(before, command);

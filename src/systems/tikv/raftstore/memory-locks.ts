@@ -1,6 +1,6 @@
 import { rangeContains } from '../../../model/region.ts';
 import type { TraceEvent } from '../../../model/trace.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { encodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 import { commandOf, txnCommand } from './command.ts';
@@ -27,7 +27,7 @@ export function keepInMemory(
   s: Store,
   peer: Peer,
   locks: readonly { readonly key: string; readonly lock: Lock }[],
-  ctx: Context,
+  ctx: ActorContext,
 ): boolean {
   const region = peer.region.id;
   const isLeaving = peer.transfer !== null || peer.raft.leadTransferee !== 0 || s.mergeWishes.has(region);
@@ -38,7 +38,7 @@ export function keepInMemory(
   return true;
 }
 
-export function onLocksWritten(s: Store, peer: Peer, command: TxnCommand, ctx: Context): void {
+export function onLocksWritten(s: Store, peer: Peer, command: TxnCommand, ctx: ActorContext): void {
   if (command.inFlashback === true) loseLocks(s, peer, ctx);
   for (const { cf, key } of command.modifies) if (cf === 'lock') forget(peer, key);
 }
@@ -49,7 +49,7 @@ function forget(peer: Peer, key: string): void {
 }
 
 /** `parent` has its new range. Locks that no child takes are lost. */
-export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ctx: Context): void {
+export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ctx: ActorContext): void {
   const leaving = [...(parent.memoryLocks ?? [])].filter(([key]) => !rangeContains(parent.region, key));
   let lost = leaving.length;
   for (const [key] of leaving) forget(parent, key);
@@ -67,7 +67,7 @@ export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ct
  * Proposes the locks in memory. It skips those that a command under way may replace, since it would overwrite that command's work.
  * True if none is left out.
  */
-export function proposeLocks(s: Store, peer: Peer, why: 'transfer' | 'merge', ctx: Context): boolean {
+export function proposeLocks(s: Store, peer: Peer, why: 'transfer' | 'merge', ctx: ActorContext): boolean {
   const all = [...(peer.memoryLocks ?? [])];
   const locks = all.filter(([key]) => s.txnServer?.isLatched(key) !== true);
   if (locks.length === 0) return all.length === 0;
@@ -94,7 +94,7 @@ export function isVersionChanging({ raft, appliedIndex }: Peer): boolean {
   return false;
 }
 
-export function loseLocks(s: Store, peer: Peer, ctx: Context): void {
+export function loseLocks(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.memoryLocks === null) return;
   ctx.trace(lossOf(s, peer, peer.memoryLocks.size));
   peer.memoryLocks = null;
@@ -115,7 +115,7 @@ function traceMoved(
   { region }: Peer,
   why: 'split' | 'transfer' | 'merge',
   count: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   ctx.sometimes('txn.locks-moved', true, region.id);
   ctx.trace({ kind: 'txn.locks-moved', store: s.storeId, region: region.id, why, count });

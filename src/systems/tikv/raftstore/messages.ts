@@ -1,6 +1,6 @@
-import { EMPTY } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
 import { rangesOverlap } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
 import { noteRepeatedAnswer } from './answers.ts';
 import { answerCandidate, asksForVote, countVote, noteVote } from './ballots.ts';
@@ -17,12 +17,12 @@ import { heldByIntake } from './snapshot-intake.ts';
 import type { Store } from './state.ts';
 
 /** Raft messages of many Regions arrive. */
-export function onRaftBatch(s: Store, batch: RaftBatch, ctx: Context): void {
+export function onRaftBatch(s: Store, batch: RaftBatch, ctx: ActorContext): void {
   if (batch.promised !== undefined) notePromised(s, batch.promised);
   for (const item of batch.items) if (!heldByIntake(s, item, ctx)) onRaftMessage(s, item, ctx);
 }
 
-export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): void {
+export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: ActorContext): void {
   if (s.failedStores.length > 0 && s.failedStores.includes(item.fromStore)) return;
   const { message } = item;
   const peer = buried(s, item) ? null : receiverOf(s, item, ctx);
@@ -50,11 +50,12 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: Context): 
   if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
   step(s, peer, item, ctx);
   // Whoever still leads will campaign for the new Regions, once it has applied the split.
-  if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0) peer.unled = EMPTY;
+  if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0)
+    peer.unled = SHARED_EMPTY_LIST;
   s.touch(peer, ctx);
 }
 
-function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: Context): void {
+function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: ActorContext): void {
   // A request that waits for a split is answered then.
   if (s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
   if (asksForVote(item.message) && wasRemovedBeforeMerge(s, item.region, item.fromPeer, item.epoch.confVer))
@@ -66,7 +67,7 @@ function step(
   { replicaReads }: Store,
   peer: Peer,
   { message, fromStore }: RegionRaftMessage,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const isOfRead = message.type === 'MsgReadIndex' || message.type === 'MsgReadIndexResp';
   const stepped =
@@ -84,7 +85,7 @@ export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
 }
 
 /** What the message means for those who count a majority, before Raft has it. */
-function noteCounts(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Context): void {
+function noteCounts(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): void {
   const { message } = item;
   if (asksForVote(message)) noteVote(s, peer, item, ctx);
   else if (message.term < peer.raft.term) refuseRead(s, peer, item, ctx);
@@ -96,7 +97,7 @@ function refuseRead(
   s: Store,
   peer: Peer,
   { region, fromStore, message }: RegionRaftMessage,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   if (message.type !== 'MsgHeartbeat' || message.context === '') return;
   noteRepeatedAnswer(
@@ -109,7 +110,11 @@ function refuseRead(
 }
 
 /** A message of its leader reassures a follower, unless it is about an election. */
-function wakeOnMessage(peer: Peer, { message: { type }, fromPeer }: RegionRaftMessage, ctx: Context): void {
+function wakeOnMessage(
+  peer: Peer,
+  { message: { type }, fromPeer }: RegionRaftMessage,
+  ctx: ActorContext,
+): void {
   const vote = type === 'MsgVote' || type === 'MsgPreVote' || type === 'MsgTimeoutNow';
   ctx.sometimes('raft.vote-wakes-sleeping-peer', vote && peer.asleep, peer.region.id);
   if (!vote && fromPeer === peer.raft.lead) hearLeader(peer);
@@ -117,14 +122,14 @@ function wakeOnMessage(peer: Peer, { message: { type }, fromPeer }: RegionRaftMe
 }
 
 /** An outdated snapshot needs no admission: Raft ignores it. */
-function refusesSnapshot(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Context): boolean {
+function refusesSnapshot(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { snapshot } = item.message;
   return (
     snapshot !== null && snapshot.index > peer.raft.committed && !admitSnapshot(s, snapshot, item.region, ctx)
   );
 }
 
-function receiverOf(s: Store, item: RegionRaftMessage, ctx: Context): Peer | null {
+function receiverOf(s: Store, item: RegionRaftMessage, ctx: ActorContext): Peer | null {
   const peer = s.peers.get(item.region);
   if (peer !== undefined && peer.id >= item.toPeer) return peer;
   if (peer !== undefined && owesMerge(s, peer)) return null;

@@ -1,11 +1,17 @@
 import { isVoter } from '../../../model/region.ts';
 import type { RegionChange } from '../../../model/trace.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /** Tells the trace how this store now sees a Region. */
-export function traceRegion(s: Store, peer: Peer, reason: RegionChange, index: number, ctx: Context): void {
+export function traceRegion(
+  s: Store,
+  peer: Peer,
+  reason: RegionChange,
+  index: number,
+  ctx: ActorContext,
+): void {
   const { region } = peer;
   const hasFailed = region.peers.some(({ storeId }) => s.failedStores.includes(storeId));
   const voters = region.peers.filter(isVoter).map((p) => p.storeId);
@@ -32,14 +38,14 @@ export function announceRegion(
   peer: Peer,
   reason: RegionChange,
   index: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   traceRegion(s, peer, reason, index, ctx);
   for (const observer of s.observers) observer.onRegionChanged(peer.region, reason, ctx);
 }
 
 /** A peer that begins here: its log and state machine start after the initial position. */
-export function traceBeginning(s: Store, peer: Peer, ctx: Context): void {
+export function traceBeginning(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.trace({
     kind: 'raft.snapshot-applied',
     region: peer.region.id,
@@ -50,7 +56,7 @@ export function traceBeginning(s: Store, peer: Peer, ctx: Context): void {
 }
 
 /** A forced leader was elected: its log, without the empty entry of its new term, is the Region's history from now on. */
-export function traceForced(s: Store, { region, raft }: Peer, ctx: Context): void {
+export function traceForced(s: Store, { region, raft }: Peer, ctx: ActorContext): void {
   const { term, committed } = raft;
   const terms: number[] = [];
   for (let index = committed + 1; index < raft.lastIndex; index++) terms.push(raft.termAt(index));

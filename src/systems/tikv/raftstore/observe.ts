@@ -1,6 +1,6 @@
 import type { Region } from '../../../model/region.ts';
 import type { RegionChange } from '../../../model/trace.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -11,7 +11,7 @@ export function observeAdmin(
   change: RegionChange,
   index: number,
   regions: readonly Region[],
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   if (peer.observeId === 0) return;
   for (const observer of s.observers) {

@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
 import type { RegionError, SafePair } from '../msg.ts';
 import type { ColumnFamily } from '../txn-records.ts';
@@ -18,11 +18,16 @@ export interface RaftstoreObserver {
    * A batch was applied on a peer that is being observed. Called after the writes are visible and BEFORE the
    * proposals' callbacks run (R-OBSERVE-BEFORE-ACK). `commands` are in log order.
    */
-  onApplied(region: RegionId, observeId: number, commands: readonly ObservedCommand[], ctx: Context): void;
-  onRoleChanged(region: RegionId, role: RaftRole, leaderStore: StoreId, ctx: Context): void;
-  onRegionChanged(region: Region, change: RegionChange, ctx: Context): void;
+  onApplied(
+    region: RegionId,
+    observeId: number,
+    commands: readonly ObservedCommand[],
+    ctx: ActorContext,
+  ): void;
+  onRoleChanged(region: RegionId, role: RaftRole, leaderStore: StoreId, ctx: ActorContext): void;
+  onRegionChanged(region: Region, change: RegionChange, ctx: ActorContext): void;
   /** The peer is gone from this store (merged away or removed). */
-  onRegionDestroyed(region: RegionId, ctx: Context): void;
+  onRegionDestroyed(region: RegionId, ctx: ActorContext): void;
 }
 
 export type ObservedCommand =
@@ -75,37 +80,37 @@ export interface KvSnapshot {
 /** What reads on followers need to hear of. */
 export interface ReplicaObserver {
   /** A MsgReadIndex or its answer has come from a store. Returns what Raft is to get of it. */
-  onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: Context): RaftMessage | null;
+  onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: ActorContext): RaftMessage | null;
   /** As {@link RaftstoreObserver.onApplied}, but for every peer, and also where there is no command. */
-  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: Context): void;
+  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: ActorContext): void;
   /** The apply loop has stopped for now, with every split and merge up to the applied index done. */
-  onAppliedIndex(peer: Peer, ctx: Context): void;
-  onMerged(target: Peer, source: Peer | undefined, ctx: Context): void;
-  onSnapshot(peer: Peer, ctx: Context): void;
+  onAppliedIndex(peer: Peer, ctx: ActorContext): void;
+  onMerged(target: Peer, source: Peer | undefined, ctx: ActorContext): void;
+  onSnapshot(peer: Peer, ctx: ActorContext): void;
   /** What CheckLeader carries to the other replicas; null while there is none. */
   safePairOf(peer: Peer): SafePair | null;
-  onSafePair(region: RegionId, pair: SafePair, ctx: Context): void;
+  onSafePair(region: RegionId, pair: SafePair, ctx: ActorContext): void;
 }
 
 /** The scheduler of transactions, as the raftstore needs it. */
 export interface TxnServer {
   /** Its command is in this leader's log. */
-  onTaskProposed(task: number, peer: Peer, ctx: Context): void;
+  onTaskProposed(task: number, peer: Peer, ctx: ActorContext): void;
   /** Some command under way is about this encoded key. */
   isLatched(key: string): boolean;
   /** Its command is applied here, or refused. */
-  onTaskDone(task: number, error: RegionError | null, ctx: Context): void;
+  onTaskDone(task: number, error: RegionError | null, ctx: ActorContext): void;
 }
 
 /** Finishes an atomic command's write: applied here at `ts`, or refused. */
 export interface AtomicServer {
-  onWriteDone(task: number, ts: Ts, error: RegionError | null, ctx: Context): void;
+  onWriteDone(task: number, ts: Ts, error: RegionError | null, ctx: ActorContext): void;
 }
 
 /** Finishes what waited for a read index. */
 export interface ReadServer {
   /** This leader has applied the read index: reading now is linearizable. */
-  onReadReady(peer: Peer, then: ReadContinuation, ctx: Context): void;
+  onReadReady(peer: Peer, then: ReadContinuation, ctx: ActorContext): void;
   /** It lost leadership, or the Region is gone. */
-  onReadFailed(then: ReadContinuation, error: RegionError, ctx: Context): void;
+  onReadFailed(then: ReadContinuation, error: RegionError, ctx: ActorContext): void;
 }

@@ -2,7 +2,7 @@ import { sliceOrSharedEmpty } from '../../../base/lists.ts';
 import type { PeerId, RegionId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { OperatorStepFailure } from '../../../model/words/operators.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { OperatorStepFailed, RegionHeartbeat, ReportSplit, StoreHeartbeat } from '../../pd/msg.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
@@ -13,7 +13,7 @@ const HEARTBEAT_BYTES = 256;
 /** What a store does by itself belongs to no operator of PD. */
 export const NO_OPERATOR = 0;
 
-export function heartbeatPd(s: Store, peer: Peer, ctx: Context): void {
+export function heartbeatPd(s: Store, peer: Peer, ctx: ActorContext): void {
   if (!peer.isLeader) return;
   const message: RegionHeartbeat = {
     kind: 'pd.region-heartbeat',
@@ -37,7 +37,7 @@ export function heartbeatPd(s: Store, peer: Peer, ctx: Context): void {
 }
 
 /** Sends a heartbeat at once when a pending peer has caught up, because an operator of PD may be waiting for that. */
-export function reportCaughtUp(s: Store, peer: Peer, ctx: Context): void {
+export function reportCaughtUp(s: Store, peer: Peer, ctx: ActorContext): void {
   if (!peer.isLeader || peer.reportedPending.length === 0) return;
   if (peer.reportedPending.some((id) => !lagging(s, peer, id))) heartbeatPd(s, peer, ctx);
 }
@@ -55,7 +55,7 @@ export function lagging(s: Store, peer: Peer, id: PeerId): boolean {
   return peer.peerById(id)?.role === 'learner' && peer.raft.lastIndex - match > leaderTransferMaxLogLag;
 }
 
-export function heartbeatStore(s: Store, ctx: Context): void {
+export function heartbeatStore(s: Store, ctx: ActorContext): void {
   let leaderCount = 0;
   for (const peer of s.peers.values()) if (peer.isLeader) leaderCount++;
   const message: StoreHeartbeat = {
@@ -69,7 +69,7 @@ export function heartbeatStore(s: Store, ctx: Context): void {
   s.sendPd(message, ctx);
 }
 
-export function reportSplit(s: Store, regions: readonly Region[], ctx: Context): void {
+export function reportSplit(s: Store, regions: readonly Region[], ctx: ActorContext): void {
   const message: ReportSplit = {
     kind: 'pd.report-split',
     bytes: HEARTBEAT_BYTES * regions.length,
@@ -84,7 +84,7 @@ export function failOperator(
   operator: number,
   region: RegionId,
   reason: OperatorStepFailure,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   if (operator === NO_OPERATOR) return;
   const message: OperatorStepFailed = {

@@ -1,6 +1,6 @@
 import { stripTs } from '../../../model/key.ts';
 import { sameEpoch } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { AskSplit, AskSplitResponse, OperatorStep } from '../../pd/msg.ts';
 import { splitCommand } from './command.ts';
 import { wake } from './hibernate.ts';
@@ -19,7 +19,7 @@ const ASK_BYTES = 256;
 const MERGE_PATIENCE = 10;
 
 /** A step of a PD operator reaches the Region's leader; it may come more than once. */
-export function onOperatorStep(s: Store, message: OperatorStep, ctx: Context): void {
+export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContext): void {
   const { operator, region, step } = message;
   const peer = s.peers.get(region);
   if (peer === undefined || !peer.isLeader) {
@@ -63,7 +63,7 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: Context): v
 }
 
 /** The split checker: a Region that has grown beyond the limit asks for a split by itself. */
-export function checkSize(s: Store, peer: Peer, ctx: Context): void {
+export function checkSize(s: Store, peer: Peer, ctx: ActorContext): void {
   const { regionSplitBytes } = s.options.config.store;
   if (!peer.isLeader || peer.mergeState !== null || regionSplitBytes === 0) return;
   if (peer.bytes < maxSize(regionSplitBytes)) return;
@@ -100,11 +100,17 @@ function sizedParts(s: Store, peer: Peer, splitSize: number, cutsMax: number): s
 }
 
 /** The reads of a Region want it in two parts. */
-export function askSplitByLoad(s: Store, peer: Peer, key: string, ctx: Context): void {
+export function askSplitByLoad(s: Store, peer: Peer, key: string, ctx: ActorContext): void {
   if (peer.isLeader && peer.mergeState === null) askSplit(s, peer, NO_OPERATOR, [key], ctx);
 }
 
-function askSplit(s: Store, peer: Peer, operator: number, wanted: readonly string[], ctx: Context): void {
+function askSplit(
+  s: Store,
+  peer: Peer,
+  operator: number,
+  wanted: readonly string[],
+  ctx: ActorContext,
+): void {
   for (const ask of s.splitAsks.values()) if (ask.region === peer.region.id) return;
   const splitKeys = wanted.length > 0 ? wanted : middleKey(s, peer);
   const { startKey, endKey } = peer.region;
@@ -141,7 +147,7 @@ function middleKey(s: Store, peer: Peer): string[] {
   return middle === '' ? [] : [middle];
 }
 
-export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: Context): void {
+export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: ActorContext): void {
   const ask = s.splitAsks.get(message.id);
   s.splitAsks.delete(message.id);
   if (ask === undefined) return;

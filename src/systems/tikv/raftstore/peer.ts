@@ -1,5 +1,5 @@
-import { EMPTY, sliceOrSharedEmpty } from '../../../base/lists.ts';
-import { regionWorkTag } from '../../../model/effect.ts';
+import { SHARED_EMPTY_LIST, sliceOrSharedEmpty } from '../../../base/lists.ts';
+import { workerTaskTagOfRegion } from '../../../model/effect.ts';
 import type { MaxTsOrigin } from '../../../model/frame.ts';
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Peer as RegionPeer, Region } from '../../../model/region.ts';
@@ -136,10 +136,10 @@ export class Peer {
   committed = 0;
   /** Since when its next committed entry has waited to be applied. Only the frame reads it. */
   applyDueUs = 0;
-  writes: readonly PendingWrite[] = EMPTY;
-  reads: readonly PendingRead[] = EMPTY;
+  writes: readonly PendingWrite[] = SHARED_EMPTY_LIST;
+  reads: readonly PendingRead[] = SHARED_EMPTY_LIST;
   /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
-  unled: readonly RegionId[] = EMPTY;
+  unled: readonly RegionId[] = SHARED_EMPTY_LIST;
   mergeState: MergeState | null = null;
   ballot: Ballot | null = null;
 
@@ -151,9 +151,9 @@ export class Peer {
   /** Leadership that this leader is to hand over. */
   transfer: TransferWish | null = null;
   /** Peers that PD was last told are behind. */
-  reportedPending: readonly PeerId[] = EMPTY;
+  reportedPending: readonly PeerId[] = SHARED_EMPTY_LIST;
   /** Members that were removed and have not confirmed that they are gone. Durable. */
-  removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = EMPTY;
+  removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = SHARED_EMPTY_LIST;
   /** When this leader heard of each other peer last (monotonic µs). */
   heardUs: Map<PeerId, number> | null = null;
 
@@ -179,14 +179,14 @@ export class Peer {
   urgentIndex = 0;
   /** Until this index is applied the log must be on disk before it is applied (`unpersisted.ts`); 0 when that is over. */
   persistFirst = 0;
-  proposals: readonly Proposal[] = EMPTY;
-  applying: readonly ApplyTask[] = EMPTY;
+  proposals: readonly Proposal[] = SHARED_EMPTY_LIST;
+  applying: readonly ApplyTask[] = SHARED_EMPTY_LIST;
   /** Region whose local peer must catch up before the CommitMerge at the head of `applying` can go on. */
   waitsFor: RegionId = 0;
   /** Target whose CommitMerge waits for this peer. */
   awaitedBy: RegionId = 0;
   /** Reads whose index the quorum gave; served once it is applied here. */
-  confirmed: readonly { readonly index: number; readonly read: PendingRead }[] = EMPTY;
+  confirmed: readonly { readonly index: number; readonly read: PendingRead }[] = SHARED_EMPTY_LIST;
   /** CDC observes this peer under this id; 0 when nobody does. */
   observeId = 0;
   /** A leader asked this peer whether it is ready to take over. */
@@ -196,23 +196,23 @@ export class Peer {
   /** Until this index is applied, new pessimistic locks go through the log. */
   locksLoggedUntil = 0;
   /** Proposals that will renew the lease when they commit: (index, time they were proposed). */
-  leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = EMPTY;
+  leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = SHARED_EMPTY_LIST;
   /** Own proposals that, once committed, let others serve this range before they are applied here. */
-  suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = EMPTY;
+  suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = SHARED_EMPTY_LIST;
   sync: SyncStatus = NOT_SYNCED;
   /** Ticks for which this leader has had nothing to do, and who sleeps already. */
   quietTicks = 0;
-  sleepers: readonly PeerId[] = EMPTY;
+  sleepers: readonly PeerId[] = SHARED_EMPTY_LIST;
 
   // Now and then.
   /** Index of the newest snapshot that it sent: the receiver has no log up to there. */
   lastSnapshotSent = 0;
   /** The stores that it does without while its leadership is forced (`unsafe-recovery.ts`). */
-  forcedWithout: readonly StoreId[] = EMPTY;
+  forcedWithout: readonly StoreId[] = SHARED_EMPTY_LIST;
   /** The target as it was when it absorbed this Region on other stores; null until one of them has said so. */
   mergedInto: Region | null = null;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
-  rollbackWishes: readonly StoreId[] = EMPTY;
+  rollbackWishes: readonly StoreId[] = SHARED_EMPTY_LIST;
   /** When the first of them said so (monotonic µs). */
   rollbackSinceUs = 0;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
@@ -247,7 +247,7 @@ export class Peer {
   ) {
     this.region = region;
     this.id = id;
-    this.tag = regionWorkTag(region.id);
+    this.tag = workerTaskTagOfRegion(region.id);
     this.storage = storage;
     this.raft = raft;
     this.appliedIndex = appliedIndex;

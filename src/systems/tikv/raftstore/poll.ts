@@ -1,8 +1,8 @@
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
-import { leadersNeedZones } from '../../../model/config.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
+import { leadersNeedReplicaZones } from '../../../model/config.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Entry, Message as RaftMessage, Ready } from '../../../raft/index.ts';
 import { APPEND_THREAD, APPLY_THREAD, entriesSize } from '../../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
@@ -27,10 +27,10 @@ import { commitLazily } from './urgent.ts';
  * The raftstore's turn: every touched peer proposes what is queued and hands out its Ready; then messages leave per
  * store in one batch, and the disk gets one write for all peers.
  */
-export function poll(s: Store, ctx: Context): void {
+export function poll(s: Store, ctx: ActorContext): void {
   while (s.dirty.length > 0) {
     const regions = s.dirty;
-    s.dirty = EMPTY;
+    s.dirty = SHARED_EMPTY_LIST;
     for (const region of regions) {
       const peer = s.peers.get(region);
       if (peer === undefined) continue;
@@ -42,16 +42,16 @@ export function poll(s: Store, ctx: Context): void {
   startWrite(s, ctx);
 }
 
-function pollPeer(s: Store, peer: Peer, ctx: Context): void {
+function pollPeer(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.writes.length + peer.reads.length > 0) wake(peer);
-  if (leadersNeedZones(s.options.config)) tellZones(s, peer);
+  if (leadersNeedReplicaZones(s.options.config)) tellZones(s, peer);
   if (peer.writes.length > 0) proposeWrites(s, peer, ctx);
   if (peer.storage.takeSnapshotWanted() && makeWantedSnapshot(s, peer)) peer.raft.snapshotMade();
   if (peer.raft.hasReady()) onReady(s, peer, peer.raft.ready(), ctx);
   if (s.options.config.replication.mode !== 'leader') readLog(s, peer, ctx);
 }
 
-function onReady(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
+function onReady(s: Store, peer: Peer, ready: Ready, ctx: ActorContext): void {
   if (ready.softState !== null || ready.hardState !== null) noticeState(s, peer, ctx);
   if (peer.role === 'candidate' || peer.role === 'pre-candidate') openBallot(peer, ready.messages, ctx);
   if (ready.entries.length > 0) {
@@ -74,7 +74,7 @@ function onReady(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
   if (ready.readStates.length > 0) onReadStates(s, peer, ready.readStates, ctx);
 }
 
-function noticeVote(s: Store, peer: Peer, ctx: Context): void {
+function noticeVote(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft } = peer;
   const vote = raft.hardState().vote;
   if (vote !== 0 && (vote !== peer.vote || raft.term !== peer.term)) {
@@ -90,24 +90,24 @@ function noticeVote(s: Store, peer: Peer, ctx: Context): void {
   peer.vote = vote;
 }
 
-function onStepDown(s: Store, peer: Peer, ctx: Context): void {
+function onStepDown(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.sometimes('raft.leader-deposed-with-reads', peer.reads.length > 0, peer.region.id);
   ctx.sometimes('raft.leader-deposed-with-proposals', peer.proposals.length > 0, peer.region.id);
-  peer.suspects = EMPTY;
+  peer.suspects = SHARED_EMPTY_LIST;
   peer.leaseUntilUs = 0;
   peer.leaseSuspect = false;
-  peer.leaseMarks = EMPTY;
+  peer.leaseMarks = SHARED_EMPTY_LIST;
   s.mergeWishes.delete(peer.region.id);
   s.memberWishes.delete(peer.region.id);
   peer.transfer = null;
   peer.locksLoggedUntil = 0;
   peer.renewal = null;
-  peer.reportedPending = EMPTY;
+  peer.reportedPending = SHARED_EMPTY_LIST;
   failReads(s, peer, ctx);
 }
 
 /** Role, term, vote or leader changed: tell the trace, PD and the observers. */
-function noticeState(s: Store, peer: Peer, ctx: Context): void {
+function noticeState(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft } = peer;
   noticeVote(s, peer, ctx);
   if (raft.role === peer.role && raft.term === peer.term && raft.lead === peer.lead) return;
@@ -140,7 +140,7 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
   if (peer.isLeader && !wasLeader) heartbeatPd(s, peer, ctx);
 }
 
-function traceAppended(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
+function traceAppended(s: Store, peer: Peer, ready: Ready, ctx: ActorContext): void {
   const { entries } = ready;
   ctx.trace({
     kind: 'raft.appended',
@@ -153,7 +153,7 @@ function traceAppended(s: Store, peer: Peer, ready: Ready, ctx: Context): void {
   });
 }
 
-function noticeCommit(s: Store, peer: Peer, ctx: Context): void {
+function noticeCommit(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft } = peer;
   if (raft.committed <= peer.committed) return;
   if (peer.committed <= peer.appliedIndex) peer.applyDueUs = ctx.monotonicUs();
@@ -186,14 +186,14 @@ function renewLease(s: Store, peer: Peer): void {
 
 /* ---- outgoing raft messages ------------------------------------------------------------------------------ */
 
-function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
+function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): void {
   const to = peer.storeOf(message.to);
   if (to === 0) return;
   if (message.type === 'MsgTimeoutNow') {
     // The target may win at once, ignoring leases: stop trusting ours before it can.
     peer.leaseUntilUs = 0;
     peer.leaseSuspect = true;
-    peer.leaseMarks = EMPTY;
+    peer.leaseMarks = SHARED_EMPTY_LIST;
     peer.renewal = null;
     ctx.trace({ kind: 'raft.transfer-started', region: peer.region.id, store: s.storeId, to });
   }
@@ -240,17 +240,17 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
 
 function toOutbox(s: Store, to: StoreId, item: RegionRaftMessage): void {
   s.posted = true;
-  s.outbox.set(to, appendedTo(s.outbox.get(to) ?? EMPTY, item));
+  s.outbox.set(to, appendedTo(s.outbox.get(to) ?? SHARED_EMPTY_LIST, item));
 }
 
 /** A snapshot has been read: it leaves with the next batch. */
-export function onSnapshotRead(s: Store, work: SnapshotWork, ctx: Context): void {
+export function onSnapshotRead(s: Store, work: SnapshotWork, ctx: ActorContext): void {
   onSnapshotLeft(s, work.item, ctx);
   toOutbox(s, work.to, work.item);
   flushOutbox(s, ctx);
 }
 
-function flushOutbox(s: Store, ctx: Context): void {
+function flushOutbox(s: Store, ctx: ActorContext): void {
   if (!s.posted) return;
   s.posted = false;
   for (const [store, items] of s.outbox) {
@@ -258,7 +258,7 @@ function flushOutbox(s: Store, ctx: Context): void {
     const batch = batchOf(s, store, items);
     const { promised } = s.timestamps;
     ctx.send(s.processOf(store), promised === TS_ZERO ? batch : { ...batch, promised });
-    s.outbox.set(store, EMPTY);
+    s.outbox.set(store, SHARED_EMPTY_LIST);
   }
 }
 
@@ -287,10 +287,10 @@ function queueWrite(s: Store, peer: Peer, message: RaftMessage): void {
 }
 
 /** One fsync at a time; whatever gathers while it runs goes into the next. */
-function startWrite(s: Store, ctx: Context): void {
+function startWrite(s: Store, ctx: ActorContext): void {
   if (s.writing || s.writeQueue.length === 0) return;
   const writes = s.writeQueue;
-  s.writeQueue = EMPTY;
+  s.writeQueue = SHARED_EMPTY_LIST;
   s.writing = true;
   s.slowScore.onWrite(ctx.monotonicUs());
   const batch: WriteBatch = { kind: 'raft-log', writes };
@@ -307,7 +307,12 @@ function writeBytes(write: RaftWrite): number {
 }
 
 /** The fsync is done: storage is brought up to date, then the answers that waited for it go out. */
-export function onWritten(s: Store, batch: WriteBatch, applySnapshot: SnapshotInstaller, ctx: Context): void {
+export function onWritten(
+  s: Store,
+  batch: WriteBatch,
+  applySnapshot: SnapshotInstaller,
+  ctx: ActorContext,
+): void {
   s.writing = false;
   s.slowScore.onWritten(ctx.monotonicUs());
   for (const write of batch.writes) {
@@ -342,11 +347,11 @@ export type SnapshotInstaller = (
   s: Store,
   peer: Peer,
   snapshot: NonNullable<RaftWrite['snapshot']>,
-  ctx: Context,
+  ctx: ActorContext,
 ) => void;
 
 /** Answers that waited for storage: the peer's own are stepped, others leave with the next flush. */
-export function deliver(s: Store, peer: Peer, responses: readonly RaftMessage[], ctx: Context): void {
+export function deliver(s: Store, peer: Peer, responses: readonly RaftMessage[], ctx: ActorContext): void {
   for (const response of responses) {
     if (response.to === peer.id) {
       countVote(peer, response, ctx);
@@ -357,7 +362,7 @@ export function deliver(s: Store, peer: Peer, responses: readonly RaftMessage[],
 
 /* ---- the apply lane ------------------------------------------------------------------------------------------ */
 
-function queueApply(s: Store, peer: Peer, message: RaftMessage, ctx: Context): void {
+function queueApply(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): void {
   const { applyBatchUs, applyEntryUs, observeEntryUs } = s.options.config.store;
   s.applyQueued += message.entries.length;
   if ((message.entries.at(-1)?.index ?? 0) < peer.raft.committed)

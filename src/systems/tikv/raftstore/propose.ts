@@ -1,10 +1,10 @@
-import { EMPTY, appendedTo } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo } from '../../../base/lists.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import { encodeTsSuffix } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { answerWrite, epochNotMatch, notLeader } from '../errors.ts';
 import type { KeyGuard } from '../locks.ts';
 import type { RegionError } from '../msg.ts';
@@ -18,7 +18,7 @@ import { persistFirst } from './unpersisted.ts';
 import { commitEagerly } from './urgent.ts';
 
 /** The storage layer's worker is done with a stamped write: it waits for the raftstore's turn. */
-export function onStorageWork(s: Store, work: ProposalWork, ctx: Context): void {
+export function onStorageWork(s: Store, work: ProposalWork, ctx: ActorContext): void {
   const peer = s.peers.get(work.region);
   if (peer === undefined || peer.id !== work.peer) {
     failWrite(s, work.region, work.write, { type: 'RegionNotFound', region: work.region }, ctx);
@@ -29,9 +29,9 @@ export function onStorageWork(s: Store, work: ProposalWork, ctx: Context): void 
 }
 
 /** Stamped writes enter the log (S5), or are refused if the world moved on since they were stamped. */
-export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
+export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
   const { writes } = peer;
-  peer.writes = EMPTY;
+  peer.writes = SHARED_EMPTY_LIST;
   const accepted: PendingWrite[] = [];
   for (const write of writes) {
     const error = refusal(s, peer, write);
@@ -70,7 +70,7 @@ export function proposeWrites(s: Store, peer: Peer, ctx: Context): void {
  * Generation `hlc` stamps here, in the raftstore, and tracks the write from here on: no resolved ts of this store
  * reaches it before it is applied. A lock-free store stamps here too, and tracks nothing. Null: the write got no timestamp.
  */
-function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: Context): PendingWrite | null {
+function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: ActorContext): PendingWrite | null {
   // A transaction has its timestamps from PD.
   if (write.command.type === 'txn') return write;
   const { version, request, pairs } = write.command;
@@ -104,7 +104,7 @@ export function onProposalBatch(
   work: ProposalWork,
   attempts: number,
   reason: BusyReason | null,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   if (reason === null) onStorageWork(s, { ...work, write: { ...work.write, attempts } }, ctx);
   else failWrite(s, work.region, work.write, { type: 'TsoBatchUsedUp', reason }, ctx);
@@ -137,7 +137,7 @@ export function failWrite(
   region: RegionId,
   write: PendingWrite,
   error: RegionError,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   if (write.task !== undefined) {
     s.txnServer?.onTaskDone(write.task, error, ctx);
@@ -156,7 +156,7 @@ export function failWrite(
 }
 
 /** Nothing more will come of this write: resolved ts may pass it. */
-export function dropGuard(s: Store, region: RegionId, write: PendingWrite, ctx: Context): void {
+export function dropGuard(s: Store, region: RegionId, write: PendingWrite, ctx: ActorContext): void {
   if (!s.locks.unlock(write.command.ts)) return;
   ctx.trace({ kind: 'raw.unlocked', store: s.storeId, region, request: write.request, ts: write.command.ts });
 }
@@ -167,7 +167,7 @@ function traceProposed(
   write: PendingWrite,
   index: number,
   term: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const { command } = write;
   if (command.type === 'txn') {
@@ -195,12 +195,12 @@ function traceProposed(
 }
 
 /** When this index commits, a quorum was with us at this moment. */
-export function markLease(peer: Peer, index: number, ctx: Context): void {
+export function markLease(peer: Peer, index: number, ctx: ActorContext): void {
   peer.leaseMarks = appendedTo(peer.leaseMarks, { index, atUs: ctx.monotonicUs() });
 }
 
 /** Proposes an admin command on the leader; false when raft refuses it now. */
-export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: Context): boolean {
+export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: ActorContext): boolean {
   // A forced leader begins nothing new.
   if (peer.raft.isForced && command.type !== 'rollback-merge') return false;
   if (peer.raft.propose(command) !== 'ok') return false;

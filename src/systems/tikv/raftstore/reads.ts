@@ -1,5 +1,5 @@
-import { EMPTY, appendedTo } from '../../../base/lists.ts';
-import type { Context } from '../../../sim/actor.ts';
+import { SHARED_EMPTY_LIST, appendedTo } from '../../../base/lists.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { ReadState } from '../../../raft/index.ts';
 import { notLeader } from '../errors.ts';
 import type { Peer, ReadContinuation } from './peer.ts';
@@ -24,12 +24,12 @@ function leaseRuns(peer: Peer, nowUs: number): boolean {
 }
 
 /** True when this leader may answer a read alone. */
-export function leaseHolds(peer: Peer, ctx: Context): boolean {
+export function leaseHolds(peer: Peer, ctx: ActorContext): boolean {
   return leaseLeftUs(peer, ctx.monotonicUs()) > 0;
 }
 
 /** A suspect lease will do: the write must still commit in this term. */
-export function leaseAdmitsWrite(peer: Peer, ctx: Context): boolean {
+export function leaseAdmitsWrite(peer: Peer, ctx: ActorContext): boolean {
   return leaseRuns(peer, ctx.monotonicUs());
 }
 
@@ -51,12 +51,12 @@ export function committedUnapplied(peer: Peer, why: 'split' | 'merge'): boolean 
 }
 
 /** A read that the lease lets this leader answer at once: traced before anybody can see the answer. */
-export function traceLeaseRead(s: Store, peer: Peer, ctx: Context): void {
+export function traceLeaseRead(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.trace({ kind: 'raft.lease-read', region: peer.region.id, store: s.storeId, term: peer.raft.term });
 }
 
 /** Asks the quorum for a read index; `then` runs once this peer has applied it. */
-export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Context): void {
+export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: ActorContext): void {
   const context = `${s.nextId++}`;
   peer.reads = appendedTo(peer.reads, { context, startedUs: ctx.monotonicUs(), then });
   peer.raft.readIndex(context);
@@ -67,7 +67,7 @@ export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Con
  * Without reads or writes the lease would run out, and the next read would have to ask the quorum: a leader that is awake
  * asks it before, when a quarter of the lease is left (raftstore.renew-leader-lease-advance-duration).
  */
-export function renewInQuiet(s: Store, peer: Peer, ctx: Context): void {
+export function renewInQuiet(s: Store, peer: Peer, ctx: ActorContext): void {
   const { leaderLeaseUs } = s.options.config.raft;
   const nowUs = ctx.monotonicUs();
   const neededUs = nowUs + Math.floor(leaderLeaseUs / 4);
@@ -89,7 +89,7 @@ function extendLease(s: Store, peer: Peer, startedUs: number): void {
 }
 
 /** The quorum answered: the reads are served when their index is applied here. */
-export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[], ctx: Context): void {
+export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[], ctx: ActorContext): void {
   for (const state of states) {
     if (state.context === peer.renewal?.context) {
       extendLease(s, peer, peer.renewal.startedUs);
@@ -107,7 +107,7 @@ export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[],
 }
 
 /** Serves what the applied index has reached. */
-export function serveReads(s: Store, peer: Peer, ctx: Context): void {
+export function serveReads(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.confirmed.length === 0) return;
   const ready = peer.confirmed.filter((c) => c.index <= peer.appliedIndex);
   if (ready.length === 0) return;
@@ -116,9 +116,9 @@ export function serveReads(s: Store, peer: Peer, ctx: Context): void {
 }
 
 /** Leadership is lost, or the peer itself: nobody will answer what still waits. */
-export function failReads(s: Store, peer: Peer, ctx: Context, error = notLeader(peer)): void {
+export function failReads(s: Store, peer: Peer, ctx: ActorContext, error = notLeader(peer)): void {
   const waiting = [...peer.reads, ...peer.confirmed.map((c) => c.read)];
-  peer.reads = EMPTY;
-  peer.confirmed = EMPTY;
+  peer.reads = SHARED_EMPTY_LIST;
+  peer.confirmed = SHARED_EMPTY_LIST;
   for (const read of waiting) s.readServer?.onReadFailed(read.then, error, ctx);
 }

@@ -1,6 +1,6 @@
 import type { MaxTsOrigin } from '../../../model/frame.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Entry } from '../../../raft/index.ts';
 import { commandOf } from './command.ts';
 import type { Peer } from './peer.ts';
@@ -57,7 +57,7 @@ export function maxTsAfterMerge(s: Store, target: Peer, source: Peer): void {
 }
 
 /** The peer was elected, or absorbed a Region as leader: from now on it stamps above everything its Region holds. */
-export function leadClock(s: Store, peer: Peer, rule: boolean, ctx: Context): void {
+export function leadClock(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
   const { clock } = s.timestamps;
   if (clock === null) return;
   if (rule) clock.advance((peer.maxTs + 1) as Ts);

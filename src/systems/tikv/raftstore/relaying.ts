@@ -1,7 +1,7 @@
-import { regionWorkTag } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/effect.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { GetStores, GetStoresResponse } from '../../pd/msg.ts';
 import type { RegionRaftMessage } from '../msg.ts';
 import type { Peer } from './peer.ts';
@@ -12,7 +12,7 @@ import type { LogRead, Store } from './state.ts';
 const ASK_BYTES = 32;
 
 /** Soon again while some store is unknown, as after the start; then on a rhythm, because labels change. */
-export function askZones(s: Store, ctx: Context): void {
+export function askZones(s: Store, ctx: ActorContext): void {
   const ask: GetStores = { kind: 'pd.get-stores', bytes: ASK_BYTES };
   s.sendPd(ask, ctx);
   const { replication, raft } = s.options.config;
@@ -45,16 +45,16 @@ export function tellZones(s: Store, peer: Peer): void {
  * What is applied drops out of memory, except on a leader, who keeps it for those that lag. Reads that raft wants begin; they
  * take their turn in a lane of their own.
  */
-export function readLog(s: Store, peer: Peer, ctx: Context): void {
+export function readLog(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft, storage, region } = peer;
   storage.setColdBelow(raft.role === 'leader' ? 0 : peer.appliedIndex + 1);
   for (const fetch of raft.takeLogFetches()) {
     const work: LogRead = { kind: 'log-read', region: region.id, peer: peer.id, fetch };
-    ctx.enqueue('log-read', work, s.options.config.replication.logReadUs, regionWorkTag(region.id));
+    ctx.enqueue('log-read', work, s.options.config.replication.logReadUs, workerTaskTagOfRegion(region.id));
   }
 }
 
-export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: Context): void {
+export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: ActorContext): void {
   const peer = s.peers.get(region);
   if (peer === undefined || peer.id !== id) return;
   const { raft, storage } = peer;
@@ -83,7 +83,7 @@ export function onPosting(
   message: RaftMessage,
   from: StoreId,
   to: StoreId,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const [head] = message.responses;
   ctx.sometimes('relay.snapshot-refused-by-agent', message.type === 'MsgBroadcastResp', peer.region.id);
@@ -101,7 +101,7 @@ export function onPosting(
   else meterAppend(s, peer, message, from, to);
 }
 
-function traceAgents(s: Store, peer: Peer, message: RaftMessage, to: StoreId, ctx: Context): void {
+function traceAgents(s: Store, peer: Peer, message: RaftMessage, to: StoreId, ctx: ActorContext): void {
   const note = (target: StoreId, agent: StoreId) => {
     if ((peer.agents?.get(target) ?? 0) === agent) return;
     (peer.agents ??= new Map()).set(target, agent);

@@ -1,5 +1,5 @@
 import { MIB } from '../../../model/settings/setting.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RegionRaftMessage } from '../msg.ts';
 import type { Store } from './state.ts';
 
@@ -17,7 +17,7 @@ export interface IntakeTimer {
 const PACED_FROM_BYTES = MIB;
 
 /** True when the message is not for Raft now: a snapshot that waits for its turn, or a probe that would only bring a second one. */
-export function heldByIntake(s: Store, item: RegionRaftMessage, ctx: Context): boolean {
+export function heldByIntake(s: Store, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { type, snapshot } = item.message;
   if (type === 'MsgApp') return s.incoming.length > 0 && s.incoming.includes(item.region);
   const bytes = snapshot?.data?.bytes ?? 0;

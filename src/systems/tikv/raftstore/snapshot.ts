@@ -1,8 +1,8 @@
-import { EMPTY } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
 import type { PeerId } from '../../../model/ids.ts';
 import { isInJointConsensus, rangeCovers, rangesOverlap } from '../../../model/region.ts';
 import type { KeyRange, Region } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { Snapshot } from '../../../raft/index.ts';
 import type { RegionRaftMessage } from '../msg.ts';
 import { destroyPeer } from './destroy.ts';
@@ -41,7 +41,7 @@ export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
  * only cut by it has a split or merge still to apply, so the snapshot has to come again later, unless it is known
  * to have been merged into the snapshot's Region.
  */
-export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ctx: Context): boolean {
+export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ctx: ActorContext): boolean {
   const incoming = (snapshot.data as RegionSnapshot | null)?.region;
   if (incoming === undefined) return false;
   const overlapping = [...s.peers.values()].filter(
@@ -59,12 +59,12 @@ export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ct
   return true;
 }
 
-function clearWay(s: Store, stale: readonly Peer[], ctx: Context): void {
+function clearWay(s: Store, stale: readonly Peer[], ctx: ActorContext): void {
   for (const peer of stale) destroyPeer(s, peer, ['gone.range-taken'], ctx, 'overtaken');
 }
 
 /** The snapshot is durable: log, metadata and data of the Region are replaced together. */
-export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: Context): void {
+export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: ActorContext): void {
   const { region, data, maxTs, gcSafePoint, size } = snapshot.data as RegionSnapshot;
   if (!peer.storage.applySnapshot(snapshot)) return;
   peer.storage.releaseSnapshot();
@@ -92,7 +92,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: C
   peer.persisted = snapshot.index;
   peer.committed = Math.max(peer.committed, snapshot.index);
   peer.mergeState = null;
-  peer.applying = EMPTY;
+  peer.applying = SHARED_EMPTY_LIST;
   peer.waitsFor = 0;
   maxTsFromSnapshot(s, peer, maxTs);
   if (gcSafePoint > s.gcSafePoint) s.gcSafePoint = gcSafePoint;
@@ -132,13 +132,13 @@ function outside(before: KeyRange, after: KeyRange): KeyRange[] {
  */
 const SNAPSHOT_PROBE_TICKS = 30;
 
-export function onSnapshotLeft(s: Store, { region, message }: RegionRaftMessage, ctx: Context): void {
+export function onSnapshotLeft(s: Store, { region, message }: RegionRaftMessage, ctx: ActorContext): void {
   const peer = s.peers.get(region);
   const { to, term } = message;
   if (peer?.snapshotsSent?.get(to)?.term === term) peer.noteSnapshot(to, { term, leftUs: ctx.monotonicUs() });
 }
 
-export function checkSnapshots(s: Store, peer: Peer, ctx: Context): void {
+export function checkSnapshots(s: Store, peer: Peer, ctx: ActorContext): void {
   const limitUs = SNAPSHOT_PROBE_TICKS * s.options.config.raft.tickUs;
   for (const [id, { leftUs, delegated }] of peer.snapshotsSent ?? []) {
     if (leftUs === null || ctx.monotonicUs() - leftUs < limitUs) continue;

@@ -1,6 +1,6 @@
-import { EMPTY } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
 import type { Region } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { observeAdmin } from './observe.ts';
 import { clearUnowned } from './destroy.ts';
 import type { SplitCommand } from './command.ts';
@@ -17,7 +17,13 @@ import type { Store } from './state.ts';
  * BatchSplit at apply: the parent keeps the last part, every part gets the parent's version plus the
  * number of new Regions, and on the parent's leader the new peers campaign at once.
  */
-export function applySplit(s: Store, peer: Peer, command: SplitCommand, index: number, ctx: Context): void {
+export function applySplit(
+  s: Store,
+  peer: Peer,
+  command: SplitCommand,
+  index: number,
+  ctx: ActorContext,
+): void {
   const [parent, children] = splitRegion(peer.region, command);
   observeAdmin(s, peer, 'split', index, [...children, parent], ctx);
   const parts = children.length + 1;
@@ -58,7 +64,7 @@ export function applySplit(s: Store, peer: Peer, command: SplitCommand, index: n
  * The parent's former leader handed over before it had applied the split: nobody campaigned for the new Regions, and they
  * would wait for an election timeout (tikv#12410).
  */
-export function campaignForParts(s: Store, parent: Peer, ctx: Context): void {
+export function campaignForParts(s: Store, parent: Peer, ctx: ActorContext): void {
   for (const id of parent.unled) {
     const child = s.peers.get(id);
     if (child === undefined || child.raft.term > INIT_TERM || child.raft.role !== 'follower') continue;
@@ -66,11 +72,11 @@ export function campaignForParts(s: Store, parent: Peer, ctx: Context): void {
     child.raft.campaign();
     s.touch(child, ctx);
   }
-  parent.unled = EMPTY;
+  parent.unled = SHARED_EMPTY_LIST;
 }
 
 /** Null when the Region is known to be gone again, or came by snapshot before. */
-function createChild(s: Store, region: Region, ctx: Context): Peer | null {
+function createChild(s: Store, region: Region, ctx: ActorContext): Peer | null {
   const mine = region.peers.find((p) => p.storeId === s.storeId);
   const tombstone = s.tombstones.get(region.id);
   const existing = s.peers.get(region.id);

@@ -1,5 +1,5 @@
 import type { PdMessage, ValidatePeer, ValidatePeerResponse } from '../../pd/msg.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { CheckStalePeer } from '../msg.ts';
 import { destroyPeer, owesMerge } from './destroy.ts';
 import { ANY_PEER, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
@@ -15,7 +15,7 @@ import type { Store } from './state.ts';
  *      ▲                      │                         │                            │
  *      └──── a leader ────────┘          they know better: destroyed      not a member: destroyed
  */
-export function checkStale(s: Store, peer: Peer, ctx: Context): void {
+export function checkStale(s: Store, peer: Peer, ctx: ActorContext): void {
   const { abnormalLeaderMissingUs, maxLeaderMissingUs } = s.options.config.store;
   doubtSilentLeader(s, peer);
   if (hasLeader(peer)) {
@@ -44,7 +44,7 @@ function hasLeader({ raft, isLeader }: Peer): boolean {
   return isLeader || (raft.lead !== 0 && raft.electionElapsed < raft.randomizedElectionTimeout);
 }
 
-function askOthers(s: Store, peer: Peer, ctx: Context): void {
+function askOthers(s: Store, peer: Peer, ctx: ActorContext): void {
   const target = peer.mergeState?.target.id ?? 0;
   for (const other of peer.region.peers) {
     if (other.storeId === s.storeId) continue;
@@ -63,7 +63,7 @@ function askOthers(s: Store, peer: Peer, ctx: Context): void {
 }
 
 /** Another store asks: it hears only what is certain. */
-export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: Context): void {
+export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: ActorContext): void {
   const { region, peer: id, store } = message;
   const peer = s.peers.get(region);
   const tombstone = s.tombstones.get(region);
@@ -81,7 +81,7 @@ export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: Context
 }
 
 /** PD's answer. A Region it does not know at all proves nothing: it may be newer than its picture. */
-export function onPeerValidated(s: Store, message: ValidatePeerResponse, ctx: Context): void {
+export function onPeerValidated(s: Store, message: ValidatePeerResponse, ctx: ActorContext): void {
   const { known } = message;
   const peer = s.peers.get(message.region);
   if (peer === undefined || peer.id !== message.peer || known === null || hasLeader(peer)) return;

@@ -1,6 +1,6 @@
 import { must } from '../../../base/assert.ts';
 import { IdMap } from '../../../base/id-map.ts';
-import { EMPTY, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { StringPool } from '../../../base/string-pool.ts';
 import type { RuleSet, SystemConfig } from '../../../model/config.ts';
@@ -11,7 +11,7 @@ import type { DiskSpec } from '../../../model/placement/store-spec.ts';
 import type { Region, RegionEpoch } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { RawResolvedTs } from '../../../model/settings/cdc.ts';
-import type { Context, Message } from '../../../sim/actor.ts';
+import type { ActorContext, Message } from '../../../sim/actor.ts';
 import type {
   Entry,
   LogFetch,
@@ -44,7 +44,7 @@ import type {
   ReplicaObserver,
   TxnServer,
 } from './observers.ts';
-import { bindFlagsToSwitch, ruleFlags } from '../../../model/rule-flags.ts';
+import { bindFlagsToMidRunSwitch, ruleFlags } from '../../../model/rule-flags.ts';
 import { RAFT_RULES, STORE_RULES, type StoreRules } from './rules.ts';
 
 /** How a store is set up. Shared by all its incarnations and clones. */
@@ -199,7 +199,7 @@ export class Store {
   /** Attached by the actor in a cluster with readers. */
   replicaReads: ReplicaObserver | null = null;
   /** Peers with something to do at the next poll, in the order they were touched. */
-  dirty: readonly RegionId[] = EMPTY;
+  dirty: readonly RegionId[] = SHARED_EMPTY_LIST;
   pollScheduled = false;
   outbox = new Map<StoreId, readonly RegionRaftMessage[]>();
   /** Something waits in the outbox. */
@@ -208,11 +208,11 @@ export class Store {
   writing = false;
   /** How slow its disk is, as it tells PD. */
   slowScore = new SlowScore();
-  writeQueue: readonly RaftWrite[] = EMPTY;
+  writeQueue: readonly RaftWrite[] = SHARED_EMPTY_LIST;
   /** First messages to Regions that a split has yet to create here, by Region. */
   early = new Map<RegionId, RegionRaftMessage>();
   /** Regions whose snapshot has arrived and waits for its turn, and when the last of these is written (monotonic µs). */
-  incoming: readonly RegionId[] = EMPTY;
+  incoming: readonly RegionId[] = SHARED_EMPTY_LIST;
   intakeUntilUs = 0;
   /** Splits that wait for ids from PD, by request id. */
   splitAsks = new Map<
@@ -234,7 +234,7 @@ export class Store {
   /** The newest token of each scope that has written here (R-FENCE). Durable: it belongs with the data. */
   fences = new Map<string, number>();
   /** Stores that an unsafe recovery gave up: their Raft messages are dropped. Durable. */
-  failedStores: readonly StoreId[] = EMPTY;
+  failedStores: readonly StoreId[] = SHARED_EMPTY_LIST;
   /** Raw writes proposed here, and how long they had been in the storage layer by then, µs. */
   proposedWrites = 0;
   preProposeUs = 0;
@@ -296,14 +296,14 @@ export class Store {
   }
 
   /** Has work: a poll is due. */
-  touch(peer: Peer, ctx: Context): void {
+  touch(peer: Peer, ctx: ActorContext): void {
     this.markDirty(peer);
     if (this.pollScheduled) return;
     this.pollScheduled = true;
     ctx.setTimer(this.options.config.store.pollUs, { kind: 'poll' });
   }
 
-  sendPd(message: Message, ctx: Context): void {
+  sendPd(message: Message, ctx: ActorContext): void {
     ctx.send(this.pd.current, message);
   }
 
@@ -453,8 +453,8 @@ function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
     rules: { off: RAFT_RULES.filter(([id]) => !ruleOn(rules, id)).map(([, name]) => name) },
   });
   // The core reads only its settings, and knows of no switch.
-  for (const [id, , flag] of RAFT_RULES) bindFlagsToSwitch(settings.rules, rules, { [flag]: id });
-  if (raft.preVote) bindFlagsToSwitch(settings, rules, { preVote: 'R-PREVOTE' });
-  if (raft.checkQuorum) bindFlagsToSwitch(settings, rules, { checkQuorum: 'R-CHECK-QUORUM' });
+  for (const [id, , flag] of RAFT_RULES) bindFlagsToMidRunSwitch(settings.rules, rules, { [flag]: id });
+  if (raft.preVote) bindFlagsToMidRunSwitch(settings, rules, { preVote: 'R-PREVOTE' });
+  if (raft.checkQuorum) bindFlagsToMidRunSwitch(settings, rules, { checkQuorum: 'R-CHECK-QUORUM' });
   return settings;
 }

@@ -1,6 +1,6 @@
-import { EMPTY } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
 import { isInJointConsensus } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { TsReady } from '../timestamps.ts';
 import type { Peer } from './peer.ts';
 import { markLease } from './propose.ts';
@@ -23,7 +23,7 @@ import { commitEagerly } from './urgent.ts';
 /** Real code loops without a pause; each round of ours waits this long, so that an outage costs no event storm. */
 const FLUSH_RETRY_US = 20_000;
 
-export function onBecomeLeader(s: Store, peer: Peer, ctx: Context): void {
+export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
   // The empty entry of the new term: its commit starts the lease.
   markLease(peer, peer.raft.lastIndex, ctx);
   commitEagerly(peer);
@@ -34,7 +34,7 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: Context): void {
     peer.region.id,
   );
   ctx.sometimes('raft.leader-elected-in-joint-state', isInJointConsensus(peer.region), peer.region.id);
-  peer.rollbackWishes = EMPTY;
+  peer.rollbackWishes = SHARED_EMPTY_LIST;
   const nowUs = ctx.monotonicUs();
   peer.heardUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));
   if (peer.unled.length > 0) campaignForParts(s, peer, ctx);
@@ -50,14 +50,14 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: Context): void {
 }
 
 /** Asks for votes: for a while TiKV flushed here (tikv#12573). */
-export function onCampaign(s: Store, peer: Peer, ctx: Context): void {
+export function onCampaign(s: Store, peer: Peer, ctx: ActorContext): void {
   if (s.options.config.causalTs.flushOn !== 'candidate' || !s.rules.flushLeader) return;
   if (s.timestamps.clock !== null) return;
   s.timestamps.requestFlush(peer.region.id, peer.raft.term, peer.region.epoch.version, ctx);
 }
 
 /** A peer applied CommitMerge: part of its data was stamped by another store. */
-export function onAbsorbed(s: Store, peer: Peer, ctx: Context): void {
+export function onAbsorbed(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.isLeader) {
     leadClock(s, peer, s.rules.rmtMerge, ctx);
     requireFlush(s, peer, s.rules.flushMerge, ctx);
@@ -71,7 +71,7 @@ export function onAbsorbed(s: Store, peer: Peer, ctx: Context): void {
  * Starts a flush for the peer's present term and version. The peer counts as synced at once without the rule, where writes
  * do not wait for the flush, and in generation `hlc`, which lifts its clock instead.
  */
-function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: Context): void {
+function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
   const { term } = peer.raft;
   const { version } = peer.region.epoch;
   const flush = rule && s.timestamps.clock === null;
@@ -84,7 +84,7 @@ function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: Context): void {
  * Lifts the store's max ts above every read that a former leader has served; false while that is not possible. A hybrid clock knows of
  * writes only, so it takes a timestamp that PD has granted since.
  */
-export function syncMaxTs(s: Store, peer: Peer, ctx: Context): boolean {
+export function syncMaxTs(s: Store, peer: Peer, ctx: ActorContext): boolean {
   if (s.timestamps.clock === null) return peer.sync.synced;
   const granted = s.timestamps.grantedAfter(peer.sync.refreshes, ctx);
   if (granted !== null) s.locks.updateMaxTs(granted);
@@ -92,7 +92,7 @@ export function syncMaxTs(s: Store, peer: Peer, ctx: Context): boolean {
 }
 
 /** A flush asked for by this store ended. */
-export function onFlushed(s: Store, ready: TsReady, ctx: Context): void {
+export function onFlushed(s: Store, ready: TsReady, ctx: ActorContext): void {
   if (ready.waiter.type !== 'flush') return;
   const { region, term, version } = ready.waiter;
   const peer = s.peers.get(region);
@@ -117,7 +117,7 @@ export interface RetryFlush {
   readonly version: number;
 }
 
-export function onRetryFlush(s: Store, timer: RetryFlush, ctx: Context): void {
+export function onRetryFlush(s: Store, timer: RetryFlush, ctx: ActorContext): void {
   const peer = s.peers.get(timer.region);
   if (
     peer === undefined ||

@@ -1,6 +1,6 @@
 import { decodeRawKey } from '../../../model/key.ts';
 import { readableValue } from '../../../model/table-row.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { splitVersion } from '../txn-records.ts';
 import { txnKindOf, type TxnCommand } from './command.ts';
 import type { Peer } from './peer.ts';
@@ -13,7 +13,7 @@ export function traceTxn(
   command: TxnCommand,
   index: number,
   term: number,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const where = {
     store: s.storeId,

@@ -1,6 +1,6 @@
 import type { StoreId } from '../../../model/ids.ts';
 import { peerOnStore, staysVoter } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { PreTransfer, PreTransferResponse } from '../msg.ts';
 import { proposeLocks } from './memory-locks.ts';
 import { failOperator } from './pd-reports.ts';
@@ -25,14 +25,24 @@ const ASK_AGAIN_TICKS = 5;
  * The store with the highest matched index, drawn among equals (tikv: components/raftstore/src/store/peer.rs, propose_transfer_leader).
  * PD may not know yet that a store is dead, but its log has fallen behind.
  */
-export function bestCandidate(peer: Peer, stores: readonly StoreId[], ctx: Context): StoreId | undefined {
+export function bestCandidate(
+  peer: Peer,
+  stores: readonly StoreId[],
+  ctx: ActorContext,
+): StoreId | undefined {
   const others = peer.region.peers.filter(({ id, storeId }) => id !== peer.id && stores.includes(storeId));
   const least = Math.min(...others.map(({ id }) => lagOf(peer, id)));
   const best = others.filter(({ id }) => lagOf(peer, id) === least);
   return best[best.length > 1 ? ctx.rng('transfer').below(best.length) : 0]?.storeId;
 }
 
-export function wishTransfer(s: Store, peer: Peer, operator: number, toStore: StoreId, ctx: Context): void {
+export function wishTransfer(
+  s: Store,
+  peer: Peer,
+  operator: number,
+  toStore: StoreId,
+  ctx: ActorContext,
+): void {
   const target = peerOnStore(peer.region, toStore);
   if (target === null || !staysVoter(target)) {
     failOperator(s, operator, peer.region.id, ['cancel.no-voter-on-store', toStore], ctx);
@@ -55,7 +65,7 @@ function lagOf(peer: Peer, target: number): number {
 }
 
 /** Asks the target; called at ticks while there is a wish. */
-export function tryTransfer(s: Store, peer: Peer, ctx: Context): void {
+export function tryTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
   const wish = peer.transfer;
   if (wish === null) return;
   const target = peerOnStore(peer.region, wish.toStore);
@@ -82,7 +92,7 @@ export function tryTransfer(s: Store, peer: Peer, ctx: Context): void {
 }
 
 /** The target: says so as soon as it is close enough behind; until then it remembers who asked. */
-export function onPreTransfer(s: Store, message: PreTransfer, ctx: Context): void {
+export function onPreTransfer(s: Store, message: PreTransfer, ctx: ActorContext): void {
   const peer = s.peers.get(message.region);
   if (peer === undefined || peer.id !== message.peer || !peer.initialized) return;
   const { store, term, index, mustApply } = message;
@@ -94,7 +104,7 @@ export function onPreTransfer(s: Store, message: PreTransfer, ctx: Context): voi
   answerPreTransfer(s, peer, ctx);
 }
 
-export function answerPreTransfer(s: Store, peer: Peer, ctx: Context): void {
+export function answerPreTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
   const asked = peer.preTransfer;
   if (asked === null) return;
   if (asked.term !== peer.raft.term) {
@@ -115,7 +125,7 @@ export function answerPreTransfer(s: Store, peer: Peer, ctx: Context): void {
 }
 
 /** The last look before raft takes over. */
-export function onPreTransferResponse(s: Store, message: PreTransferResponse, ctx: Context): void {
+export function onPreTransferResponse(s: Store, message: PreTransferResponse, ctx: ActorContext): void {
   const peer = s.peers.get(message.region);
   const wish = peer?.transfer ?? null;
   if (peer === undefined || wish === null || !peer.isLeader || message.term !== peer.raft.term) return;
@@ -133,7 +143,7 @@ export function onPreTransferResponse(s: Store, message: PreTransferResponse, ct
 }
 
 /** The leader has applied something while a transfer awaits its locks. */
-export function resumeTransfer(s: Store, peer: Peer, ctx: Context): void {
+export function resumeTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.transfer === null || peer.appliedIndex < peer.locksLoggedUntil) return;
   peer.transfer = { ...peer.transfer, askedUs: 0 };
   tryTransfer(s, peer, ctx);

@@ -1,6 +1,6 @@
-import { EMPTY } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
 import { hasQuorum, isInJointConsensus, isVoter, rangesOverlap } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type {
   AskPeers,
   CreateRegion,
@@ -25,14 +25,14 @@ import type { Store } from './state.ts';
  *
  *     elected by all survivors ──▶ log applied ──▶ merge rolled back ──▶ joint state left ──▶ lost voters demoted ──▶ an ordinary leader
  */
-export function onRecoveryOrder(s: Store, order: RecoveryOrder, ctx: Context): void {
+export function onRecoveryOrder(s: Store, order: RecoveryOrder, ctx: ActorContext): void {
   if (order.kind === 'pd.ask-peers') report(s, order, ctx);
   else if (order.kind === 'pd.force-leader') force(s, order, ctx);
   else if (order.kind === 'pd.destroy-peer') destroy(s, order, ctx);
   else create(s, order, ctx);
 }
 
-function report(s: Store, { round, failed }: AskPeers, ctx: Context): void {
+function report(s: Store, { round, failed }: AskPeers, ctx: ActorContext): void {
   s.failedStores = failed;
   const peers = [...s.peers.values()].filter(({ initialized }) => initialized).map(reportOf);
   const bytes = 64 + 128 * peers.length;
@@ -52,7 +52,7 @@ function reportOf({ region, id, raft, appliedIndex, isLeader }: Peer): PeerRepor
   };
 }
 
-function force(s: Store, { region, without }: ForceLeader, ctx: Context): void {
+function force(s: Store, { region, without }: ForceLeader, ctx: ActorContext): void {
   const peer = s.peers.get(region);
   if (peer === undefined || !peer.initialized || peer.raft.restoringTo !== 0) return;
   wake(peer);
@@ -64,7 +64,7 @@ function force(s: Store, { region, without }: ForceLeader, ctx: Context): void {
 }
 
 /** At each tick of a forced leader. */
-export function leadByForce(s: Store, peer: Peer, ctx: Context): void {
+export function leadByForce(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft, region, forcedWithout: without } = peer;
   // A merge ends when its target has changed its peers (`merge.ts`).
   if (peer.appliedIndex < raft.lastIndex || raft.confChangePending || peer.mergeState !== null) return;
@@ -83,7 +83,7 @@ export function leadByForce(s: Store, peer: Peer, ctx: Context): void {
       proposeChange(s, peer, changePeersCommand(region.epoch, 'simple', [change]), ctx);
       return;
     }
-    peer.forcedWithout = EMPTY;
+    peer.forcedWithout = SHARED_EMPTY_LIST;
     raft.endForce();
     s.touch(peer, ctx);
     return;
@@ -96,12 +96,12 @@ export function leadByForce(s: Store, peer: Peer, ctx: Context): void {
   proposeChange(s, peer, changePeersCommand(region.epoch, mode, changes), ctx);
 }
 
-function destroy(s: Store, { region, peer: id }: DestroyPeer, ctx: Context): void {
+function destroy(s: Store, { region, peer: id }: DestroyPeer, ctx: ActorContext): void {
   const peer = s.peers.get(region);
   if (peer?.id === id) destroyPeer(s, peer, ['gone.given-up'], ctx, 'removed');
 }
 
-function create(s: Store, { region }: CreateRegion, ctx: Context): void {
+function create(s: Store, { region }: CreateRegion, ctx: ActorContext): void {
   for (const other of s.peers.values()) if (other.initialized && rangesOverlap(other.region, region)) return;
   ctx.sometimes('raft.empty-region-created', true, region.id);
   s.engine.clearRange(region);

@@ -4,7 +4,7 @@ import { encodeRawKey } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { exponential } from '../../../sim/draw.ts';
 import type { RawCas, RawCasResponse, RegionError } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
@@ -69,7 +69,7 @@ export class AtomicCommands {
     this.state = state ?? new AtomicState();
   }
 
-  onCas(from: ProcessId, message: RawCas, ctx: Context, attempts = 0): void {
+  onCas(from: ProcessId, message: RawCas, ctx: ActorContext, attempts = 0): void {
     const never = neverTaken('raw_compare_and_swap', message.key, message.value);
     if (never !== null) {
       answerNever('raw.cas-response', { from, ...message }, never, ctx);
@@ -102,24 +102,30 @@ export class AtomicCommands {
   }
 
   /** Timestamps came, or did not, for a request that found the cache used up. */
-  onBatch(from: ProcessId, message: RawCas, attempts: number, error: BusyReason | null, ctx: Context): void {
+  onBatch(
+    from: ProcessId,
+    message: RawCas,
+    attempts: number,
+    error: BusyReason | null,
+    ctx: ActorContext,
+  ): void {
     if (error === null) this.onCas(from, message, ctx, attempts);
     else this.refuse(from, message, { type: 'TsoBatchUsedUp', reason: error }, ctx);
   }
 
   /** The same for a command that holds its latch. It compares again, since a plain write takes no latch. */
-  onLatchedBatch(id: number, attempts: number, error: BusyReason | null, ctx: Context): void {
+  onLatchedBatch(id: number, attempts: number, error: BusyReason | null, ctx: ActorContext): void {
     this.state.tasks.set(id, { ...this.task(id), attempts });
     if (error === null) this.run(id, ctx);
     else this.fail(id, { type: 'TsoBatchUsedUp', reason: error }, ctx);
   }
 
-  onScheduled({ task }: ScheduledTimer, ctx: Context): void {
+  onScheduled({ task }: ScheduledTimer, ctx: ActorContext): void {
     if (this.state.latches.acquire(task, this.keysOf(task))) this.run(task, ctx);
   }
 
   /** It owns its key. */
-  private run(id: number, ctx: Context): void {
+  private run(id: number, ctx: ActorContext): void {
     const { message } = this.task(id);
     const peer = this.raw.check(message, [message.key]);
     if ('type' in peer) this.fail(id, peer, ctx);
@@ -127,7 +133,7 @@ export class AtomicCommands {
     else readIndex(this.s, peer, { type: 'atomic', task: id }, ctx);
   }
 
-  onReadReady(peer: Peer, id: number, ctx: Context): void {
+  onReadReady(peer: Peer, id: number, ctx: ActorContext): void {
     const task = this.task(id);
     const { message, from, early } = task;
     const refused = this.raw.check(message, [message.key]);
@@ -158,12 +164,12 @@ export class AtomicCommands {
     this.raw.queue(peer, { from, receivedUs: task.receivedUs, ...message, pairs }, stamp, id, ctx);
   }
 
-  onReadFailed(id: number, error: RegionError, ctx: Context): void {
+  onReadFailed(id: number, error: RegionError, ctx: ActorContext): void {
     this.fail(id, error, ctx);
   }
 
   /** Its write was applied here at `ts`, or refused. */
-  onWriteDone(id: number, ts: Ts, error: RegionError | null, ctx: Context): void {
+  onWriteDone(id: number, ts: Ts, error: RegionError | null, ctx: ActorContext): void {
     const task = this.state.tasks.get(id);
     if (task === undefined) return;
     this.state.tasks.set(id, { ...task, early: null, dataTs: ts });
@@ -176,26 +182,26 @@ export class AtomicCommands {
     this.release(id, ctx);
   }
 
-  private finish(id: number, succeeded: boolean, ctx: Context): void {
+  private finish(id: number, succeeded: boolean, ctx: ActorContext): void {
     const { from, message, previous, dataTs } = this.task(id);
     answer(from, message, { succeeded, previous, ts: succeeded ? dataTs : TS_ZERO, error: null }, ctx);
     this.release(id, ctx);
   }
 
-  private fail(id: number, error: RegionError, ctx: Context): void {
+  private fail(id: number, error: RegionError, ctx: ActorContext): void {
     const task = this.task(id);
     this.dropEarly(task);
     this.refuse(task.from, task.message, error, ctx);
     this.release(id, ctx);
   }
 
-  private release(id: number, ctx: Context): void {
+  private release(id: number, ctx: ActorContext): void {
     const keys = this.keysOf(id);
     this.state.tasks.delete(id);
     for (const next of this.state.latches.release(id, keys)) this.run(next, ctx);
   }
 
-  private refuse(from: ProcessId, message: RawCas, error: RegionError, ctx: Context): void {
+  private refuse(from: ProcessId, message: RawCas, error: RegionError, ctx: ActorContext): void {
     this.raw.traceRefused(message.region, message.request, error, ctx);
     answer(from, message, { succeeded: false, previous: null, ts: TS_ZERO, error }, ctx);
   }
@@ -217,7 +223,7 @@ function answer(
   to: ProcessId,
   { request, call }: RawCas,
   outcome: Pick<RawCasResponse, 'succeeded' | 'previous' | 'ts' | 'error'>,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   const response: RawCasResponse = {
     kind: 'raw.cas-response',

@@ -9,7 +9,7 @@ import {
 import { TS_ZERO } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { epochNotMatch, NEVER_BYTES } from '../errors.ts';
 import type { RawBatchGet, RawFound, RawScan, RegionError, ScannedRow } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
@@ -33,7 +33,7 @@ export class ReadsOfMany {
     this.raw = raw;
   }
 
-  on(from: ProcessId, message: ReadOfMany, ctx: Context): void {
+  on(from: ProcessId, message: ReadOfMany, ctx: ActorContext): void {
     if (message.kind === 'raw.batch-get') {
       for (const key of message.keys) {
         const never = neverTaken('raw_batch_get', key, null);
@@ -51,20 +51,20 @@ export class ReadsOfMany {
   }
 
   /** Without its flush a backup fails (tikv: components/backup/src/endpoint.rs). */
-  onFlushed(from: ProcessId, message: RawScan, flushError: BusyReason | null, ctx: Context): void {
+  onFlushed(from: ProcessId, message: RawScan, flushError: BusyReason | null, ctx: ActorContext): void {
     if (flushError === null) return this.read(from, message, ctx);
     const answer = { request: message.request, call: message.call, rows: [], error: null, flushError };
     ctx.send(from, { kind: 'raw.scan-response', bytes: ANSWER_BYTES, ...answer });
   }
 
-  private read(from: ProcessId, message: ReadOfMany, ctx: Context): void {
+  private read(from: ProcessId, message: ReadOfMany, ctx: ActorContext): void {
     const peer = this.raw.check(message, keysOf(message));
     if ('type' in peer) this.refuse(from, message, peer, ctx);
     else if (leaseHolds(peer, ctx)) this.onReady(peer, from, message, ctx);
     else readIndex(this.s, peer, { type: 'many', from, message }, ctx);
   }
 
-  onReady(peer: Peer, from: ProcessId, message: ReadOfMany, ctx: Context): void {
+  onReady(peer: Peer, from: ProcessId, message: ReadOfMany, ctx: ActorContext): void {
     // The Region may have shrunk while the read waited for its index (R-READ-EPOCH-RECHECK).
     if (this.s.rules.readEpochRecheck && message.epoch.version !== peer.region.epoch.version) {
       this.refuse(from, message, epochNotMatch(peer), ctx);
@@ -85,7 +85,7 @@ export class ReadsOfMany {
     ctx.send(from, { kind: 'raw.scan-response', bytes, ...{ request, call, rows, error: null } });
   }
 
-  refuse(from: ProcessId, message: ReadOfMany, error: RegionError, ctx: Context): void {
+  refuse(from: ProcessId, message: ReadOfMany, error: RegionError, ctx: ActorContext): void {
     const { request, call } = message;
     const kind = message.kind === 'raw.scan' ? 'raw.scan-response' : 'raw.batch-get-response';
     const nothing: { rows: readonly ScannedRow[]; found: readonly RawFound[] } = { rows: [], found: [] };
@@ -93,7 +93,7 @@ export class ReadsOfMany {
   }
 
   /** Backwards the oldest version of a key comes first; the newest decides all the same. */
-  private scan(peer: Peer, message: RawScan, ctx: Context): ScannedRow[] {
+  private scan(peer: Peer, message: RawScan, ctx: ActorContext): ScannedRow[] {
     const { limit, reverse, keyOnly } = message;
     const range = overlap(message, peer.region);
     const nowMs = ctx.wallMs();

@@ -4,7 +4,7 @@ import { rangeContains } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { answerGet, answerNever, answerWrite, epochNotMatch, notLeader } from '../errors.ts';
 import type { Caller, RawFound, RawGet, RawWrite, ReceivedWrite, RegionError } from '../msg.ts';
 import type { RegionEpoch } from '../../../model/region.ts';
@@ -48,7 +48,7 @@ export class RawService {
 
   /* ---- writes ---------------------------------------------------------------------------------------------- */
 
-  onWrite(from: ProcessId, incoming: RawWrite, ctx: Context): void {
+  onWrite(from: ProcessId, incoming: RawWrite, ctx: ActorContext): void {
     const { request, call, region, epoch, pairs, fence } = incoming;
     const message: ReceivedWrite = { request, call, region, epoch, pairs, receivedUs: ctx.monotonicUs() };
     for (const { key, value } of pairs) {
@@ -78,7 +78,7 @@ export class RawService {
     message: ReceivedWrite,
     attempts: number,
     error: BusyReason | null,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     if (error !== null) {
       this.refuseWrite(from, message, { type: 'TsoBatchUsedUp', reason: error }, ctx);
@@ -95,7 +95,13 @@ export class RawService {
   }
 
   /** S1 is done: S1's sync bit, then S2 … S4. */
-  private stamp(peer: Peer, from: ProcessId, message: ReceivedWrite, attempts: number, ctx: Context): void {
+  private stamp(
+    peer: Peer,
+    from: ProcessId,
+    message: ReceivedWrite,
+    attempts: number,
+    ctx: ActorContext,
+  ): void {
     const { s } = this;
     if (s.rules.syncGate && !peer.sync.synced) {
       ctx.sometimes('ts.write-before-flush', true, peer.region.id);
@@ -118,7 +124,7 @@ export class RawService {
   }
 
   /** S2 … S4. Generation `hlc` and a lock-free store leave it to the raftstore. Null: the cache is used up. */
-  takeStamp(peer: Peer, request: number, key: string, ctx: Context): Stamp | null {
+  takeStamp(peer: Peer, request: number, key: string, ctx: ActorContext): Stamp | null {
     const { s } = this;
     if (s.stampsAtPropose) return UNSTAMPED;
     const guardTs = s.timestamps.getTs();
@@ -137,7 +143,7 @@ export class RawService {
     message: QueuedWrite,
     { dataTs, lateGuardTs }: Stamp,
     atomic: number,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const suffix = dataTs === TS_ZERO ? '' : encodeTsSuffix(dataTs);
     const pairs = message.pairs.map((pair): StoredPair => {
@@ -178,13 +184,13 @@ export class RawService {
     return storageUs + (this.s.stampsAtPropose ? stampUs : 2 * stampUs + guardUs);
   }
 
-  private lock(region: RegionId, request: number, key: string, ts: Ts, dataTs: Ts, ctx: Context): void {
+  private lock(region: RegionId, request: number, key: string, ts: Ts, dataTs: Ts, ctx: ActorContext): void {
     this.s.locks.lock(dataTs, { region, key, ts, sinceUs: ctx.monotonicUs() });
     ctx.trace({ kind: 'raw.locked', store: this.s.storeId, region, request, ts });
   }
 
   /** A worker of the storage layer is done with a write: on to the raftstore. */
-  onStorageWork(work: StorageWork, ctx: Context): void {
+  onStorageWork(work: StorageWork, ctx: ActorContext): void {
     const { request, command } = work.write;
     if (work.lateGuardTs !== TS_ZERO && command.type === 'write') {
       this.lock(work.region, request, command.pairs[0]?.key ?? '', work.lateGuardTs, command.ts, ctx);
@@ -192,18 +198,18 @@ export class RawService {
     onStorageWork(this.s, work, ctx);
   }
 
-  private refuseWrite(from: ProcessId, message: ReceivedWrite, error: RegionError, ctx: Context): void {
+  private refuseWrite(from: ProcessId, message: ReceivedWrite, error: RegionError, ctx: ActorContext): void {
     this.traceRefused(message.region, message.request, error, ctx);
     answerWrite(callerOf(from, message), TS_ZERO, error, ctx);
   }
 
-  traceRefused(region: RegionId, request: number, error: RegionError, ctx: Context): void {
+  traceRefused(region: RegionId, request: number, error: RegionError, ctx: ActorContext): void {
     ctx.trace({ kind: 'raw.refused', store: this.s.storeId, region, request, error: error.type });
   }
 
   /* ---- reads ------------------------------------------------------------------------------------------------ */
 
-  onGet(from: ProcessId, message: RawGet, ctx: Context): void {
+  onGet(from: ProcessId, message: RawGet, ctx: ActorContext): void {
     const never = neverTaken('raw_get', message.key, null);
     if (never !== null) {
       answerNever('raw.get-response', callerOf(from, message), never, ctx);
@@ -223,7 +229,7 @@ export class RawService {
     } else readIndex(this.s, peer, then, ctx);
   }
 
-  onReadReady(peer: Peer, then: RawContinuation, ctx: Context): void {
+  onReadReady(peer: Peer, then: RawContinuation, ctx: ActorContext): void {
     if (then.type === 'atomic') {
       this.atomic.onReadReady(peer, then.task, ctx);
       return;
@@ -251,7 +257,7 @@ export class RawService {
   }
 
   /** The newest version decides: a tombstone, or one that has expired, is not found. */
-  read(peer: Peer, key: string, ctx: Context): RawFound {
+  read(peer: Peer, key: string, ctx: ActorContext): RawFound {
     const encoded = encodeRawKey(key);
     sampleRead(this.s, peer, encoded, ctx);
     const found = this.s.engine.newest(encoded);
@@ -260,14 +266,14 @@ export class RawService {
     return { ts, value: this.unexpired(key, found, ctx) };
   }
 
-  private unexpired(key: string, { ts, value, expireS }: Version, ctx: Context): string | null {
+  private unexpired(key: string, { ts, value, expireS }: Version, ctx: ActorContext): string | null {
     if (value === null || !expired(expireS, ctx.wallMs())) return value;
     const { storeId: store, options } = this.s;
     ctx.trace({ kind: 'raw.expired', store, cluster: options.cluster, key, ts, wallMs: ctx.wallMs() });
     return null;
   }
 
-  onReadFailed(then: RawContinuation, error: RegionError, ctx: Context): void {
+  onReadFailed(then: RawContinuation, error: RegionError, ctx: ActorContext): void {
     if (then.type === 'get') answerGet(then.caller, null, error, ctx);
     else if (then.type === 'many') this.many.refuse(then.from, then.message, error, ctx);
     else if (then.type === 'atomic') this.atomic.onReadFailed(then.task, error, ctx);
@@ -275,7 +281,7 @@ export class RawService {
   }
 
   /** What a read of the key would give now. */
-  liveValue(key: string, ctx: Context): string | null {
+  liveValue(key: string, ctx: ActorContext): string | null {
     const found = this.s.engine.newest(encodeRawKey(key));
     return found === null ? null : this.unexpired(key, found, ctx);
   }

@@ -4,7 +4,7 @@ import { encodeRawKey } from '../../../model/key.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { makeMessage } from '../../../raft/index.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { notLeader } from '../errors.ts';
 import type { KeyError, KvGet } from '../msg.ts';
 import { wake } from '../raftstore/hibernate.ts';
@@ -54,7 +54,7 @@ export class FollowerReads {
     this.traffic = new Map(former?.traffic);
   }
 
-  begin(peer: Peer, from: ProcessId, message: KvGet, ctx: Context): void {
+  begin(peer: Peer, from: ProcessId, message: KvGet, ctx: ActorContext): void {
     if (!followsLeader(peer)) {
       ctx.sometimes('read.follower-without-leader', true, peer.region.id);
       wake(peer);
@@ -71,7 +71,7 @@ export class FollowerReads {
   }
 
   /** The question or its answer may be lost, so a read asks again after an election timeout. */
-  onTick(peer: Peer, ctx: Context): void {
+  onTick(peer: Peer, ctx: ActorContext): void {
     const { electionTicks, tickUs } = this.s.options.config.raft;
     // A snapshot may have brought the index that a read waits for.
     serveReads(this.s, peer, ctx);
@@ -87,7 +87,7 @@ export class FollowerReads {
   }
 
   /** tikv: src/server/raftkv/mod.rs, ReplicaReadLockChecker; components/raftstore/src/store/peer.rs, step. */
-  onAsked(peer: Peer, message: RaftMessage, ctx: Context): RaftMessage | null {
+  onAsked(peer: Peer, message: RaftMessage, ctx: ActorContext): RaftMessage | null {
     const { s } = this;
     const isLeader = peer.raft.role === 'leader';
     ctx.sometimes('read.index-asked-of-former-leader', !isLeader, peer.region.id);
@@ -101,7 +101,7 @@ export class FollowerReads {
     return null;
   }
 
-  onAnswered(peer: Peer, message: RaftMessage, from: StoreId, ctx: Context): RaftMessage | null {
+  onAnswered(peer: Peer, message: RaftMessage, from: StoreId, ctx: ActorContext): RaftMessage | null {
     const { raft } = peer;
     const { index, term } = message;
     const { id, reader, locked } = JSON.parse(message.context) as ReadContext;

@@ -2,7 +2,7 @@ import { ruleOn } from '../../../model/config.ts';
 import type { PeerId, RegionId } from '../../../model/ids.ts';
 import { minTs, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { SafePair } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
@@ -56,7 +56,7 @@ export class ReadProgress {
     return lowest;
   }
 
-  offer(peer: Peer, pair: SafePair, ctx: Context): void {
+  offer(peer: Peer, pair: SafePair, ctx: ActorContext): void {
     const progress = this.of(peer);
     if (!peer.initialized || pair.ts <= ((progress.waiting.at(-1) ?? progress.safe)?.ts ?? TS_ZERO)) return;
     const { id } = peer.region;
@@ -70,7 +70,7 @@ export class ReadProgress {
   }
 
   /** Takes the newest pair whose index is applied. One from before a split or merge speaks of another range. */
-  advance(peer: Peer, ctx: Context): void {
+  advance(peer: Peer, ctx: ActorContext): void {
     const progress = this.of(peer);
     const isDue = ({ index }: SafePair) =>
       index <= peer.appliedIndex || !ruleOn(this.s.options.rules, 'R-SAFE-TS-INDEX');
@@ -83,7 +83,7 @@ export class ReadProgress {
     ctx.trace({ kind: 'safe-ts.advanced', store: this.s.storeId, region, ts: taken.ts, index: taken.index });
   }
 
-  onMerged(target: Peer, source: Peer | undefined, ctx: Context): void {
+  onMerged(target: Peer, source: Peer | undefined, ctx: ActorContext): void {
     const progress = this.of(target);
     const { safe } = progress;
     if (safe === null) return;
@@ -95,7 +95,7 @@ export class ReadProgress {
     ctx.trace({ kind: 'safe-ts.reset', store: this.s.storeId, region, ts, after: 'merge' });
   }
 
-  onSnapshot(peer: Peer, ctx: Context): void {
+  onSnapshot(peer: Peer, ctx: ActorContext): void {
     const { id: region } = peer.region;
     const hadOne = this.pairOf(peer) !== null;
     this.replicas.delete(region);

@@ -3,7 +3,7 @@ import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Context, Timer } from '../../../sim/actor.ts';
+import type { ActorContext, Timer } from '../../../sim/actor.ts';
 import type { TsoRequest, TsoResponse } from '../../pd/msg.ts';
 import { CDC_RULES } from '../cdc/rules.ts';
 import type { CheckLeaderResponse } from '../msg.ts';
@@ -18,7 +18,7 @@ import { changesKey, decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 import type { ReadProgress } from './read-progress.ts';
 import { decodeRawKey } from '../../../model/key.ts';
-import type { HoldReason } from '../../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 import { ruleFlags } from '../../../model/rule-flags.ts';
 
 /** The locks of a Region, as its leader has followed them since its scan at this term and version. */
@@ -63,12 +63,12 @@ export class SafeTsResolver {
       this.tracked.set(region, { ...each, locks: each.locks.clone() });
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.rounds.arm(this.s.options.config.reads.advanceTsIntervalUs, ctx);
   }
 
   /** A leader scans its locks once it has applied an entry of its own term, and again after a split or merge. */
-  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: Context): void {
+  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: ActorContext): void {
     if (!peer.isLeader || peer.appliedTerm !== peer.raft.term) return;
     const locks = this.locksOf(peer) ?? this.scan(peer, ctx);
     for (const command of commands)
@@ -76,14 +76,14 @@ export class SafeTsResolver {
   }
 
   /** A reader is well beyond a leader's safe ts. */
-  hurry(ctx: Context): void {
+  hurry(ctx: ActorContext): void {
     if (this.isHurried || this.s.options.config.reads.advanceTsIntervalUs <= ROUNDS_APART_US) return;
     ctx.sometimes('read.round-brought-forward');
     this.isHurried = true;
     this.rounds.arm(Math.max(0, this.rounds.dueUs + ROUNDS_APART_US - ctx.monotonicUs()), ctx);
   }
 
-  onTimer(timer: Timer, ctx: Context): void {
+  onTimer(timer: Timer, ctx: ActorContext): void {
     const due = timer as RoundDue | TsoTimeout;
     if (due.kind === 'safe-ts.tso-timeout') {
       if (due.id === this.asking) this.begin(null, ctx);
@@ -93,22 +93,22 @@ export class SafeTsResolver {
   }
 
   /** False when the answer is for the store's cache. */
-  onTso({ id, last, error }: TsoResponse, ctx: Context): boolean {
+  onTso({ id, last, error }: TsoResponse, ctx: ActorContext): boolean {
     if (id >= 0) return false;
     if (id === this.asking) this.begin(error === null ? last : null, ctx);
     return true;
   }
 
-  onCheckLeaderResponse(message: CheckLeaderResponse, ctx: Context): void {
+  onCheckLeaderResponse(message: CheckLeaderResponse, ctx: ActorContext): void {
     this.publish(this.rounds.onAnswer(message, ctx), ctx);
   }
 
-  onDisconnected(process: ProcessId, ctx: Context): void {
+  onDisconnected(process: ProcessId, ctx: ActorContext): void {
     this.publish(this.rounds.onDisconnected(process, ctx), ctx);
   }
 
   /** What kept the newest round from advancing a Region that this store leads. */
-  blame(peer: Peer, nowUs: number): HoldReason | null {
+  blame(peer: Peer, nowUs: number): ResolvedTsHoldReason | null {
     const { withoutTs, unconfirmed, heldBy: guard, candidate } = this.rounds.last;
     const locks = this.locksOf(peer);
     if (peer.mergeState !== null) return ['held.merge-source'];
@@ -126,7 +126,7 @@ export class SafeTsResolver {
     return { write: this.s.locks.oldest(), lock, silent: this.rounds.silentStores(nowUs) };
   }
 
-  private askPd(ctx: Context): void {
+  private askPd(ctx: ActorContext): void {
     const id = -this.s.nextId++;
     this.rounds.dueUs = ctx.monotonicUs();
     this.asking = id;
@@ -137,7 +137,7 @@ export class SafeTsResolver {
     ctx.setTimer(PD_TIMEOUT_US, timeout);
   }
 
-  private begin(ts: Ts | null, ctx: Context): void {
+  private begin(ts: Ts | null, ctx: ActorContext): void {
     this.asking = 0;
     this.progress.forgetGone();
     for (const region of this.tracked.keys())
@@ -145,7 +145,7 @@ export class SafeTsResolver {
     this.publish(this.rounds.begin([...this.tracked.keys()], ts, ctx), ctx);
   }
 
-  private publish(resolved: Resolved | null, ctx: Context): void {
+  private publish(resolved: Resolved | null, ctx: ActorContext): void {
     if (resolved === null) return;
     for (const region of resolved.regions) {
       const peer = this.s.peers.get(region);
@@ -164,7 +164,7 @@ export class SafeTsResolver {
     return known?.term === peer.raft.term && known.version === peer.region.epoch.version ? known.locks : null;
   }
 
-  private scan({ region, raft }: Peer, ctx: Context): LockTracker {
+  private scan({ region, raft }: Peer, ctx: ActorContext): LockTracker {
     const standing: { key: string; lock: Lock }[] = [];
     this.s.engine.scanCf('lock', region, (key, bytes) => {
       const lock = decodeLock(bytes);

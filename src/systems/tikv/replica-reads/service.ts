@@ -2,7 +2,7 @@ import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import { physicalMs } from '../../../model/ts.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
-import type { Context, Message, Timer } from '../../../sim/actor.ts';
+import type { ActorContext, Message, Timer } from '../../../sim/actor.ts';
 import type { ReportSafeTs, TsoResponse } from '../../pd/msg.ts';
 import type { CheckLeaderResponse, KvGet, SafePair } from '../msg.ts';
 import type { ObservedCommand, ReplicaObserver } from '../raftstore/observers.ts';
@@ -17,7 +17,7 @@ import { ReadProgress } from './read-progress.ts';
 import { SafeTsResolver } from './safe-ts.ts';
 import type { Region } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { HoldReason } from '../../../model/words/held.ts';
+import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 
 const REPORT: Timer = { kind: 'safe-ts.report' };
 
@@ -42,13 +42,13 @@ export class ReplicaReads implements ReplicaObserver {
     this.resolver = new SafeTsResolver(s, this.progress, inMemory?.resolver);
   }
 
-  start(ctx: Context): void {
+  start(ctx: ActorContext): void {
     this.resolver.start(ctx);
     this.armReport(ctx);
   }
 
   /** False when the message is for the rest of the store. */
-  receive(from: ProcessId, message: Message, ctx: Context): boolean {
+  receive(from: ProcessId, message: Message, ctx: ActorContext): boolean {
     const m = message as KvGet | TsoResponse | CheckLeaderResponse;
     switch (m.kind) {
       case 'kv.get':
@@ -64,11 +64,11 @@ export class ReplicaReads implements ReplicaObserver {
     }
   }
 
-  onTick(ctx: Context): void {
+  onTick(ctx: ActorContext): void {
     for (const peer of this.s.peers.values()) this.followers.onTick(peer, ctx);
   }
 
-  onTimer(timer: Timer, ctx: Context): void {
+  onTimer(timer: Timer, ctx: ActorContext): void {
     if (timer.kind !== REPORT.kind) {
       this.resolver.onTimer(timer, ctx);
       return;
@@ -84,11 +84,11 @@ export class ReplicaReads implements ReplicaObserver {
     this.armReport(ctx);
   }
 
-  private armReport(ctx: Context): void {
+  private armReport(ctx: ActorContext): void {
     ctx.setTimer(Math.ceil(this.s.options.config.reads.pollUs / 2), REPORT);
   }
 
-  onDisconnected(process: ProcessId, ctx: Context): void {
+  onDisconnected(process: ProcessId, ctx: ActorContext): void {
     this.resolver.onDisconnected(process, ctx);
   }
 
@@ -101,7 +101,7 @@ export class ReplicaReads implements ReplicaObserver {
     readonly region: Region;
     readonly isLeader: boolean;
     readonly ts: Ts;
-    readonly heldBy: HoldReason | null;
+    readonly heldBy: ResolvedTsHoldReason | null;
   }[] {
     return [...this.s.peers.values()]
       .filter(({ initialized }) => initialized)
@@ -109,7 +109,7 @@ export class ReplicaReads implements ReplicaObserver {
         const { region, isLeader, appliedIndex } = peer;
         const index = this.progress.awaitedIndex(peer);
         const own = isLeader ? this.resolver.blame(peer, nowUs) : null;
-        const heldBy: HoldReason | null =
+        const heldBy: ResolvedTsHoldReason | null =
           index === null ? own : ['held.index-not-applied', index, appliedIndex];
         return { region, isLeader, ts: this.progress.safeTs(peer), heldBy };
       });
@@ -117,25 +117,25 @@ export class ReplicaReads implements ReplicaObserver {
 
   /* ---- what the raftstore says ---------------------------------------------------------------------- */
 
-  onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: Context): RaftMessage | null {
+  onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: ActorContext): RaftMessage | null {
     return message.type === 'MsgReadIndex'
       ? this.followers.onAsked(peer, message, ctx)
       : this.followers.onAnswered(peer, message, from, ctx);
   }
 
-  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: Context): void {
+  onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: ActorContext): void {
     this.resolver.onCommands(peer, commands, ctx);
   }
 
-  onAppliedIndex(peer: Peer, ctx: Context): void {
+  onAppliedIndex(peer: Peer, ctx: ActorContext): void {
     this.progress.advance(peer, ctx);
   }
 
-  onMerged(target: Peer, source: Peer | undefined, ctx: Context): void {
+  onMerged(target: Peer, source: Peer | undefined, ctx: ActorContext): void {
     this.progress.onMerged(target, source, ctx);
   }
 
-  onSnapshot(peer: Peer, ctx: Context): void {
+  onSnapshot(peer: Peer, ctx: ActorContext): void {
     this.progress.onSnapshot(peer, ctx);
   }
 
@@ -143,7 +143,7 @@ export class ReplicaReads implements ReplicaObserver {
     return this.progress.pairOf(peer);
   }
 
-  onSafePair(region: RegionId, pair: SafePair, ctx: Context): void {
+  onSafePair(region: RegionId, pair: SafePair, ctx: ActorContext): void {
     const peer = this.s.peers.get(region);
     if (peer !== undefined) this.progress.offer(peer, pair, ctx);
   }
@@ -151,7 +151,7 @@ export class ReplicaReads implements ReplicaObserver {
   /* ---- reads ---------------------------------------------------------------------------------------- */
 
   /** It wakes no Region. Above the safe ts a leader with a lease reads as usual (tikv: components/raftstore/src/store/worker/read.rs). */
-  private onStaleRead(from: ProcessId, message: KvGet, ctx: Context): boolean {
+  private onStaleRead(from: ProcessId, message: KvGet, ctx: ActorContext): boolean {
     const peer = checkRequest(this.s, message, [message.key], false);
     if ('type' in peer) {
       this.reads.refuse(from, message, peer, null, ctx);
@@ -170,7 +170,7 @@ export class ReplicaReads implements ReplicaObserver {
   }
 
   /** A leader reads as it always does. */
-  private onReplicaRead(from: ProcessId, message: KvGet, ctx: Context): boolean {
+  private onReplicaRead(from: ProcessId, message: KvGet, ctx: ActorContext): boolean {
     const checked = checkRequest(this.s, message, [message.key], false);
     if ('type' in checked) this.reads.refuse(from, message, checked, null, ctx);
     else if (checked.isLeader) return false;

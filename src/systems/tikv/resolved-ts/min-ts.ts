@@ -1,10 +1,10 @@
-import { EMPTY } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { hasQuorum, isVoter, sameEpoch } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { minTs } from '../../../model/ts.ts';
 import type { VoterRefusalReason } from '../../../model/waits.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, LeaderInfo } from '../msg.ts';
 import { commandOf } from '../raftstore/command.ts';
@@ -64,7 +64,7 @@ export function chooseCandidate(
   const oldest = rules.globalMinLock ? s.locks.oldest() : null;
   const heldBy = oldest !== null && oldest.ts < ts0 ? oldest : null;
   const unapplied =
-    s.lockFree && rules.globalMinLock ? regions.flatMap((id) => oldestUnapplied(s, id)) : EMPTY;
+    s.lockFree && rules.globalMinLock ? regions.flatMap((id) => oldestUnapplied(s, id)) : SHARED_EMPTY_LIST;
   return { candidate: heldBy === null ? ts0 : minTs(ts0, heldBy.ts), heldBy, unapplied };
 }
 
@@ -88,7 +88,7 @@ export function startRound(
   ts0: Ts,
   regions: readonly RegionId[],
   rules: RoundRules,
-  ctx: Context,
+  ctx: ActorContext,
 ): Round {
   const chosen = chooseCandidate(s, ts0, regions, rules);
   const confirmed: RegionId[] = [];

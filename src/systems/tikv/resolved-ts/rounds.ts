@@ -2,7 +2,7 @@ import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import { LONG_WAIT_US } from '../../../model/waits.ts';
-import type { Context, Timer } from '../../../sim/actor.ts';
+import type { ActorContext, Timer } from '../../../sim/actor.ts';
 import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, CheckLeaderResponse, LeaderInfo } from '../msg.ts';
 import { noteRepeatedAnswer } from '../raftstore/answers.ts';
@@ -91,19 +91,19 @@ export class Rounds {
     return this.open !== null;
   }
 
-  arm(delayUs: number, ctx: Context): void {
+  arm(delayUs: number, ctx: ActorContext): void {
     const timer: RoundDue = { kind: `${this.owner}.min-ts`, lastDueUs: this.dueUs };
     ctx.setTimer(delayUs, timer);
   }
 
   /** The result of the round that has run out of time with this timer, if any has. */
-  onTimeout(timer: Timer, ctx: Context): Resolved | null {
+  onTimeout(timer: Timer, ctx: ActorContext): Resolved | null {
     const late = timer.kind === `${this.owner}.round-timeout` && this.open?.id === (timer as RoundTimeout).id;
     return late ? this.finish(ctx) : null;
   }
 
   /** `ts0` is null when the store got no timestamp. */
-  begin(regions: readonly RegionId[], ts0: Ts | null, ctx: Context): Resolved | null {
+  begin(regions: readonly RegionId[], ts0: Ts | null, ctx: ActorContext): Resolved | null {
     if (ts0 === null || regions.length === 0) {
       this.last = { ...NO_ROUND, atUs: ctx.monotonicUs(), withoutTs: regions.length > 0 };
       this.lacks = new Map();
@@ -119,7 +119,7 @@ export class Rounds {
   }
 
   /** Another store asks whether it leads (R-CHECK-LEADER, R-CHECK-EPOCH). */
-  answer(from: ProcessId, message: CheckLeader, ctx: Context): void {
+  answer(from: ProcessId, message: CheckLeader, ctx: ActorContext): void {
     notePromised(this.s, message.candidate);
     const regions = message.infos.filter((info) => this.confirms(from, info, ctx)).map((info) => info.region);
     const response: CheckLeaderResponse = {
@@ -132,7 +132,7 @@ export class Rounds {
     ctx.send(from, response);
   }
 
-  private confirms(from: ProcessId, info: LeaderInfo, ctx: Context): boolean {
+  private confirms(from: ProcessId, info: LeaderInfo, ctx: ActorContext): boolean {
     const { s } = this;
     if (info.safe !== undefined) s.replicaReads?.onSafePair(info.region, info.safe, ctx);
     const refusal = whyNotConfirm(s, info, this.rules.checkEpoch);
@@ -161,14 +161,14 @@ export class Rounds {
     return this.open === null || nowUs - this.open.startedUs < LONG_WAIT_US ? [] : this.open.awaited;
   }
 
-  onAnswer(message: CheckLeaderResponse, ctx: Context): Resolved | null {
+  onAnswer(message: CheckLeaderResponse, ctx: ActorContext): Resolved | null {
     if (this.open === null || this.open.id !== message.id) return null;
     this.open = acknowledge(this.s, this.open, message.store, message.regions);
     return this.isOver(this.open) ? this.finish(ctx) : null;
   }
 
   /** A call ends with its connection, so the round does not wait for that store's answer. */
-  onDisconnected(process: ProcessId, ctx: Context): Resolved | null {
+  onDisconnected(process: ProcessId, ctx: ActorContext): Resolved | null {
     const { open, s } = this;
     const store = open?.awaited.find((each) => s.processOf(each) === process);
     if (open === null || store === undefined) return null;
@@ -181,7 +181,7 @@ export class Rounds {
     return round.awaited.length === 0 || (this.rules.earlyQuorum && round.open.size === 0);
   }
 
-  private finish(ctx: Context): Resolved | null {
+  private finish(ctx: ActorContext): Resolved | null {
     const round = this.open;
     if (round === null) return null;
     this.open = null;
@@ -214,7 +214,7 @@ export class Rounds {
     return ts0 === null ? NO_ROUND : chooseCandidate(this.s, ts0, regions, this.rules);
   }
 
-  private armNext(ctx: Context): void {
+  private armNext(ctx: ActorContext): void {
     const elapsed = ctx.monotonicUs() - this.dueUs;
     const { cdc, reads } = this.s.options.config;
     const intervalUs = this.owner === 'cdc' ? cdc.minTsIntervalUs : reads.advanceTsIntervalUs;

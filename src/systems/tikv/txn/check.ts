@@ -1,6 +1,6 @@
 import { encodeRawKey } from '../../../model/key.ts';
 import { rangeContains } from '../../../model/region.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { epochNotMatch, notLeader } from '../errors.ts';
 import type { RegionError } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
@@ -36,7 +36,7 @@ export function traceRefused(
   s: Store,
   { region, request }: TxnCommandMessage | TxnReadMessage,
   error: string,
-  ctx: Context,
+  ctx: ActorContext,
 ): void {
   ctx.trace({ kind: 'txn.refused', store: s.storeId, region, request, error });
 }

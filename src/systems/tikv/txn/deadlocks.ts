@@ -1,6 +1,6 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId, StoreId } from '../../../model/ids.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { ScanRegions, ScanRegionsResponse } from '../../pd/msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
@@ -28,7 +28,11 @@ export class Deadlocks {
   }
 
   /** Returns the answer at once if this store is the detector. */
-  report(kind: KvDetect['kind'], { waiterTs, holderTs }: WaitFor, ctx: Context): KvDetectResponse | null {
+  report(
+    kind: KvDetect['kind'],
+    { waiterTs, holderTs }: WaitFor,
+    ctx: ActorContext,
+  ): KvDetectResponse | null {
     const { s } = this;
     if (!ruleOn(s.options.rules, 'R-TXN-DEADLOCK')) return null;
     const message: KvDetect = { kind, bytes: BYTES, waiterTs, holderTs };
@@ -62,7 +66,7 @@ export class Deadlocks {
     if (this.named !== 0 && this.s.processOf(this.named) === process) this.named = 0;
   }
 
-  answer(message: KvDetect, ctx: Context): KvDetectResponse | null {
+  answer(message: KvDetect, ctx: ActorContext): KvDetectResponse | null {
     const { s } = this;
     const { waiterTs, holderTs } = message;
     if (message.kind === 'kv.detect-clean-up') {

@@ -2,7 +2,7 @@ import { decodeRawKey } from '../../../model/key.ts';
 import { isSyncpointKey } from '../../../model/record-key.ts';
 import type { Region } from '../../../model/region.ts';
 import { TS_MAX, TS_ZERO } from '../../../model/ts.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { KvEngine } from '../engine.ts';
 import { readAt } from '../mvcc.ts';
 import type { Modify } from '../txn-changes.ts';
@@ -24,7 +24,7 @@ export function flashback(
   region: Region,
   rules: TxnRules,
   message: KvPrepareFlashback | KvFlashback,
-  ctx: Context,
+  ctx: ActorContext,
 ): Result {
   if (message.kind === 'kv.prepare-flashback') return { ...resultOf('done', []), inFlashback: true };
   if (region.inFlashback !== true) return resultOf('FlashbackNotPrepared', []);

@@ -1,5 +1,5 @@
 import { assert, unreachable } from '../../../base/assert.ts';
-import { EMPTY } from '../../../base/lists.ts';
+import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
 import { encodeRawKey, decodeRawKey } from '../../../model/key.ts';
 import { isTtlExpired, maxTs, TS_MAX, TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
@@ -209,7 +209,7 @@ export class Actions {
     // The commit ts must be above every timestamp that was read at or promised to subscribers.
     const pushed = picksCommitTs(message) && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
     // Only the primary lock lists the others.
-    const secondaries = mutation.key === message.primary ? message.secondaries : EMPTY;
+    const secondaries = mutation.key === message.primary ? message.secondaries : SHARED_EMPTY_LIST;
     return {
       type: mutation.op === 'insert' ? 'put' : mutation.op,
       primary: encodeRawKey(message.primary),

@@ -8,7 +8,7 @@ import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import { epochNotMatch } from '../errors.ts';
 import type { RegionError } from '../msg.ts';
 import { lockOf, readAt } from '../mvcc.ts';
@@ -51,7 +51,7 @@ export class TxnReads {
     this.s = store;
   }
 
-  on(from: ProcessId, message: TxnReadMessage, ctx: Context): void {
+  on(from: ProcessId, message: TxnReadMessage, ctx: ActorContext): void {
     const keys = keysOf(message);
     const strange = keys.find((key) => !isRecordKey(key));
     if (strange !== undefined) {
@@ -66,18 +66,18 @@ export class TxnReads {
     } else readIndex(this.s, checked, { type: 'txn-read', from, message }, ctx);
   }
 
-  onReady(peer: Peer, from: ProcessId, message: TxnReadMessage, ctx: Context): void {
+  onReady(peer: Peer, from: ProcessId, message: TxnReadMessage, ctx: ActorContext): void {
     // The Region may have shrunk while the read waited for its index (R-READ-EPOCH-RECHECK).
     if (peer.region.epoch.version === message.epoch.version)
       this.read(from, message, peer.isLeader ? 'readIndex' : 'follower', ctx);
     else this.refuse(from, message, epochNotMatch(peer), null, ctx);
   }
 
-  onFailed(from: ProcessId, message: TxnReadMessage, error: RegionError, ctx: Context): void {
+  onFailed(from: ProcessId, message: TxnReadMessage, error: RegionError, ctx: ActorContext): void {
     this.refuse(from, message, error, null, ctx);
   }
 
-  read(from: ProcessId, message: TxnReadMessage, way: ReadMethod, ctx: Context): void {
+  read(from: ProcessId, message: TxnReadMessage, way: ReadMethod, ctx: ActorContext): void {
     const { s } = this;
     // First the promise that nothing will commit at or below this ts unseen, then the look. A safe ts has made it already (tikv#10443).
     if (way !== 'stale') s.locks.updateMaxTs(message.ts);
@@ -87,7 +87,7 @@ export class TxnReads {
     else if (peer !== undefined) this.scanLock(from, message, peer.region, ctx);
   }
 
-  private get(from: ProcessId, message: KvGet, way: ReadMethod, ctx: Context): void {
+  private get(from: ProcessId, message: KvGet, way: ReadMethod, ctx: ActorContext): void {
     const { s } = this;
     const { ts, bypass } = message;
     // In client-go the reader compares, with a safe point that it polls (tikv/kv.go, CheckVisibility).
@@ -116,7 +116,7 @@ export class TxnReads {
   }
 
   /** Locks of transactions that began at or before `ts`. One on its way into the log is not for others to end yet. */
-  private scanLock(from: ProcessId, message: KvScanLock, region: KeyRange, ctx: Context): void {
+  private scanLock(from: ProcessId, message: KvScanLock, region: KeyRange, ctx: ActorContext): void {
     const { s } = this;
     const { ts, limit } = message;
     const startKey = message.startKey === '' ? region.startKey : encodeRawKey(message.startKey);
@@ -140,7 +140,7 @@ export class TxnReads {
     message: TxnReadMessage,
     error: RegionError | null,
     keyError: KeyError | null,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     traceRefused(this.s, message, error?.type ?? keyError?.type ?? '', ctx);
     answer(from, message, { bytes: REFUSAL_BYTES, error, keyError }, ctx);
@@ -157,7 +157,7 @@ function keysOf(message: TxnReadMessage): readonly string[] {
   return message.startKey === '' ? [] : [message.startKey];
 }
 
-function answer(from: ProcessId, message: TxnReadMessage, found: ReadResult, ctx: Context): void {
+function answer(from: ProcessId, message: TxnReadMessage, found: ReadResult, ctx: ActorContext): void {
   const { bytes, error = null, keyError = null, value = null, commitTs = TS_ZERO, locks = [] } = found;
   const { request, call } = message;
   const head = { bytes, request, call, error, keyError };

@@ -5,7 +5,7 @@ import { isRecordKey } from '../../../model/record-key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
 import type { PendingWrite, StorageWork } from '../raftstore/command.ts';
 import { txnCommand } from '../raftstore/command.ts';
@@ -16,7 +16,7 @@ import type { Store } from '../raftstore/state.ts';
 import { syncMaxTs } from '../raftstore/sync.ts';
 import type { TxnServer } from '../raftstore/observers.ts';
 import { STORAGE_LANE } from '../rawkv/service.ts';
-import { regionWorkTag } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/effect.ts';
 import { flashback } from './flashback.ts';
 import { Actions, picksCommitTs, TXN_RULES, type TxnRules } from './percolator.ts';
 import { checkRequest, isFlashback, traceRefused } from './check.ts';
@@ -85,7 +85,7 @@ export class TxnService implements TxnServer, WaiterHost {
   onCommand(
     from: ProcessId,
     message: TxnCommandMessage,
-    ctx: Context,
+    ctx: ActorContext,
     waitsUntilUs: number | null = null,
   ): void {
     const userKeys = keysOf(message);
@@ -118,11 +118,11 @@ export class TxnService implements TxnServer, WaiterHost {
     if (this.latches.acquire(id, keys)) this.begin(id, ctx);
   }
 
-  runAgain({ from, message, untilUs }: Waiter, ctx: Context): void {
+  runAgain({ from, message, untilUs }: Waiter, ctx: ActorContext): void {
     this.onCommand(from, message, ctx, untilUs);
   }
 
-  turnAway({ from, message }: Waiter, error: KeyError, ctx: Context): void {
+  turnAway({ from, message }: Waiter, error: KeyError, ctx: ActorContext): void {
     this.refuse(from, message, null, error, ctx);
   }
 
@@ -131,7 +131,7 @@ export class TxnService implements TxnServer, WaiterHost {
   }
 
   /** The task owns its keys. */
-  private begin(id: number, ctx: Context): void {
+  private begin(id: number, ctx: ActorContext): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     const { message } = task;
@@ -141,7 +141,7 @@ export class TxnService implements TxnServer, WaiterHost {
     else readIndex(this.s, checked, { type: 'txn', task: id }, ctx);
   }
 
-  onReadReady(peer: Peer, id: number, ctx: Context): void {
+  onReadReady(peer: Peer, id: number, ctx: ActorContext): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     // The Region may have changed while the command waited for its index.
@@ -150,7 +150,7 @@ export class TxnService implements TxnServer, WaiterHost {
     else this.process(id, peer, ctx);
   }
 
-  private process(id: number, peer: Peer, ctx: Context): void {
+  private process(id: number, peer: Peer, ctx: ActorContext): void {
     const { s } = this;
     const task = this.tasks.get(id);
     if (task === undefined) return;
@@ -213,10 +213,10 @@ export class TxnService implements TxnServer, WaiterHost {
       write,
       lateGuardTs: TS_ZERO,
     };
-    ctx.enqueue(STORAGE_LANE, work, s.options.config.store.storageUs, regionWorkTag(peer.region.id));
+    ctx.enqueue(STORAGE_LANE, work, s.options.config.store.storageUs, workerTaskTagOfRegion(peer.region.id));
   }
 
-  private lockInMemory(region: RegionId, result: Result, ctx: Context): string[] {
+  private lockInMemory(region: RegionId, result: Result, ctx: ActorContext): string[] {
     if (!ruleOn(this.s.options.rules, 'R-TXN-MEMORY-LOCK')) return [];
     const sinceUs = ctx.monotonicUs();
     return result.memoryLocks.map(({ key, lock }) => {
@@ -226,7 +226,7 @@ export class TxnService implements TxnServer, WaiterHost {
   }
 
   /** A lock that apply would refuse is not answered early (tikv: components/raftstore/src/store/peer.rs, CmdEpochChecker). */
-  onTaskProposed(id: number, peer: Peer, ctx: Context): void {
+  onTaskProposed(id: number, peer: Peer, ctx: ActorContext): void {
     const task = this.tasks.get(id);
     if (task?.result?.acquired === undefined) return;
     if (this.s.options.config.txn.pessimisticLocks === 'sync' || isVersionChanging(peer)) return;
@@ -235,11 +235,11 @@ export class TxnService implements TxnServer, WaiterHost {
   }
 
   /** Applied here, or refused on the way. */
-  onTaskDone(id: number, error: RegionError | null, ctx: Context): void {
+  onTaskDone(id: number, error: RegionError | null, ctx: ActorContext): void {
     this.finish(id, error, ctx);
   }
 
-  private finish(id: number, error: RegionError | null, ctx: Context, kept: Kept = 'log'): void {
+  private finish(id: number, error: RegionError | null, ctx: ActorContext, kept: Kept = 'log'): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     this.tasks.delete(id);
@@ -261,7 +261,7 @@ export class TxnService implements TxnServer, WaiterHost {
     { from, message, waitsUntilUs, term }: Task,
     result: Result,
     kept: Kept,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     const { s } = this;
     const { body } = result;
@@ -299,7 +299,7 @@ export class TxnService implements TxnServer, WaiterHost {
     message: TxnCommandMessage,
     error: RegionError | null,
     keyError: KeyError | null,
-    ctx: Context,
+    ctx: ActorContext,
   ): void {
     traceRefused(this.s, message, error?.type ?? keyError?.type ?? '', ctx);
     const { request, call } = message;
@@ -318,7 +318,12 @@ function releasedBy({ modifies }: Result): ReadonlySet<string> {
   );
 }
 
-function countRarePaths({ kind }: TxnCommandMessage, result: Result, region: RegionId, ctx: Context): void {
+function countRarePaths(
+  { kind }: TxnCommandMessage,
+  result: Result,
+  region: RegionId,
+  ctx: ActorContext,
+): void {
   const { keyError } = result.body;
   const isLate = keyError?.type === 'WriteConflict' && keyError.reason === 'SelfRolledBack';
   ctx.sometimes('txn.prewrite-after-rollback', isLate, region);

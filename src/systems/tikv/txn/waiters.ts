@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../model/ids.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import type { Context } from '../../../sim/actor.ts';
+import type { ActorContext } from '../../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../../pd/msg.ts';
 import type { Store } from '../raftstore/state.ts';
 import { Deadlocks } from './deadlocks.ts';
@@ -25,8 +25,8 @@ export interface WaiterTimer {
 
 /** The scheduler, as its waiters need it. */
 export interface WaiterHost {
-  runAgain(waiter: Waiter, ctx: Context): void;
-  turnAway(waiter: Waiter, error: KeyError, ctx: Context): void;
+  runAgain(waiter: Waiter, ctx: ActorContext): void;
+  turnAway(waiter: Waiter, error: KeyError, ctx: ActorContext): void;
 }
 
 /**
@@ -65,7 +65,7 @@ export class Waiters {
     return this.waiting.size;
   }
 
-  add(waiter: Waiter, ctx: Context): void {
+  add(waiter: Waiter, ctx: ActorContext): void {
     const { message, lock, untilUs } = waiter;
     const { region, request, startTs } = message;
     const id = ++this.lastId;
@@ -78,7 +78,7 @@ export class Waiters {
   }
 
   /** The locks of these user keys are gone. */
-  onReleased(keys: ReadonlySet<string>, ctx: Context): void {
+  onReleased(keys: ReadonlySet<string>, ctx: ActorContext): void {
     const woken = [...this.waiting]
       .filter(([, { lock }]) => keys.has(lock.key))
       .sort(([, a], [, b]) => a.message.startTs - b.message.startTs);
@@ -91,7 +91,7 @@ export class Waiters {
     }
   }
 
-  onTimer({ kind, waiter: id }: WaiterTimer, ctx: Context): void {
+  onTimer({ kind, waiter: id }: WaiterTimer, ctx: ActorContext): void {
     const waiter = this.waiting.get(id);
     if (waiter === undefined) return;
     this.waiting.delete(id);
@@ -103,12 +103,12 @@ export class Waiters {
     this.host.runAgain(waiter, ctx);
   }
 
-  onDetect(from: ProcessId, message: KvDetect, ctx: Context): void {
+  onDetect(from: ProcessId, message: KvDetect, ctx: ActorContext): void {
     const response = this.deadlocks.answer(message, ctx);
     if (response !== null) ctx.send(from, response);
   }
 
-  onDetected(from: ProcessId, { cycle, waiterTs, holderTs }: KvDetectResponse, ctx: Context): void {
+  onDetected(from: ProcessId, { cycle, waiterTs, holderTs }: KvDetectResponse, ctx: ActorContext): void {
     if (cycle === null) {
       this.deadlocks.forget(from);
       return;
@@ -120,7 +120,7 @@ export class Waiters {
     }
   }
 
-  onRoute(response: ScanRegionsResponse, ctx: Context): void {
+  onRoute(response: ScanRegionsResponse, ctx: ActorContext): void {
     if (!this.deadlocks.onRoute(response)) return;
     for (const waiter of this.waiting.values()) this.report('kv.detect', waiter, ctx);
   }
@@ -129,7 +129,7 @@ export class Waiters {
     this.deadlocks.forget(peer);
   }
 
-  private report(kind: KvDetect['kind'], { message, lock }: Waiter, ctx: Context): void {
+  private report(kind: KvDetect['kind'], { message, lock }: Waiter, ctx: ActorContext): void {
     if (message.isFirstLock) return;
     const wait: WaitFor = { waiterTs: message.startTs, holderTs: lock.startTs };
     const response = this.deadlocks.report(kind, wait, ctx);

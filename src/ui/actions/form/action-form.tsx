@@ -6,7 +6,7 @@ import type { SimTime } from '../../../model/time.ts';
 import { formatAction } from '../../../scenario/actions/index.ts';
 import type { RefusalReason } from '../../../worker/protocol.ts';
 import { refTo } from '../../base/refs.ts';
-import type { FormRequest } from '../../offers/offer.ts';
+import type { ActionFormRequest } from '../../offers/offer.ts';
 import { usePage } from '../../state/context.ts';
 import { frameWithMessage } from '../../state/messages.ts';
 import type { UiState } from '../../state/store.ts';
@@ -33,7 +33,7 @@ import { parseFieldValue, formatFieldValue } from './values.ts';
 import './form.css';
 
 interface Props {
-  readonly question: FormRequest;
+  readonly question: ActionFormRequest;
   /** The time of the command being edited. If given, the form gets a field for the time too. */
   readonly at?: SimTime;
   /** Called with the completed action. Returning a refusal keeps the form open. */
@@ -167,7 +167,7 @@ function typedAction(text: string): Result<Action, FieldErrors> {
  * Returns the frame that the form takes its choices from. The frame includes the action's message even after arrival, as long as the page
  * still draws that message.
  */
-function frameFor({ action }: FormRequest, state: UiState) {
+function frameFor({ action }: ActionFormRequest, state: UiState) {
   const frame = 'message' in action ? frameWithMessage(state, refTo.message(action.message)) : state.frame;
   return must(frame, 'the frame of a form');
 }

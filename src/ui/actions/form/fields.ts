@@ -1,5 +1,5 @@
 import { FAULTS, type FaultParam } from '../../../faults/index.ts';
-import type { Param, ValueKind } from '../../../model/actions/declaration.ts';
+import type { Param, ParamValueKind } from '../../../model/actions/declaration.ts';
 import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../../model/actions/index.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { DraftAction } from '../../../scenario/actions/index.ts';
@@ -10,7 +10,7 @@ import { lazyStrings } from '../../strings/index.ts';
 /** A parameter of an action or of a fault, as the form shows it. */
 export interface FormField extends Pick<Param, 'optional' | 'min' | 'max' | 'choices' | 'tso'> {
   readonly name: string;
-  readonly type: ValueKind | FaultParam['type'];
+  readonly type: ParamValueKind | FaultParam['type'];
   readonly label: string;
   /** Placeholder text that says what applies while an optional field is empty. */
   readonly ifEmpty: string;

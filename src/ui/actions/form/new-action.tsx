@@ -1,20 +1,20 @@
 import type { Action } from '../../../model/command.ts';
-import type { FormRequest } from '../../offers/offer.ts';
-import { applyClick } from '../../state/apply-click.ts';
+import type { ActionFormRequest } from '../../offers/offer.ts';
+import { applyClickedAction } from '../../state/apply-click.ts';
 import { usePage } from '../../state/context.ts';
 import { fetchActionRefusals } from '../check-offers.ts';
-import { needsTestWrite } from '../take-verb.ts';
+import { storyNeedsTestWrite } from '../take-verb.ts';
 import { ActionForm } from './action-form.tsx';
 
 /** A form that asks for the values of a new action, and then applies the action to the run like a clicked action button. */
-export function NewActionForm({ question }: { question: FormRequest }) {
+export function NewActionForm({ question }: { question: ActionFormRequest }) {
   const page = usePage();
   const { store, controller } = page;
   const submit = async (action: Action) => {
     // Check with the engine first, so that a refusal shows in the form and not in a toast.
     const [refusal] = await fetchActionRefusals(page, [action]);
     if (refusal) return refusal;
-    const done = await applyClick(controller, action, needsTestWrite(store.getState()));
+    const done = await applyClickedAction(controller, action, storyNeedsTestWrite(store.getState()));
     return done.ok ? null : done.error;
   };
   return (

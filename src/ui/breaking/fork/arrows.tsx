@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { CardArrow } from '../../../model/fork.ts';
+import type { ExplanationArrow } from '../../../model/fork.ts';
 import { arrowLabel } from './describe-fork.ts';
 
 interface Line {
@@ -19,7 +19,7 @@ export function EventCardArrows({
   arrows,
   hasMessages,
 }: {
-  arrows: readonly CardArrow[];
+  arrows: readonly ExplanationArrow[];
   hasMessages: boolean;
 }) {
   const svg = useRef<SVGSVGElement>(null);
@@ -47,7 +47,7 @@ export function EventCardArrows({
   );
 }
 
-function linesIn(fork: HTMLElement, arrows: readonly CardArrow[]): Line[] {
+function linesIn(fork: HTMLElement, arrows: readonly ExplanationArrow[]): Line[] {
   const origin = fork.getBoundingClientRect();
   const boxes = (selector: string) =>
     [...fork.querySelectorAll(selector)]

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { testMessage, ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
-import type { EventCard, Fork, SentMessage } from '../../../model/fork.ts';
+import type { ExplanationCard, ForkExplanation, SentMessage } from '../../../model/fork.ts';
 import { composeTs } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
-import { equalityReceipt } from '../../causes/receipt-data.ts';
+import { valueEqualityEvidence } from '../../causes/receipt-data.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 import { makeTestBrokenRuleResult, makeTestFork } from '../testing.ts';
 import { processLaneName, formatSeconds, arrowLabel, describeFailureFork } from './describe-fork.ts';
@@ -18,8 +18,8 @@ const SLOW = testMessage('raft.batch', 'store-2>store-1', 100, 600);
 /** Describes the explanation made from `trace`. `first` overrides fields of its first event card. */
 function told(
   trace: string,
-  first: Partial<EventCard> = {},
-  more: Partial<Fork> = {},
+  first: Partial<ExplanationCard> = {},
+  more: Partial<ForkExplanation> = {},
   both = makeTestBrokenRuleResult(),
 ) {
   const cards = parseTestTrace(trace).cards.map((card, i) => (i === 0 ? { ...card, ...first } : card));
@@ -162,7 +162,7 @@ describe('after the first violation comes the total', () => {
   test('of wrong rows or of a wrong sum, or else a later violation of another kind', () => {
     expect(later({ receipt: ROWS })).toBe('In all, by 2.000 s: 3 keys differ between the clusters.');
     const sum = (label: 'sum' | 'copiedSum') =>
-      equalityReceipt({ label: 'upstreamSum', at: 0, value: 100 }, { label, at: 0, value: 90 });
+      valueEqualityEvidence({ label: 'upstreamSum', at: 0, value: 100 }, { label, at: 0, value: 90 });
     expect(later({ receipt: sum('copiedSum') })).toContain('add up to 90 downstream, not 100');
     expect(later({ damage: testViolation(1500, 'linearizability.swapped', 'a') })).toContain(
       'A swap of key a',

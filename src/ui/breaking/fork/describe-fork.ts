@@ -1,10 +1,10 @@
 import { must } from '../../../base/assert.ts';
 import {
   isSlowMessage,
-  type CardArrow,
-  type EventCard,
-  type CardEvent,
-  type Fork,
+  type ExplanationArrow,
+  type ExplanationCard,
+  type ExplanationEvent,
+  type ForkExplanation,
   type TimedViolation,
 } from '../../../model/fork.ts';
 import { RAW_ACTIONS } from '../../../model/actions/raw.ts';
@@ -18,12 +18,12 @@ import { commandLabel } from '../../state/command-labels.ts';
 import { forkEn, type ForkStrings } from '../../strings/en/fork/index.ts';
 import type { ForkFormatters } from '../../strings/fork-strings.ts';
 import { lazyStrings, tell } from '../../strings/index.ts';
-import type { Receipt } from '../../causes/receipt-data.ts';
+import type { ExpectedVersusFound } from '../../causes/receipt-data.ts';
 import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 import { shortTs } from '../../strings/format.ts';
 
-export interface DescribedEventCard extends EventCard {
+export interface DescribedEventCard extends ExplanationCard {
   readonly lane: string;
   /** The sentence that says what the process does wrong without the safety rule; '' except on the card of the step where the rule would act. */
   readonly lapse: string;
@@ -34,21 +34,21 @@ export interface DescribedEventCard extends EventCard {
 const NAMED_MAX = 2;
 
 /** True for the answer to a client's request. Its card names the store that answered, which may not be the leader. */
-const isAnswer = (event: CardEvent): boolean =>
+const isAnswer = (event: ExplanationEvent): boolean =>
   event.kind === 'client.acked' || (event.kind === 'txn.read' && event.keys.length === 1);
 /** True for a replicated write. Its card names the capture that sent it, which may have been replaced. */
-const isCopy = (event: CardEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
+const isCopy = (event: ExplanationEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
 
 export const forkStrings = (): ForkStrings => lazyStrings('fork', forkEn);
 
 export const formatSeconds = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 
 /** Returns the texts that explain a failure (a fork), in the page's language. */
-export function describeFailureFork(fork: Fork, both: BrokenRuleResult) {
+export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResult) {
   const rule = both.rule?.id ?? '';
   const quotes = new KeyValueFormatter(both, fork);
   const names = namesIn(fork, quotes);
-  const tellCard = (card: EventCard): DescribedEventCard => {
+  const tellCard = (card: ExplanationCard): DescribedEventCard => {
     const who = card.process;
     const parts = [eventsOn(card, { ...names, who }, both.scenario), ...notesOn(card, fork)].filter(
       (part) => part !== '',
@@ -90,7 +90,7 @@ const isRequest = (command: ScenarioCommand): boolean =>
  * Describes the commands that are needed to cause the failure but appear on no event card. Client requests always go in the collapsed
  * section, since the cards already show their results.
  */
-function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
+function needsOf({ needs }: ForkExplanation, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
   const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
   const tellCommand = (command: ScenarioCommand) => {
@@ -112,7 +112,7 @@ function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: Ke
 }
 
 function eventsOn(
-  { at, events, healedAt }: EventCard,
+  { at, events, healedAt }: ExplanationCard,
   names: ForkFormatters,
   { commands }: ScenarioDoc,
 ): string {
@@ -123,7 +123,7 @@ function eventsOn(
     .map((event) =>
       event.kind === 'process.crashed' && losesDisk(event.process)
         ? forkStrings().losesDisk(event.process)
-        : (forkStrings().events[event.kind] as (event: CardEvent, names: ForkFormatters) => string)(
+        : (forkStrings().events[event.kind] as (event: ExplanationEvent, names: ForkFormatters) => string)(
             event,
             names,
           ),
@@ -132,7 +132,7 @@ function eventsOn(
   return healedAt === null ? told : forkStrings().until(told, formatSeconds(healedAt));
 }
 
-function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
+function notesOn(card: ExplanationCard, { cards, arrows }: ForkExplanation): string[] {
   const { applied, delayed, answered, sentBy } = forkStrings();
   const { events, messages, appliedAt, isStep } = card;
   const index = cards.indexOf(card);
@@ -169,7 +169,7 @@ function laterIn(
   return `${then}${forkStrings().later(formatSeconds(receiptAt))} ${total}`;
 }
 
-function totalOf(receipt: Receipt | null): string | null {
+function totalOf(receipt: ExpectedVersusFound | null): string | null {
   if (receipt?.holds !== false) return null;
   if (receipt.form === 'value')
     return receipt.found.label === 'copiedSum'
@@ -178,7 +178,7 @@ function totalOf(receipt: Receipt | null): string | null {
   return forkStrings().keysDiffer(receipt.differing);
 }
 
-export function arrowLabel({ messages }: CardArrow): string {
+export function arrowLabel({ messages }: ExplanationArrow): string {
   const { via, slow, messages: kinds } = forkStrings();
   const { kind, to } = must(messages[0], 'message of an arrow');
   const plain = kind.endsWith('response') ? kinds.reply : kinds.other;
@@ -202,7 +202,7 @@ const capitalized = (text: string): string =>
 const sentence = (text: string): string =>
   stripQuoteMarks(forkStrings().sentence(capitalized(named(text)).replace(/[.。]$/, '')));
 
-function namesIn({ cards, origin: { says } }: Fork, quotes: KeyValueFormatter): ForkFormatters {
+function namesIn({ cards, origin: { says } }: ForkExplanation, quotes: KeyValueFormatter): ForkFormatters {
   const harmed = new Set<unknown>(says);
   const transactions: Ts[] = [];
   return {

@@ -1,14 +1,14 @@
 import { Check, ChevronLeft, ChevronRight, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { CSSProperties } from 'react';
-import type { Fork } from '../../../model/fork.ts';
+import type { ForkExplanation } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { translateRule } from '../../strings/index.ts';
 import { useDisplayMode, useWindowSize } from '../../widgets/use-display-mode.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 import { EventCardArrows } from './arrows.tsx';
-import { LEAD_IN_PX } from './history/extents.ts';
-import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
+import { EARLIER_BARS_MARGIN_PX } from './history/extents.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/drawing.ts';
 import { RaceHistoryDiagram } from './history/history-picture.tsx';
 import { misorderedValuesIn } from './misordered.ts';
 import { formatSeconds, describeFailureFork, forkStrings, type DescribedEventCard } from './describe-fork.ts';
@@ -20,7 +20,7 @@ import './fork.css';
 const WIDE_PX = 900;
 
 interface ForkProps {
-  readonly fork: Fork;
+  readonly fork: ForkExplanation;
   readonly both: BrokenRuleResult;
   readonly onOpen: (at: SimTime) => void;
 }
@@ -55,7 +55,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   const size = {
     '--cards': Math.max(1, cards.length),
     '--lanes': Math.max(1, lanes.length),
-    '--lead-in': `${(LANE_NAMES_PX + LEAD_IN_PX) * scale}px`,
+    '--lead-in': `${(LANE_NAMES_WIDTH_PX + EARLIER_BARS_MARGIN_PX) * scale}px`,
   } as CSSProperties;
   return (
     <section

@@ -1,11 +1,15 @@
-import type { Fork } from '../../../model/fork.ts';
+import type { ForkExplanation } from '../../../model/fork.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { matchViolation, violationCase, type ViolationCase } from '../../../model/words/violations/cases.ts';
+import {
+  matchViolation,
+  violationCase,
+  type ViolationMatchCase,
+} from '../../../model/words/violations/cases.ts';
 import { shortTs } from '../../strings/format.ts';
 
 type Pair = readonly [number, number];
 
-const TIMESTAMPS: readonly ViolationCase<Pair | null>[] = [
+const TIMESTAMPS: readonly ViolationMatchCase<Pair | null>[] = [
   violationCase(
     ['tso-monotonic.granted-again', 'sink-order.beyond-resolved', 'safe-ts-sound.lacks'],
     (says) => [says[3], says[5]],
@@ -33,7 +37,7 @@ const TIMESTAMPS: readonly ViolationCase<Pair | null>[] = [
   violationCase(['ddl-complete.lost'], (says) => [says[2], says[5]]),
 ];
 
-const EPOCHS: readonly ViolationCase<Pair>[] = [
+const EPOCHS: readonly ViolationMatchCase<Pair>[] = [
   violationCase(
     ['stream-one-epoch.differs', 'stream-upstream-first.ahead', 'stream-log-kept.truncated'],
     (says) => [says[3], says[5]],
@@ -45,7 +49,7 @@ const EPOCHS: readonly ViolationCase<Pair>[] = [
  * Returns the two values whose order is the bug, formatted as on the cards, the smaller first. Null if neither the violation nor the cards
  * give such a pair.
  */
-export function misorderedValuesIn(fork: Fork): readonly [string, string] | null {
+export function misorderedValuesIn(fork: ForkExplanation): readonly [string, string] | null {
   const { says } = fork.origin;
   const written = (pair: Pair | null | undefined, format: (value: number) => string) =>
     pair ? ([format(Math.min(...pair)), format(Math.max(...pair))] as const) : null;
@@ -57,7 +61,7 @@ export function misorderedValuesIn(fork: Fork): readonly [string, string] | null
 }
 
 /** Finds two versions of one key, or two stored checkpoints, of which the later has the older timestamp. */
-function goingBack({ cards }: Fork): Pair | null {
+function goingBack({ cards }: ForkExplanation): Pair | null {
   const versions = cards
     .flatMap(({ events }) => events)
     .flatMap((event) => {

@@ -1,7 +1,7 @@
-import type { CardEvent, Fork } from '../../../model/fork.ts';
+import type { ExplanationEvent, ForkExplanation } from '../../../model/fork.ts';
 import { formatStatement, type AnyStatement } from '../../../model/words/statement.ts';
-import { shortenToBalance, keyInSentence, shortValue } from '../../base/short.ts';
-import { withShortTs } from '../../../model/ts.ts';
+import { balanceOfBankRow, keyInSentence, shortValue } from '../../base/short.ts';
+import { shortenTimestampsInText } from '../../../model/ts.ts';
 import { say, currentVocabulary } from '../../strings/index.ts';
 import { MARKUP_BOUNDARY } from '../../strings/marked.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
@@ -42,7 +42,10 @@ export class KeyValueFormatter {
   private readonly quoted: readonly string[];
   private readonly values: readonly string[];
 
-  constructor({ scenario, damage }: Pick<BrokenRuleResult, 'scenario' | 'damage'>, fork: Fork | null) {
+  constructor(
+    { scenario, damage }: Pick<BrokenRuleResult, 'scenario' | 'damage'>,
+    fork: ForkExplanation | null,
+  ) {
     const textsOf = (says: readonly unknown[]) => says.flat().filter((each) => typeof each === 'string');
     const events = [...(fork?.cards ?? []), ...(fork?.instead ?? [])].flatMap((card) => card.events);
     const keyOf = (each: object) => ('key' in each && typeof each.key === 'string' ? each.key : []);
@@ -90,7 +93,7 @@ export class KeyValueFormatter {
     if (text === null) return say.breaking.nothing;
     // A bank row is normally shortened to its balance. But if a violation compares two rows with the same balance, show how they differ.
     const compared = this.quoted.includes(text) ? this.quoted : [];
-    return shortenToBalance(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
+    return balanceOfBankRow(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
   }
 
   /**
@@ -101,11 +104,11 @@ export class KeyValueFormatter {
     const isKey = (part: unknown, i: number): part is string =>
       typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;
     const quoted = about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part));
-    return withShortTs(formatStatement([id, ...quoted], currentVocabulary()));
+    return shortenTimestampsInText(formatStatement([id, ...quoted], currentVocabulary()));
   }
 }
 
-function valuesOf(event: CardEvent): string[] {
+function valuesOf(event: ExplanationEvent): string[] {
   const values: readonly unknown[] = [
     'value' in event ? event.value : null,
     'oldValue' in event ? event.oldValue : null,

@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react';
-import type { Fork } from '../../../model/fork.ts';
+import type { ForkExplanation } from '../../../model/fork.ts';
 import { usePage } from '../../state/context.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 
 const BUDGET_MS = 100;
 
 /** Caches the explanations found, so that returning to the screen does not repeat the search. */
-const found = new WeakMap<BrokenRuleResult, Fork>();
+const found = new WeakMap<BrokenRuleResult, ForkExplanation>();
 
 /** Returns the explanation of a failing run or, until that is found, the search's progress from 0 to 1. Leaving the screen ends the search. */
-export function useFailureForkSearch(both: BrokenRuleResult | null): Fork | number {
+export function useFailureForkSearch(both: BrokenRuleResult | null): ForkExplanation | number {
   const page = usePage();
-  const [state, setState] = useState<Fork | number>(0);
+  const [state, setState] = useState<ForkExplanation | number>(0);
   useEffect(() => {
     if (both === null || found.has(both)) return undefined;
     const work = new AbortController();

@@ -40,7 +40,7 @@ interface Props {
 }
 
 /** A chart of a count over time, headed by the current value. A click or a drag seeks. */
-export function CountChart(props: Props) {
+export function CountOverTimeChart(props: Props) {
   const { title, tone, curve, of, top, note = '', end, speedup = null, isFlat } = props;
   const { controller } = usePage();
   const area = useRef<HTMLDivElement>(null);

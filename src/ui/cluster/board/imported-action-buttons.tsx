@@ -2,12 +2,12 @@ import type { Action } from '../../../model/command.ts';
 import { acceptsActions } from '../../base/playable.ts';
 import { refTo, storeOfRef } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
-import { applyClick } from '../../state/apply-click.ts';
+import { applyClickedAction } from '../../state/apply-click.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
 import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
-import { MoreVerbs } from '../../actions/verbs.tsx';
+import { MoreActionsMenu } from '../../actions/verbs.tsx';
 import { useImportedCluster } from './use-imported.ts';
 import { compareLayoutsWithOpenRun } from '../../state/navigate.ts';
 
@@ -19,7 +19,7 @@ const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const
  * The action buttons for a cluster imported from real output, which replace the four default buttons. The first three act on the selected
  * store, or else a default one, and on its zone.
  */
-export function ImportedActionButtons() {
+export function ImportedClusterActionButtons() {
   const page = usePage();
   const { controller } = page;
   const selection = useUi((state) => state.selection);
@@ -54,7 +54,7 @@ export function ImportedActionButtons() {
           data-action={JSON.stringify(action)}
           aria-disabled={hasEnded}
           title={hasEnded ? say.story.verbs.why.ended : undefined}
-          onClick={() => void (hasEnded || applyClick(controller, action))}
+          onClick={() => void (hasEnded || applyClickedAction(controller, action))}
         >
           <b>{say.offers.labels[action.do]}</b> <small className="truncate">{target}</small>
         </button>
@@ -66,7 +66,7 @@ export function ImportedActionButtons() {
       >
         <b>{say.layouts.tryEveryFailure}</b>
       </button>
-      <MoreVerbs target={selection ?? refTo.store(id)} />
+      <MoreActionsMenu target={selection ?? refTo.store(id)} />
     </fieldset>
   );
 }

@@ -1,5 +1,5 @@
 import { ActionsMenu } from '../../actions/actions-menu.tsx';
-import { ImportedCharts } from './imported-charts.tsx';
+import { ImportedClusterCharts } from './imported-charts.tsx';
 import { StoreBars } from './store-bars.tsx';
 import './imported.css';
 
@@ -12,7 +12,7 @@ export function ImportedClusterBoard() {
     <ActionsMenu>
       <div className="census imported-board">
         <StoreBars />
-        <ImportedCharts />
+        <ImportedClusterCharts />
       </div>
     </ActionsMenu>
   );

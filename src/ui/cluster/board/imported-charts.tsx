@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { ImportedRegionCounts } from '../../../model/imported-counts.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { rehearsesRestart, realRegionCountOf } from '../../../scenario/document/imported.ts';
+import { simulatesRollingRestart, realRegionCountOf } from '../../../scenario/document/imported.ts';
 import { showTool } from '../../state/tools.ts';
 import { formatCount } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
@@ -10,14 +10,14 @@ import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import { outageAndProgressCurves } from './imported-curves.ts';
 import { realRegionCount, plannedStepCount, realRegionName } from '../../subjects/imported.ts';
-import { CountChart } from './count-chart.tsx';
+import { CountOverTimeChart } from './count-chart.tsx';
 import { useImportedCluster } from './use-imported.ts';
 
 /** This many unavailable Regions are listed, until a click shows them all. */
 const LISTED = 24;
 
 /** Charts of the planned change's progress and of the number of unavailable Regions, over the same time range. */
-export function ImportedCharts() {
+export function ImportedClusterCharts() {
   const shown = useImportedCluster();
   const { points, at, newest } = useUi((state) => ({
     points: state.series?.census,
@@ -36,7 +36,7 @@ export function ImportedCharts() {
   return (
     <div className="imported-charts" data-both={planned > 0 || undefined}>
       {planned > 0 && (
-        <CountChart
+        <CountOverTimeChart
           title={titleOf(scenario)}
           tone="water"
           curve={done}
@@ -53,7 +53,7 @@ export function ImportedCharts() {
           }
         />
       )}
-      <CountChart
+      <CountOverTimeChart
         title={words.stopped}
         tone="accent"
         curve={stopped}
@@ -71,7 +71,7 @@ export function ImportedCharts() {
 function titleOf(scenario: ScenarioDoc): string {
   const { replicas = 1, dropped = 0 } = scenario.rehearsal ?? {};
   const words = say.board;
-  if (rehearsesRestart(scenario)) return words.restarted;
+  if (simulatesRollingRestart(scenario)) return words.restarted;
   if (dropped === 0) return words.moved;
   return replicas === 0 ? words.removed : words.changed;
 }

@@ -25,7 +25,7 @@ interface Props {
 }
 
 /** One finding about the imported cluster, with buttons that expand the Regions and stores that it concerns. */
-export function FactRow({ fact, imported, regionsById, run }: Props) {
+export function ClusterFindingRow({ fact, imported, regionsById, run }: Props) {
   const [open, setOpen] = useState<'regions' | 'stores' | 'pairs' | null>(null);
   const [Icon, colour] = LOOKS[fact.state];
   const regions = fact.regions.flatMap((id) => regionsById.get(id) ?? []);

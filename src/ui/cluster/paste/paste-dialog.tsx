@@ -15,9 +15,9 @@ import { pastedClusterStore } from '../../state/pasted.ts';
 import { showTool } from '../../state/tools.ts';
 import { say } from '../../strings/index.ts';
 import { ModalDialog } from '../../widgets/dialog.tsx';
-import { FactRow } from './fact-row.tsx';
+import { ClusterFindingRow } from './fact-row.tsx';
 import { PasteBox } from './paste-box.tsx';
-import { PlanSection } from './plan-section.tsx';
+import { ClusterChangePlanSection } from './plan-section.tsx';
 import { LocalizedSentences, useImportStrings } from './sentences.tsx';
 import { StoryLinks, SymptomList } from './symptoms.tsx';
 
@@ -89,7 +89,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
         </p>
       ))}
       {imported.whole.has('store') && imported.whole.has('region') && (
-        <PlanSection
+        <ClusterChangePlanSection
           imported={imported}
           findings={findings}
           regionsById={regionsById}
@@ -119,7 +119,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
           </div>
           <ul>
             {(topic === 'traffic' ? priced : facts).map((fact, i) => (
-              <FactRow
+              <ClusterFindingRow
                 key={`${fact.says[0]} ${i}`}
                 fact={fact}
                 imported={imported}

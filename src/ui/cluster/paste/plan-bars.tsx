@@ -4,7 +4,7 @@ import { formatInteger, formatMib } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 
 /** A bar for each store, grouped by zone, with the data that a plan keeps, adds and removes there. All bars share one scale. */
-export function PlanBars({ stores }: Pick<PlanReport, 'stores'>) {
+export function PlannedStoreSizeBars({ stores }: Pick<PlanReport, 'stores'>) {
   const words = say.paste.plan;
   const most = stores.reduce((mib, { before, after }) => Math.max(mib, before.mib, after.mib ?? 0), 1);
   const width = (mib: number) => ({ width: `${(100 * Math.max(0, mib)) / most}%` });

@@ -12,14 +12,14 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import { pastedClusterStore } from '../../state/pasted.ts';
 import { say } from '../../strings/index.ts';
-import { FactRow } from './fact-row.tsx';
-import { PlanBars } from './plan-bars.tsx';
+import { ClusterFindingRow } from './fact-row.tsx';
+import { PlannedStoreSizeBars } from './plan-bars.tsx';
 import { LocalizedSentences, useImportStrings } from './sentences.tsx';
 
 interface Props {
   readonly imported: ImportedCluster;
   readonly findings: ClusterFindings;
-  readonly regionsById: ComponentProps<typeof FactRow>['regionsById'];
+  readonly regionsById: ComponentProps<typeof ClusterFindingRow>['regionsById'];
   /** The price of cross-zone traffic, in US dollars per GB. */
   readonly price: number;
   readonly watch: (scenario: ScenarioDoc) => void;
@@ -29,7 +29,7 @@ interface Props {
  * The section that plans a change of the imported cluster. The change is typed as for `inspect --plan`, or built from menus that write the
  * same text.
  */
-export function PlanSection(props: Props) {
+export function ClusterChangePlanSection(props: Props) {
   const { imported } = props;
   const asked = useStore(pastedClusterStore, (state) => state.plan);
   const [text, setText] = useState(asked);
@@ -135,10 +135,10 @@ function Answer({
   const { scenario } = simulation;
   return (
     <>
-      {plan.restart === null && <PlanBars stores={planReportOf(plan, price).stores} />}
+      {plan.restart === null && <PlannedStoreSizeBars stores={planReportOf(plan, price).stores} />}
       <ul className="mt-3">
         {planFacts(plan, price, findings).map((fact, i) => (
-          <FactRow
+          <ClusterFindingRow
             key={`${fact.says[0]} ${i}`}
             fact={fact}
             imported={imported}

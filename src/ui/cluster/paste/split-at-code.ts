@@ -6,7 +6,7 @@ import { MARKUP_BOUNDARY } from '../../strings/marked.ts';
  * Formats sentences and splits them into alternating prose and code. Only a template's own backquotes split; those in a pasted key or name
  * stay text.
  */
-export function splitAtCode(
+export function splitIntoProseAndCode(
   sentences: readonly Sentence[],
   words: SentenceCatalogue,
   between: string,

@@ -1,27 +1,27 @@
 import { Check } from 'lucide-react';
-import { DESIGN_IDS, DESIGNS } from '../../../scenario/library/designs.ts';
-import type { DesignId } from '../../../scenario/library/designs.ts';
+import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
 import { stepsOfLearningPath, type LearningPathId } from '../../../scenario/library/paths.ts';
 import { usePage } from '../../state/context.ts';
 import { isLessonFinished, firstUnfinishedLesson } from '../../state/progress.ts';
 import { say } from '../../strings/index.ts';
 import { RECORDED_RESULTS } from '../../subjects/recorded.ts';
-import { DesignSource } from '../../widgets/design-source.tsx';
+import { DesignCitation } from '../../widgets/design-source.tsx';
 import { LessonPathLink } from '../../widgets/path-link.tsx';
 
 import { Thumbnail } from './thumbnail.tsx';
 import { formatMetric } from '../../narration/format-figure.ts';
-import { HEADLINE_FIGURES } from '../../../scenario/library/design-of.ts';
+import { HEADLINE_METRIC_BY_DESIGN } from '../../../scenario/library/design-of.ts';
 
 const SIDES = ['own', 'baseline'] as const;
 
 interface Handlers {
   readonly onOpen: (story: string) => void;
-  readonly onList: (design: DesignId) => void;
+  readonly onList: (design: PublishedDesignId) => void;
 }
 
 /** The cards of the course: Basics, then the five designs. Each design shows its recorded result beside that of its alternative. */
-export function DesignCards(handlers: Handlers) {
+export function CourseCards(handlers: Handlers) {
   const page = usePage();
   const { title, about, finished, basics, begin } = say.course;
   return (
@@ -51,7 +51,7 @@ export function DesignCards(handlers: Handlers) {
             </button>
           </div>
         </li>
-        {DESIGN_IDS.map((design) => (
+        {PUBLISHED_DESIGN_IDS.map((design) => (
           <Card key={design} design={design} {...handlers} />
         ))}
       </ol>
@@ -59,9 +59,9 @@ export function DesignCards(handlers: Handlers) {
   );
 }
 
-function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
+function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId }) {
   const words = say.stories.designs[design];
-  const [story] = DESIGNS[design].stories;
+  const [story] = PUBLISHED_DESIGNS[design].stories;
   const figures = RECORDED_RESULTS.cards[design];
   const largest = Math.max(figures.own, figures.baseline);
   return (
@@ -77,7 +77,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
               <span key={side} data-side={side}>
                 <span>{words[side]}</span>
                 <i style={{ width: `${(100 * figures[side]) / largest}%` }} />
-                <b>{formatMetric(HEADLINE_FIGURES[design], figures[side])}</b>
+                <b>{formatMetric(HEADLINE_METRIC_BY_DESIGN[design], figures[side])}</b>
               </span>
             ))}
           </span>
@@ -85,7 +85,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
       </button>
       <Progress path={design} label={say.paths.title} />
       <div className="design-foot">
-        <DesignSource design={design} />
+        <DesignCitation design={design} />
         <button type="button" aria-label={say.stories.storiesOf(words.name)} onClick={() => onList(design)}>
           {say.stories.itsStories}
         </button>

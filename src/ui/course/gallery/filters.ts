@@ -1,6 +1,6 @@
 import { STORY_TOPICS } from '../../../scenario/library/catalogue.ts';
-import { DESIGNS } from '../../../scenario/library/designs.ts';
-import type { DesignId } from '../../../scenario/library/designs.ts';
+import { PUBLISHED_DESIGNS } from '../../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { REAL_BUGS } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
@@ -33,10 +33,10 @@ export function topicFilters(all: readonly StoryMatch[]): readonly StoryFilter[]
   });
 }
 
-export function designFilter(all: readonly StoryMatch[], design: DesignId): StoryFilter {
+export function storyFilterForDesign(all: readonly StoryMatch[], design: PublishedDesignId): StoryFilter {
   return {
     name: say.stories.designs[design].name,
     about: say.stories.inOrder,
-    stories: DESIGNS[design].stories.flatMap((story) => all.filter(({ id }) => id === story)),
+    stories: PUBLISHED_DESIGNS[design].stories.flatMap((story) => all.filter(({ id }) => id === story)),
   };
 }

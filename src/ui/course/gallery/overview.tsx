@@ -1,12 +1,12 @@
 import { useRef, useState } from 'react';
-import type { DesignId } from '../../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { say } from '../../strings/index.ts';
-import { DesignCards } from './design-cards.tsx';
-import { designFilter, topicFilters } from './filters.ts';
+import { CourseCards } from './design-cards.tsx';
+import { storyFilterForDesign, topicFilters } from './filters.ts';
 import type { StoryFilter } from './filters.ts';
 import { StoryList } from './story-list.tsx';
-import { foldVariations } from './variations.ts';
+import { nestStoryVariations } from './variations.ts';
 
 interface OverviewProps {
   readonly all: readonly StoryMatch[];
@@ -15,7 +15,7 @@ interface OverviewProps {
 }
 
 /** The gallery while nothing is typed: the course, and the library one topic at a time. */
-export function Overview({ all, onOpen, onOpenBug }: OverviewProps) {
+export function GalleryOverview({ all, onOpen, onOpenBug }: OverviewProps) {
   const [topics] = useState(() => topicFilters(all));
   const [chosen, setChosen] = useState(topics[0]);
   const library = useRef<HTMLDivElement>(null);
@@ -27,14 +27,14 @@ export function Overview({ all, onOpen, onOpenBug }: OverviewProps) {
     const top = current?.closest('.sheet-body')?.getBoundingClientRect().top ?? 0;
     if (current !== null && current.getBoundingClientRect().top < top) current.scrollIntoView();
   };
-  const listDesign = (design: DesignId) => {
-    setChosen(designFilter(all, design));
+  const listDesign = (design: PublishedDesignId) => {
+    setChosen(storyFilterForDesign(all, design));
     library.current?.scrollIntoView();
     list.current?.focus({ preventScroll: true });
   };
   return (
     <>
-      <DesignCards onOpen={onOpen} onList={listDesign} />
+      <CourseCards onOpen={onOpen} onList={listDesign} />
       <div ref={library} className="gallery-library">
         <fieldset aria-label={say.stories.topics}>
           {topics.map((topic) => (
@@ -54,7 +54,7 @@ export function Overview({ all, onOpen, onOpenBug }: OverviewProps) {
             <p>{chosen?.about}</p>
           </div>
           <StoryList
-            stories={chosen?.isTopic ? foldVariations(chosen.stories) : (chosen?.stories ?? [])}
+            stories={chosen?.isTopic ? nestStoryVariations(chosen.stories) : (chosen?.stories ?? [])}
             onOpen={chosen?.isBugs ? onOpenBug : onOpen}
           />
         </section>

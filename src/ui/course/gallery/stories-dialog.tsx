@@ -11,7 +11,7 @@ import { bugHref, realBugOf } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 import { ModalDialog } from '../../widgets/dialog.tsx';
 import { useSize } from '../../widgets/canvas-layer.tsx';
-import { Overview } from './overview.tsx';
+import { GalleryOverview } from './overview.tsx';
 import { StoryList } from './story-list.tsx';
 import './gallery.css';
 
@@ -91,7 +91,7 @@ export function StoriesDialog() {
             <StoryList stories={found} onOpen={open} />
           </section>
         ) : (
-          <Overview all={found} onOpen={open} onOpenBug={openBug} />
+          <GalleryOverview all={found} onOpen={open} onOpenBug={openBug} />
         )}
       </div>
     </ModalDialog>

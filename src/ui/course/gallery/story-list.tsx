@@ -2,7 +2,7 @@ import { bugsOf } from '../../../scenario/library/known-bugs.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { useUi } from '../../state/context.ts';
 import { say, translateStory } from '../../strings/index.ts';
-import { RECORDINGS, Thumbnail } from './thumbnail.tsx';
+import { THUMBNAIL_RECORDINGS, Thumbnail } from './thumbnail.tsx';
 
 /** A vertical list of stories with their descriptions. */
 export function StoryList({
@@ -67,5 +67,5 @@ export function StoryList({
 }
 
 function factsOf(id: string, level: StoryMatch['level']): string {
-  return `${say.stories.levels[level]} · ${say.stories.duration(RECORDINGS[id]?.seconds ?? 0)}`;
+  return `${say.stories.levels[level]} · ${say.stories.duration(THUMBNAIL_RECORDINGS[id]?.seconds ?? 0)}`;
 }

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { readRecordings } from './thumbnails.ts';
 import text from './thumbnails.json?raw';
-import { SubjectPicture } from '../../pictures/subject-picture.tsx';
+import { StoryDiagram } from '../../pictures/subject-picture.tsx';
 
-export const RECORDINGS = readRecordings(text);
+export const THUMBNAIL_RECORDINGS = readRecordings(text);
 
 /** A thumbnail of a story's main picture at its key moment. It is drawn only once it comes into view. */
 export function Thumbnail({ id }: { id: string }) {
@@ -16,7 +16,7 @@ export function Thumbnail({ id }: { id: string }) {
     if (box.current !== null) observer.observe(box.current);
     return () => observer.disconnect();
   }, []);
-  const picture = RECORDINGS[id]?.picture;
+  const picture = THUMBNAIL_RECORDINGS[id]?.picture;
   return (
     <span
       ref={box}
@@ -24,7 +24,7 @@ export function Thumbnail({ id }: { id: string }) {
       data-thumbnail={id}
       className="thumbnail flex aspect-[16/9] w-full overflow-hidden bg-paper p-3"
     >
-      {isNear && picture !== undefined && <SubjectPicture picture={picture} hasLabels={false} />}
+      {isNear && picture !== undefined && <StoryDiagram picture={picture} hasLabels={false} />}
     </span>
   );
 }

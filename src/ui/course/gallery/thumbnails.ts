@@ -9,14 +9,14 @@ export interface StoryRecording {
   readonly picture: PictureData;
 }
 
-export type Recordings = Readonly<Record<string, StoryRecording>>;
+export type RecordingsByStoryId = Readonly<Record<string, StoryRecording>>;
 
 /** Serializes the recordings as JSON, with one story on each line. */
-export function writeRecordings(all: Recordings): string {
+export function writeRecordings(all: RecordingsByStoryId): string {
   const lines = Object.entries(all).map(([id, each]) => `"${id}":${JSON.stringify(each)}`);
   return `{\n${lines.join(',\n')}\n}\n`;
 }
 
-export function readRecordings(text: string): Recordings {
-  return JSON.parse(text) as Recordings;
+export function readRecordings(text: string): RecordingsByStoryId {
+  return JSON.parse(text) as RecordingsByStoryId;
 }

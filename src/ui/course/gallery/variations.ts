@@ -35,7 +35,7 @@ const VARIATIONS: Readonly<Record<string, readonly string[] | undefined>> = {
 } satisfies Partial<Record<StoryId, readonly StoryId[]>>;
 
 /** Nests each variation under its main story, if that story is in the list. */
-export function foldVariations<Story extends { readonly id: string }>(stories: readonly Story[]) {
+export function nestStoryVariations<Story extends { readonly id: string }>(stories: readonly Story[]) {
   const rows = stories.map((story) => ({
     ...story,
     variations: (VARIATIONS[story.id] ?? []).flatMap((variation) =>

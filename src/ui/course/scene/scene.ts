@@ -33,7 +33,7 @@ export interface MajorityTally {
 }
 
 /** The picture that the first steps of the Basics course draw, as plain data. */
-export interface BasicsScene {
+export interface RaftBasicsScene {
   readonly now: SimTime;
   readonly stores: readonly SceneStore[];
   /** The newest writes, as many as the scene has room for. */
@@ -45,7 +45,7 @@ export interface BasicsScene {
 }
 
 /** The state of a run with one Region at one time. `records` are the trace records of the Region's Raft log. */
-export interface SceneInput {
+export interface RaftBasicsSceneInput {
   readonly frame: Frame;
   readonly records: readonly TraceRecord[];
   readonly commands: readonly ScenarioCommand[];
@@ -53,10 +53,10 @@ export interface SceneInput {
 }
 
 /** Builds the scene for a moment of the run. It shows up to three writes, or two if an election's timers and messages need room. */
-export function buildBasicsScene(
-  { frame, records, commands, now }: SceneInput,
+export function buildRaftBasicsScene(
+  { frame, records, commands, now }: RaftBasicsSceneInput,
   showsElection: boolean,
-): BasicsScene {
+): RaftBasicsScene {
   const ids = frame.stores.map(({ id }) => id);
   const puts = writeProgressAt(records, commands, ids, now).slice(showsElection ? -2 : -3);
   const stores = frame.stores.map((store) => storeIn(frame, store));

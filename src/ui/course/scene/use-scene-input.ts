@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react';
 import { useSignalRuleScreenReady } from '../../breaking/use-break-result.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { drawnStop, stopsOf, type Lesson } from '../../state/lesson.ts';
-import type { SceneInput } from './scene.ts';
+import { lessonStopForDrawing, timedLessonStopsOf, type Lesson } from '../../state/lesson.ts';
+import type { RaftBasicsSceneInput } from './scene.ts';
 import { runToEndWithoutRule } from './without-rule.ts';
 
 /**
  * Returns the state that the Basics picture draws: the open run at the time shown or, when the lesson pauses to turn a rule off, the end of
  * the run without that rule. Null until that state is ready.
  */
-export function useSceneInput(lesson: Lesson): SceneInput | null {
+export function useSceneInput(lesson: Lesson): RaftBasicsSceneInput | null {
   const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
   const broken = useBrokenEnd(lesson);
-  if (drawnStop(lesson)?.without !== undefined) return broken;
+  if (lessonStopForDrawing(lesson)?.without !== undefined) return broken;
   // The trace records arrive a little after the frame, so use their time. At the frame's time, an answered write could seem to be waiting.
   return frame && log && { frame, records: log.records, commands, now: log.wantedAt };
 }
@@ -21,11 +21,12 @@ export function useSceneInput(lesson: Lesson): SceneInput | null {
  * Returns the end of the lesson's run with its rule off, or null until ready. A spare engine computes it while the user reads the lesson's
  * earlier parts.
  */
-function useBrokenEnd(lesson: Lesson): SceneInput | null {
+function useBrokenEnd(lesson: Lesson): RaftBasicsSceneInput | null {
   const page = usePage();
   const { run } = lesson;
-  const { without: rule, at = 0 } = stopsOf(lesson).find(({ without }) => without !== undefined) ?? {};
-  const [end, setEnd] = useState<{ rule: string; moment: SceneInput } | null>(null);
+  const { without: rule, at = 0 } =
+    timedLessonStopsOf(lesson).find(({ without }) => without !== undefined) ?? {};
+  const [end, setEnd] = useState<{ rule: string; moment: RaftBasicsSceneInput } | null>(null);
   const moment = end !== null && end.rule === rule ? end.moment : null;
   useSignalRuleScreenReady(rule ?? '', moment !== null);
   useEffect(() => {

@@ -4,10 +4,10 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withRuleSwitched } from '../../../scenario/rules/index.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
 import { traceKindsFor } from '../../subjects/trace-kinds.ts';
-import { fetchSubjectRecords, type Subject } from '../../subjects/subject.ts';
-import type { SceneInput } from './scene.ts';
+import { fetchRecordsForDiagram, type StoryDiagramSubject } from '../../subjects/subject.ts';
+import type { RaftBasicsSceneInput } from './scene.ts';
 
-const LOG: Subject = { is: 'log', region: 1, line: null };
+const LOG: StoryDiagramSubject = { is: 'log', region: 1, line: null };
 const BUDGET_MS = 200;
 
 /**
@@ -19,7 +19,7 @@ export async function runToEndWithoutRule(
   run: ScenarioDoc,
   rule: string,
   stopAt: SimTime,
-): Promise<SceneInput> {
+): Promise<RaftBasicsSceneInput> {
   const broken = { ...run, rules: withRuleSwitched(run.rules, rule, false), stopOnViolation: false };
   const loaded = await engine.load(broken, null, traceKindsFor(LOG));
   if (!loaded.ok) throw new Error(loaded.error);
@@ -29,6 +29,6 @@ export async function runToEndWithoutRule(
   };
   const { rounds } = await frameAt(stopAt);
   const frame = await frameAt(run.untilUs);
-  const records = await fetchSubjectRecords(LOG, frame.at, (filter) => engine.trace(filter));
+  const records = await fetchRecordsForDiagram(LOG, frame.at, (filter) => engine.trace(filter));
   return { frame: { ...frame, rounds }, records, commands: run.commands, now: frame.at };
 }

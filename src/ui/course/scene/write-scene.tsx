@@ -9,7 +9,7 @@ import { say } from '../../strings/index.ts';
 import type { KeyWrite } from '../../subjects/replicas.ts';
 import { MessageArrows, SpeechBubble, ElectionTimerDial } from './election.tsx';
 import { positionStyle } from './position-style.ts';
-import { buildBasicsScene, type BasicsScene, type SceneStore } from './scene.ts';
+import { buildRaftBasicsScene, type RaftBasicsScene, type SceneStore } from './scene.ts';
 import { useSceneInput } from './use-scene-input.ts';
 import type { WriteProgress } from './writes.ts';
 import './write-scene.css';
@@ -18,12 +18,12 @@ import './write-scene.css';
 const timeOf = (us: number) => briefDuration(us).replace(' ', '\u00a0');
 
 /** The picture of the cluster in the Basics lessons: the client's writes, each store's role, disk and log, and the tally towards a majority. */
-export function BasicsSceneView({ lesson }: { lesson: Lesson }) {
+export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
   const moment = useSceneInput(lesson);
   if (moment === null) return null;
   const words = say.course.scene;
   const { showsElection = false, showsTimers = false } = lesson.panes;
-  const scene = buildBasicsScene(moment, showsElection);
+  const scene = buildRaftBasicsScene(moment, showsElection);
   const { now, stores, puts, talk, staleRead } = scene;
   const newest = puts.at(-1);
   const committed = puts.findLastIndex(({ isCommitted }) => isCommitted);
@@ -82,7 +82,7 @@ function Request({ put, slot, now, isNewest }: RequestProps) {
 }
 
 interface StoreProps {
-  readonly scene: BasicsScene;
+  readonly scene: RaftBasicsScene;
   readonly store: SceneStore;
   readonly row: number;
   readonly panes: PaneOptions;
@@ -145,7 +145,7 @@ function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: numb
  * Shows how many stores count towards a majority. When it counts the disks that hold a committed write, it also draws the reply's path back
  * to the client.
  */
-function Count({ scene: { count, puts }, put }: { scene: BasicsScene; put: WriteProgress }) {
+function Count({ scene: { count, puts }, put }: { scene: RaftBasicsScene; put: WriteProgress }) {
   const words = say.course.scene.counts[count.of];
   const { dots } = count;
   const yes = dots.filter((dot) => dot === 'yes').length;

@@ -9,7 +9,7 @@ import type { ReplicaLogEntry, KeyWrite } from '../../subjects/replicas.ts';
 const FRESH_US = 300_000;
 
 /** The state of one store's copy of a write. */
-export interface WriteCopy {
+export interface ReplicaWriteState {
   /**
    * The copy is `missing` once the write is committed without this store, and `ignored` once the leader has committed another entry at its
    * index.
@@ -25,7 +25,7 @@ export interface WriteCopy {
 export interface WriteProgress extends KeyWrite {
   readonly at: SimTime;
   /** Each store's copy of the write, in the order of the stores; null if the write has not reached that store and is not committed yet. */
-  readonly copies: readonly (WriteCopy | null)[];
+  readonly copies: readonly (ReplicaWriteState | null)[];
   readonly isCommitted: boolean;
   /** The write's latency; null while the client still waits for the answer. */
   readonly answeredUs: number | null;
@@ -59,7 +59,7 @@ export function writeProgressAt(
     const term = Math.max(...held.map((entry) => entry?.term ?? 0));
     const isCommitted = held.some((entry, i) => entry !== undefined && entry.index <= (logs[i]?.commit ?? 0));
     const answer = told.find((each) => each.at >= at && isSame(each));
-    const copies = held.map((entry, i): WriteCopy | null => {
+    const copies = held.map((entry, i): ReplicaWriteState | null => {
       if (entry === undefined) {
         if (among(logs[i]?.lost) !== undefined) return { state: 'lost', savedUs: null };
         return isCommitted ? { state: 'missing', savedUs: null } : null;

@@ -1,12 +1,12 @@
 import type { Action } from '../../../model/command.ts';
-import type { ExperimentState, CommandWriteProgress } from '../../../model/experiment.ts';
-import type { Flow, FlowSpec } from '../../../model/flow.ts';
+import type { ExperimentState, UserWriteProgress } from '../../../model/experiment.ts';
+import type { MessageFlow, MessageFlowSpec } from '../../../model/flow.ts';
 import { computeNodeNumberOf } from '../../narration/design-verbs/views.ts';
-import type { Episode } from '../../narration/episode.ts';
+import type { CommandEpisode } from '../../narration/episode.ts';
 import type { ProtocolStep } from '../../narration/evidence.ts';
 import { stripMarkup } from '../../narration/markup.ts';
-import { describeEpisode } from '../../narration/describe-episode.ts';
-import type { EpisodeContext } from '../../narration/describe-episode.ts';
+import { describeCommandEpisode } from '../../narration/describe-episode.ts';
+import type { EpisodeNarrationInput } from '../../narration/describe-episode.ts';
 import { followUserWrite } from '../../narration/write-steps.ts';
 
 /**
@@ -21,7 +21,7 @@ export interface DescribedAction {
   readonly title: string;
   /** The steps that have happened, in the order of `spec.steps`, followed by the steps that are still expected. */
   readonly steps: readonly ProtocolStep[];
-  readonly spec: FlowSpec;
+  readonly spec: MessageFlowSpec;
   readonly isFinished: boolean;
 }
 
@@ -42,11 +42,14 @@ function isBeyondRule(action: Action): boolean {
  * for example if the narration has no steps for it.
  */
 export function describeLastAction(
-  episode: Episode,
+  episode: CommandEpisode,
   experiment: ExperimentState | null,
-  moment: EpisodeContext & { readonly ownWrite: CommandWriteProgress | null; readonly isDurable: boolean },
+  moment: EpisodeNarrationInput & {
+    readonly ownWrite: UserWriteProgress | null;
+    readonly isDurable: boolean;
+  },
 ): DescribedAction | null {
-  const told = describeEpisode(episode, experiment, moment);
+  const told = describeCommandEpisode(episode, experiment, moment);
   const write = followUserWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
   // After a later action, the narration keeps showing the steps of the user's earlier write. The sequence diagram must show the later
   // action instead.
@@ -64,7 +67,10 @@ export function describeLastAction(
 }
 
 /** True if an action's sequence diagram has a readable number of arrows and lanes. Otherwise the diagram of all messages is shown instead. */
-export function isFlowWorthDrawing({ isFinished }: DescribedAction, flow: Flow | null): flow is Flow {
+export function isFlowWorthDrawing(
+  { isFinished }: DescribedAction,
+  flow: MessageFlow | null,
+): flow is MessageFlow {
   if (flow === null || flow.arrows.length > ARROWS.most || flow.lanes.length > LANES_MAX) return false;
   return flow.arrows.length >= ARROWS.least || !isFinished;
 }

@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest';
-import type { FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts';
+import type { MessageFlowArrow, MessageFlowLane, MessageFlowRole } from '../../../model/flow.ts';
 import { buildFlowDiagram } from './columns.ts';
 import { makeTestMessage } from './testing.ts';
 
 /** Returns the text of each column of a flow whose only step happened at `stepAt`, or is still expected if that is null. */
-function wordsOf(arrows: readonly FlowArrow[], stepAt: number | null = null, roles: FlowLane['roles'] = []) {
+function wordsOf(
+  arrows: readonly MessageFlowArrow[],
+  stepAt: number | null = null,
+  roles: MessageFlowLane['roles'] = [],
+) {
   const lanes = [1, 2, 3].map((i) => ({
     id: `store-${i}`,
     processes: [`store-${i}`],
@@ -50,13 +54,13 @@ test('repeats are counted, and a pause is a wait with its timer', () => {
   ]);
 });
 
-test.each<[Partial<FlowRole>, string]>([
+test.each<[Partial<MessageFlowRole>, string]>([
   [{ leads: [4], campaigns: [7] }, 'leads Region 4, candidate for 7'],
   [{ isOwner: true, spans: ['Replicating', 'Replicating'] }, 'owner, runs 2 spans'],
   [{ spans: ['Prepare'] }, 'prepares a span'],
   [{ spans: ['Replicating', 'Commit'] }, 'takes over 2 spans'],
   [{ health: 'paused', leads: [4] }, 'frozen'],
 ])('the role %j reads “%s”', (role, words) => {
-  const none: FlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };
+  const none: MessageFlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };
   expect(wordsOf([], null, [{ ...none, ...role, at: -1, timer: '' }])).toEqual([words, 'done']);
 });

@@ -1,4 +1,4 @@
-import type { Flow, FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts';
+import type { MessageFlow, MessageFlowArrow, MessageFlowLane, MessageFlowRole } from '../../../model/flow.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { serverName } from '../../base/server-name.ts';
@@ -22,7 +22,7 @@ interface Timed {
 export interface LaneArrow {
   readonly from: number;
   readonly to: number;
-  readonly message: FlowArrow;
+  readonly message: MessageFlowArrow;
 }
 
 export type FlowColumn = Timed &
@@ -44,7 +44,10 @@ export interface FlowDiagram {
   readonly columns: readonly FlowColumn[];
 }
 
-export function buildFlowDiagram({ title, steps, spec: { from } }: DescribedAction, flow: Flow): FlowDiagram {
+export function buildFlowDiagram(
+  { title, steps, spec: { from } }: DescribedAction,
+  flow: MessageFlow,
+): FlowDiagram {
   const laneOf = (process: ProcessId) => flow.lanes.findIndex(({ processes }) => processes.includes(process));
   const events: FlowColumn[] = [
     ...steps.map((step, i): FlowColumn => {
@@ -84,12 +87,15 @@ export function buildFlowDiagram({ title, steps, spec: { from } }: DescribedActi
   return { title, from, lanes, columns: withWaits(joined(ordered).map(withCount), from) };
 }
 
-function nameOf({ id }: FlowLane): string {
+function nameOf({ id }: MessageFlowLane): string {
   const shared: Readonly<Record<string, string>> = messageStrings().lanes;
   return shared[id] ?? (id.startsWith('r-') ? id : serverName(id));
 }
 
-function tellRole({ health, leads, campaigns, isOwner, spans }: FlowRole): { words: string; look: string } {
+function tellRole({ health, leads, campaigns, isOwner, spans }: MessageFlowRole): {
+  words: string;
+  look: string;
+} {
   const { roles, comma } = messageStrings();
   if (health !== 'up') return { words: roles[health], look: 'down' };
   const isMoving = spans.some((state) => state !== 'Replicating');

@@ -1,19 +1,19 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { CSSProperties, ReactNode, RefObject } from 'react';
-import type { Flow } from '../../../model/flow.ts';
+import type { MessageFlow } from '../../../model/flow.ts';
 import { copyText } from '../../base/clipboard.ts';
 import { saveFile } from '../../base/file.ts';
 import { exportImage } from '../../image/picture.ts';
 import { imageAttributionFor } from '../../image/attribution.ts';
-import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/drawing.ts';
 import { LaneDiagram } from '../../lanes/lanes.tsx';
 import { rectStyle } from '../../stage/stage-button.tsx';
 import { usePage, useUi } from '../../state/context.ts';
 import { formatCount } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import { coloursFor, useSize } from '../../widgets/canvas-layer.tsx';
-import { familyColour } from '../families.tsx';
-import { cardLines, messageStrings } from '../labels.ts';
+import { messageFamilyColour } from '../families.tsx';
+import { messageHoverCardLines, messageStrings } from '../labels.ts';
 import { HoverCard } from '../spacetime-labels.tsx';
 import type { DescribedAction } from './action.ts';
 import { buildFlowDiagram } from './columns.ts';
@@ -22,11 +22,11 @@ import './flow.css';
 import { layoutFlow, minFlowHeight } from './layout.ts';
 import type { FlowDiagramLayout } from './layout.ts';
 import { flowToMermaid } from './mermaid.ts';
-import { FONT } from './place.ts';
+import { LABEL_FONT } from './place.ts';
 
 interface Props {
   readonly action: DescribedAction;
-  readonly flow: Flow;
+  readonly flow: MessageFlow;
   readonly isBehind: boolean;
   /** The control that switches to the diagram of all messages. */
   readonly children: ReactNode;
@@ -36,7 +36,7 @@ interface Props {
  * The messages of one action as a sequence diagram. Events after the playhead are faint, and events that the run has not reached are left
  * out.
  */
-export function FlowView({ action, flow, isBehind, children }: Props) {
+export function MessageFlowView({ action, flow, isBehind, children }: Props) {
   const pane = useRef<HTMLDivElement>(null);
   const figure = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
@@ -47,7 +47,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
   }));
   const told = useMemo(() => buildFlowDiagram(action, flow), [action, flow]);
   const layout = useMemo(
-    () => layoutFlow(told, size, (family) => familyColour(family, coloursFor(theme))),
+    () => layoutFlow(told, size, (family) => messageFamilyColour(family, coloursFor(theme))),
     [told, size, theme],
   );
   const [playhead, reached] = [layout.edgeAt(at), layout.edgeAt(Math.max(at, newest))];
@@ -80,8 +80,8 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
             width={layout.w}
             height={layout.h}
             aria-hidden="true"
-            fontSize={FONT.px}
-            fontWeight={FONT.weight}
+            fontSize={LABEL_FONT.px}
+            fontWeight={LABEL_FONT.weight}
           >
             <LaneDiagram drawing={layout.drawing} edge={reached} />
           </svg>
@@ -107,7 +107,7 @@ function Arrows({ told, layout, edge }: { told: FlowDiagram; layout: FlowDiagram
     if (column.is !== 'arrows' || x >= edge) return null;
     const { label, line } = layout.targetsOf(placed);
     const [senders, receivers] = [column.arrows.map(({ from }) => from), column.arrows.map(({ to }) => to)];
-    const lines = column.arrows.slice(0, 1).flatMap(({ message }) => cardLines(message));
+    const lines = column.arrows.slice(0, 1).flatMap(({ message }) => messageHoverCardLines(message));
     return (
       <div key={i} data-not-pictured="">
         <button
@@ -208,7 +208,7 @@ function usePlayheadInView(pane: RefObject<HTMLElement | null>, x: number): void
   useEffect(() => {
     const { current } = pane;
     if (current === null || !isPlaying) return;
-    if (x < current.scrollLeft + LANE_NAMES_PX || x > current.scrollLeft + current.clientWidth)
+    if (x < current.scrollLeft + LANE_NAMES_WIDTH_PX || x > current.scrollLeft + current.clientWidth)
       current.scrollTo({ left: x - current.clientWidth / 2 });
   }, [pane, x, isPlaying]);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/drawing.ts';
 import type { FlowColumn } from './columns.ts';
 import { laneGapsCrossed, INSET_PX, placeColumns, labelWidth } from './place.ts';
 import { makeArrowColumn, makeRoleColumn, makeStepColumn, testDiagram } from './testing.ts';
@@ -39,14 +39,14 @@ test('a role from before the command begins at the names, and a later one at its
     makeStepColumn(5, 0, 'elected'),
     makeRoleColumn(5, 0, 'follows'),
   );
-  expect([before?.x, after?.x]).toEqual([LANE_NAMES_PX, mark?.x]);
-  expect(mark?.x).toBeGreaterThan(LANE_NAMES_PX + INSET_PX.bar + labelWidth('leads'));
+  expect([before?.x, after?.x]).toEqual([LANE_NAMES_WIDTH_PX, mark?.x]);
+  expect(mark?.x).toBeGreaterThan(LANE_NAMES_WIDTH_PX + INSET_PX.bar + labelWidth('leads'));
 });
 
 test('columns spread to fill the room, and widen it where their labels need more', () => {
   const flow = testDiagram(makeArrowColumn(0, 0, 1, LONG), makeArrowColumn(1, 1, 0, LONG));
   const [narrow, wide] = [placeColumns(flow, 100), placeColumns(flow, 1_000)];
-  expect(narrow.width).toBeGreaterThan(LANE_NAMES_PX + 2 * labelWidth(LONG));
+  expect(narrow.width).toBeGreaterThan(LANE_NAMES_WIDTH_PX + 2 * labelWidth(LONG));
   expect(wide.width).toBe(1_000);
   expect(wide.placed[1]?.x).toBeGreaterThan(narrow.placed[1]?.x ?? Infinity);
 });

@@ -1,15 +1,15 @@
 import { textWidth } from '../../base/text-width.ts';
-import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/drawing.ts';
 import type { FlowColumn, FlowDiagram } from './columns.ts';
 
-export const FONT = { px: 11.5, weight: 600 };
+export const LABEL_FONT = { px: 11.5, weight: 600 };
 export const DOT_PX = 8;
 /** The distance in pixels from an arrow to its label, and from the start of a bar to its text. */
 export const INSET_PX = { label: 7, bar: 12 };
 /** The most extra space, in pixels, that is put between columns to fill the width. */
 const AIR_PX = 48;
 
-export const labelWidth = (words: string) => textWidth(words, FONT);
+export const labelWidth = (words: string) => textWidth(words, LABEL_FONT);
 
 /** A column of the flow diagram with its position. An arrow's label is drawn in the space below lane number `gap`. */
 export interface PlacedColumn {
@@ -42,7 +42,7 @@ export function laneGapsCrossed(column: FlowColumn): number[] {
 /** Assigns each column its x. A label extends to the right of its column, and a later column that would cross the label is moved past it. */
 class Row {
   readonly placed: PlacedColumn[] = [];
-  private x = LANE_NAMES_PX;
+  private x = LANE_NAMES_WIDTH_PX;
   /** The x from which the row of step labels is free. `laneFree` and `gapFree` hold the same for each lane, and for the gap below it. */
   private headFree = 0;
   private readonly laneFree = new Map<number | null, number>();
@@ -94,7 +94,7 @@ class Row {
    */
   private placeRole({ at, lane, words }: FlowColumn & { is: 'role' }): number {
     const step = this.placed.findLast(({ column }) => column.is === 'step' && column.at === at);
-    const start = at < this.told.from ? LANE_NAMES_PX : (step?.x ?? this.x + 4);
+    const start = at < this.told.from ? LANE_NAMES_WIDTH_PX : (step?.x ?? this.x + 4);
     const x = Math.max(start, this.laneFree.get(lane) ?? 0);
     this.laneFree.set(lane, words === '' ? x : x + INSET_PX.bar + labelWidth(words) + DOT_PX + 4);
     this.x = Math.max(this.x, x);

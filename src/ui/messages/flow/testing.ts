@@ -1,4 +1,4 @@
-import type { FlowArrow } from '../../../model/flow.ts';
+import type { MessageFlowArrow } from '../../../model/flow.ts';
 import type { FlowColumn, FlowDiagram } from './columns.ts';
 
 /** Builds a test message between two stores that takes 100 µs. */
@@ -7,8 +7,8 @@ export function makeTestMessage(
   from: number,
   to: number,
   what: string,
-  more: Partial<FlowArrow> = {},
-): FlowArrow {
+  more: Partial<MessageFlowArrow> = {},
+): MessageFlowArrow {
   return {
     ...{ at, dueAt: at + 100, timer: '', seq: at, from: `store-${from}`, to: `store-${to}` },
     ...{ fate: 'arrives', family: 'raft', content: { what, of: [], name: what, facts: [] }, count: 1 },
@@ -21,7 +21,7 @@ export function makeArrowColumn(
   from: number,
   to: number,
   words: string,
-  more: Partial<FlowArrow> = {},
+  more: Partial<MessageFlowArrow> = {},
 ): FlowColumn {
   const arrows = [{ from, to, message: makeTestMessage(at, from, to, words, more) }];
   return { is: 'arrows', at, timer: '', words, arrows };

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ExperimentState } from '../../../model/experiment.ts';
-import type { Flow } from '../../../model/flow.ts';
+import type { MessageFlow } from '../../../model/flow.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { isImportedScenario } from '../../../scenario/document/imported.ts';
-import { designOf } from '../../../scenario/library/design-of.ts';
+import { publishedDesignOf } from '../../../scenario/library/design-of.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
-import { episodeAt, episodesOf } from '../../narration/episode.ts';
-import type { Episode } from '../../narration/episode.ts';
+import { commandEpisodeAt, groupCommandsIntoEpisodes } from '../../narration/episode.ts';
+import type { CommandEpisode } from '../../narration/episode.ts';
 import { areCommitsDurable } from '../../narration/write-steps.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
@@ -27,7 +27,7 @@ const AHEAD_US = 400_000;
  */
 export type FlowState = { readonly isBehind: boolean } & (
   | { readonly is: 'none' | 'pending' | 'too-little' }
-  | { readonly is: 'drawn'; readonly action: DescribedAction; readonly flow: Flow }
+  | { readonly is: 'drawn'; readonly action: DescribedAction; readonly flow: MessageFlow }
 );
 
 const PENDING: FlowState = { is: 'pending', isBehind: true };
@@ -53,7 +53,7 @@ export function useLastActionFlow(): FlowState {
           frame,
           now,
           marks,
-          design: designOf(scenario),
+          design: publishedDesignOf(scenario),
           ownWrite,
           isDurable: areCommitsDurable(scenario),
         });
@@ -68,7 +68,9 @@ export function useLastActionFlow(): FlowState {
     : { is: 'too-little', isBehind };
 }
 
-function flowQuestion(action: DescribedAction): Question<{ action: DescribedAction; flow: Flow | null }> {
+function flowQuestion(
+  action: DescribedAction,
+): Question<{ action: DescribedAction; flow: MessageFlow | null }> {
   return {
     key: JSON.stringify(action.spec),
     async ask(engine) {
@@ -79,7 +81,7 @@ function flowQuestion(action: DescribedAction): Question<{ action: DescribedActi
 }
 
 function experimentQuestion(
-  { spec, lastAt }: Episode,
+  { spec, lastAt }: CommandEpisode,
   now: SimTime,
 ): Question<{ lastAt: SimTime; state: ExperimentState | null }> {
   return {
@@ -98,11 +100,14 @@ function experimentQuestion(
  */
 function useEpisode({ original, scenario, commands, cursor, episode, experiment }: UiState) {
   const episodes = useMemo(
-    () => (original === null || scenario === null ? [] : episodesOf(original, scenario, commands, 0)),
+    () =>
+      original === null || scenario === null
+        ? []
+        : groupCommandsIntoEpisodes(original, scenario, commands, 0),
     [original, scenario, commands],
   );
   const now = Math.floor(cursor);
-  const scripted = episode === null ? episodeAt(episodes, now) : null;
+  const scripted = episode === null ? commandEpisodeAt(episodes, now) : null;
   const { answer, isDue } = useAnswer(scripted && experimentQuestion(scripted, now), commands);
   // Actions on an imported cluster have no narrated steps, and so no sequence diagram.
   if (isImportedScenario(scenario)) return { episode: null, experiment: null, isAsking: false };

@@ -2,12 +2,18 @@ import type { Frame, RegionRow, StoreRow } from '../../../model/frame.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import { refTo, storeOfRef } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
-import { disabledVerb } from '../verbs.ts';
-import type { Verb } from '../verbs.ts';
-import type { VerbContext } from './context.ts';
+import { disabledActionVerb } from '../verbs.ts';
+import type { ActionButtonVerb } from '../verbs.ts';
+import type { ActionButtonVerbInput } from './context.ts';
 
-export function agentVerbs({ scenario, frame, region, selection, usual }: VerbContext): Verb[] {
-  const usualVerb = (wanted: Verb['id']) => usual.filter(({ id }) => id === wanted);
+export function replicationAgentActionVerbs({
+  scenario,
+  frame,
+  region,
+  selection,
+  usual,
+}: ActionButtonVerbInput): ActionButtonVerb[] {
+  const usualVerb = (wanted: ActionButtonVerb['id']) => usual.filter(({ id }) => id === wanted);
   const hasAgents = region !== undefined && scenario.config.replication.mode !== 'leader';
   const agents = hasAgents ? agentsOf(frame, region, storeOfRef(selection)) : [];
   return [
@@ -41,7 +47,7 @@ function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId
  * Returns the button that restarts a dead store of the Region, or null. Its label says "store", because a frame does not say whether that
  * store was a replication agent or the leader.
  */
-function restartVerb({ stores }: Frame, region: RegionRow | undefined): Verb | null {
+function restartVerb({ stores }: Frame, region: RegionRow | undefined): ActionButtonVerb | null {
   const down = stores.find(
     ({ id, health, diskLost }) => region?.stores.includes(id) === true && health === 'down' && !diskLost,
   );
@@ -55,10 +61,10 @@ function restartVerb({ stores }: Frame, region: RegionRow | undefined): Verb | n
   };
 }
 
-function killVerb(region: RegionRow | undefined, [agent]: readonly StoreRow[]): Verb {
+function killVerb(region: RegionRow | undefined, [agent]: readonly StoreRow[]): ActionButtonVerb {
   const { why } = say.story.verbs;
-  if (region?.leader === 0) return disabledVerb('kill-agent', why.noLeader(region.id));
-  if (agent === undefined) return disabledVerb('kill-agent', why.noAgent);
+  if (region?.leader === 0) return disabledActionVerb('kill-agent', why.noLeader(region.id));
+  if (agent === undefined) return disabledActionVerb('kill-agent', why.noAgent);
   return {
     id: 'kill-agent',
     action: { do: 'kill', process: agent.process },
@@ -71,7 +77,7 @@ function cutVerb(
   { stores, faults }: Frame,
   region: RegionRow | undefined,
   agents: readonly StoreRow[],
-): Verb {
+): ActionButtonVerb {
   const { why, target } = say.story.verbs;
   const idOf = (process: string) => stores.find((store) => store.process === process)?.id;
   for (const { id, says } of faults) {
@@ -87,8 +93,8 @@ function cutVerb(
   }
   const leader = stores.find(({ id }) => id === region?.leader);
   const agent = agents.find(({ health }) => health === 'up');
-  if (leader === undefined) return disabledVerb('cut-agent', why.noLeader(region?.id ?? 0));
-  if (agent === undefined) return disabledVerb('cut-agent', why.noAgent);
+  if (leader === undefined) return disabledActionVerb('cut-agent', why.noLeader(region?.id ?? 0));
+  if (agent === undefined) return disabledActionVerb('cut-agent', why.noAgent);
   return {
     id: 'cut-agent',
     action: {

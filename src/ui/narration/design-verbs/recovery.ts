@@ -5,9 +5,9 @@ import { hasRedoLog } from '../../../scenario/document/baselines.ts';
 import { rewindBeforeDisaster } from '../../base/playable.ts';
 import type { RewindTarget } from '../../base/playable.ts';
 import { say } from '../../strings/index.ts';
-import { disabledVerb, rewindingVerb } from '../verbs.ts';
-import type { Verb } from '../verbs.ts';
-import type { VerbContext } from './context.ts';
+import { disabledActionVerb, actionVerbNeedingRewind } from '../verbs.ts';
+import type { ActionButtonVerb } from '../verbs.ts';
+import type { ActionButtonVerbInput } from './context.ts';
 
 const RECOVERIES = [
   ['roll-back', 'undo'],
@@ -15,24 +15,28 @@ const RECOVERIES = [
   ['flashback', 'flashback'],
 ] as const;
 
-export function recoveryVerbs(context: VerbContext): Verb[] {
+export function recoveryActionVerbs(context: ActionButtonVerbInput): ActionButtonVerb[] {
   const { recovery } = context.frame;
-  const disaster: Verb =
+  const disaster: ActionButtonVerb =
     recovery === null
       ? { id: 'disaster', action: { do: 'disaster' }, target: '', about: [] }
-      : rewindingVerb('disaster', rewindBeforeDisaster(recovery));
+      : actionVerbNeedingRewind('disaster', rewindBeforeDisaster(recovery));
   return [disaster, ...RECOVERIES.map(([id, way]) => recoverVerb(id, way, context))];
 }
 
-function recoverVerb(id: Verb['id'], way: RecoveryMethod, { scenario, frame }: VerbContext): Verb {
+function recoverVerb(
+  id: ActionButtonVerb['id'],
+  way: RecoveryMethod,
+  { scenario, frame }: ActionButtonVerbInput,
+): ActionButtonVerb {
   const { why } = say.story.verbs;
   const { recovery } = frame;
-  if (way === 'redo' && !hasRedoLog(scenario)) return disabledVerb(id, why.noRedoLog);
+  if (way === 'redo' && !hasRedoLog(scenario)) return disabledActionVerb(id, why.noRedoLog);
   if (way !== 'redo' && scenario.cluster.changefeeds.every((each) => each.syncpointIntervalUs === undefined))
-    return disabledVerb(id, why.noSyncpoints);
-  if (recovery === null || recovery.way === 'switchover') return disabledVerb(id, why.noDisaster);
+    return disabledActionVerb(id, why.noSyncpoints);
+  if (recovery === null || recovery.way === 'switchover') return disabledActionVerb(id, why.noDisaster);
   const wayBack = wayBackToRecover(recovery, frame.run === 'running');
-  if (wayBack !== null) return rewindingVerb(id, wayBack);
+  if (wayBack !== null) return actionVerbNeedingRewind(id, wayBack);
   return {
     id,
     action: { do: 'recover', way },

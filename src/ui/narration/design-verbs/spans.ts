@@ -6,26 +6,30 @@ import { processOfRef, refTo } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { say } from '../../strings/index.ts';
 import { spansPictureAt } from '../../subjects/spans.ts';
-import { disabledVerb, killVerb } from '../verbs.ts';
-import type { Verb } from '../verbs.ts';
-import type { VerbContext } from './context.ts';
+import { disabledActionVerb, killCaptureActionVerb } from '../verbs.ts';
+import type { ActionButtonVerb } from '../verbs.ts';
+import type { ActionButtonVerbInput } from './context.ts';
 
-export function spanVerbs({ frame, selection, changefeed = null }: VerbContext): Verb[] {
+export function spanActionVerbs({
+  frame,
+  selection,
+  changefeed = null,
+}: ActionButtonVerbInput): ActionButtonVerb[] {
   return [
     addVerb(frame),
     moveVerb(frame, selection, changefeed),
-    killVerb(frame, selection),
+    killCaptureActionVerb(frame, selection),
     ownerVerb(frame),
   ];
 }
 
 /** Returns the button that adds a capture, in the zone with the fewest live captures among the zones that have a store. */
-function addVerb(frame: Frame): Verb {
+function addVerb(frame: Frame): ActionButtonVerb {
   const running = (zone: string) =>
     frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;
   const [zone] = zonesWithStores(frame).toSorted((a, b) => running(a.id) - running(b.id));
   if (zone === undefined || frame.captures.length >= LIMITS.captures)
-    return disabledVerb('add-capture', say.story.verbs.why.captureLimit);
+    return disabledActionVerb('add-capture', say.story.verbs.why.captureLimit);
   return {
     id: 'add-capture',
     action: { do: 'addCapture', az: zone.id },
@@ -35,11 +39,11 @@ function addVerb(frame: Frame): Verb {
 }
 
 /** Returns the button that moves a span from the capture with the most spans to the selected capture, or else to the one with the fewest. */
-function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | null): Verb {
+function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | null): ActionButtonVerb {
   const { why, target } = say.story.verbs;
   const { changefeed, columns } = spansPictureAt(frame, chosen);
   const name = frame.tables === null ? {} : ({ name: 'move-table' } as const);
-  const refused = (reason: string) => ({ ...disabledVerb('move-span', reason), ...name });
+  const refused = (reason: string) => ({ ...disabledActionVerb('move-span', reason), ...name });
   const state = changefeedDeliveryOf(frame, changefeed)?.state ?? 'removed';
   if (state === 'stopped') return refused(why.changefeedPaused);
   if (state === 'failed') return refused(why.changefeedFailed);
@@ -81,10 +85,10 @@ function ownerOf({ captures }: Frame): CaptureRow | undefined {
   return captures.find(({ owner, health }) => owner && health === 'up');
 }
 
-function ownerVerb(frame: Frame): Verb {
+function ownerVerb(frame: Frame): ActionButtonVerb {
   const { why, target } = say.story.verbs;
   const process = ownerOf(frame)?.process;
-  if (process === undefined) return disabledVerb('kill-owner', why.noOwner);
+  if (process === undefined) return disabledActionVerb('kill-owner', why.noOwner);
   return {
     id: 'kill-owner',
     action: { do: 'kill', process },

@@ -3,11 +3,11 @@ import type { Frame } from '../../../model/frame.ts';
 import type { StreamRow, ViewRow } from '../../../model/streaming/rows.ts';
 import { DEFAULT_VIEW, frontendProcessOf, computeProcessOf } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import { refTo, viewOfRef } from '../../base/refs.ts';
+import { refTo, materializedViewOfRef } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
-import { disabledVerb } from '../verbs.ts';
-import type { Verb } from '../verbs.ts';
-import type { VerbContext } from './context.ts';
+import { disabledActionVerb } from '../verbs.ts';
+import type { ActionButtonVerb } from '../verbs.ts';
+import type { ActionButtonVerbInput } from './context.ts';
 
 export const SLOW_VIEW_ROW_US = 150 * US_PER_MS;
 
@@ -35,19 +35,28 @@ interface Placed {
  * Returns the action buttons for materialized views. The buttons act on the selected view, else on a slow one, else on the last. If every
  * streaming cluster has that view, they act in all clusters alike, so that the clusters stay comparable.
  */
-export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'selection'>): Verb[] {
+export function materializedViewActionVerbs({
+  frame,
+  selection,
+}: Pick<ActionButtonVerbInput, 'frame' | 'selection'>): ActionButtonVerb[] {
   const all = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
-  const chosen = viewOfRef(selection, frame) ?? all.find(({ view }) => isSlowView(view)) ?? all.at(-1);
+  const chosen =
+    materializedViewOfRef(selection, frame) ?? all.find(({ view }) => isSlowView(view)) ?? all.at(-1);
   const { why } = say.story.verbs;
   if (chosen === undefined)
     return (['slow-view', 'fail-view', 'kill-node', 'query'] as const).map((id) =>
-      disabledVerb(id, why.noView),
+      disabledActionVerb(id, why.noView),
     );
   const { name } = chosen.view;
   const copies = all.filter(({ view }) => view.name === name);
   const about = copies.map(({ stream }) => refTo.view(stream.id, name));
   const where = copies.length === frame.streams.length ? {} : { stream: chosen.stream.id };
-  const verb = (id: Verb['id'], action: Action): Verb => ({ id, action, target: name, about });
+  const verb = (id: ActionButtonVerb['id'], action: Action): ActionButtonVerb => ({
+    id,
+    action,
+    target: name,
+    about,
+  });
   const stopped = copies.find(({ view }) => !isUp(view.process, frame));
   const obstacle = stopped && why.nodeDown(computeNodeNumberOf(stopped.view.process) ?? '');
   const isRestarting = copies.some(({ view }) => view.state === 'restarting' || view.lacksActor === true);
@@ -56,14 +65,14 @@ export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'sel
   return [
     obstacle === undefined
       ? { ...slow, ...(isSlowView(chosen.view) && { name: 'restore-speed' }) }
-      : disabledVerb('slow-view', obstacle),
+      : disabledActionVerb('slow-view', obstacle),
     obstacle === undefined && !isRestarting
       ? verb('fail-view', { do: 'failActor', view: name, ...where })
-      : disabledVerb('fail-view', obstacle ?? why.restarting(name)),
+      : disabledActionVerb('fail-view', obstacle ?? why.restarting(name)),
     nodeVerb(stopped ?? chosen, copies, frame),
     copies.every(({ stream }) => isUp(frontendProcessOf(stream.id), frame))
       ? verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...where })
-      : disabledVerb('query', why.noFrontend),
+      : disabledActionVerb('query', why.noFrontend),
   ];
 }
 
@@ -71,7 +80,7 @@ function isUp(process: string, { processes }: Frame): boolean {
   return processes.some(({ id, health }) => id === process && health === 'up');
 }
 
-function nodeVerb(placed: Placed, copies: readonly Placed[], { processes }: Frame): Verb {
+function nodeVerb(placed: Placed, copies: readonly Placed[], { processes }: Frame): ActionButtonVerb {
   const healthOf = (id: string) => processes.find((row) => row.id === id)?.health ?? 'up';
   // If the view has moved off a failed compute node, the button still targets that node, so that it can be restarted.
   const nodeFor = ({ stream, view: { process: own, movedFrom } }: Placed) => {

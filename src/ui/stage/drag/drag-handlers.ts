@@ -2,9 +2,9 @@ import type { EntityRef } from '../../../model/inspection.ts';
 import { refTo } from '../../base/refs.ts';
 import { dropTargetsFor } from '../../offers/drops.ts';
 import type { DropTarget } from '../../offers/drops.ts';
-import type { ReadyOffer } from '../../offers/offer.ts';
-import { cutLinkOffers, readyOffersOfKind } from '../../offers/offers.ts';
-import { applyClick } from '../../state/apply-click.ts';
+import type { OfferedOneClickAction } from '../../offers/offer.ts';
+import { offeredCutLinkActions, oneClickActionsOfKind } from '../../offers/offers.ts';
+import { applyClickedAction } from '../../state/apply-click.ts';
 import type { Page } from '../../state/page.ts';
 import type { Point } from '../../base/geometry.ts';
 import { isInDetailMode } from '../../state/tools.ts';
@@ -41,8 +41,8 @@ export function dragHandlers(
         return { ...grab, pulled: at.y - from.y };
     }
   };
-  const carryOut = (offers: readonly ReadyOffer[]) => {
-    for (const { action } of offers) void applyClick(controller, action);
+  const carryOut = (offers: readonly OfferedOneClickAction[]) => {
+    for (const { action } of offers) void applyClickedAction(controller, action);
   };
   const letGo = (grab: DragState) => {
     hold(null);
@@ -60,12 +60,12 @@ export function dragHandlers(
       }
       case 'stroke': {
         const link = linkBetweenZones(zonesAtDragEnds(layout, grab.from, grab.at));
-        if (link !== null) carryOut(cutLinkOffers(frame, link));
+        if (link !== null) carryOut(offeredCutLinkActions(frame, link));
         return;
       }
       case 'zone': {
         const pulled = zoneDragAction(grab.pulled);
-        if (pulled !== null) carryOut(readyOffersOfKind(frame, refTo.zone(grab.zone), pulled));
+        if (pulled !== null) carryOut(oneClickActionsOfKind(frame, refTo.zone(grab.zone), pulled));
       }
     }
   };

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../../model/frame.ts';
 import type { EntityRef } from '../../../model/inspection.ts';
-import { useCheckedOffers } from '../../actions/check-offers.ts';
+import { useCheckedOfferedActions } from '../../actions/check-offers.ts';
 import { dropTargetsFor } from '../../offers/drops.ts';
 import type { DropTarget } from '../../offers/drops.ts';
-import type { ReadyOffer } from '../../offers/offer.ts';
-import { cutLinkOffers, readyOffersOfKind } from '../../offers/offers.ts';
+import type { OfferedOneClickAction } from '../../offers/offer.ts';
+import { offeredCutLinkActions, oneClickActionsOfKind } from '../../offers/offers.ts';
 import { refTo, regionOfRef } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
@@ -36,7 +36,7 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
     () => dropTargetsFor(frame, grab.ref).flatMap((drop) => drop.offers),
     [frame, grab.ref],
   );
-  const drops = dropTargetsFor(frame, grab.ref, useCheckedOffers(offers));
+  const drops = dropTargetsFor(frame, grab.ref, useCheckedOfferedActions(offers));
   const over = drops.find((drop) => drop.store === grab.over);
   const region = regionOfRef(grab.ref) ?? 0;
   return (
@@ -115,8 +115,8 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
 }
 
 function CutWords({ frame, link }: { frame: Frame; link: EntityRef | null }) {
-  const offers = useMemo(() => (link === null ? [] : cutLinkOffers(frame, link)), [frame, link]);
-  const cut = useCheckedOffers(offers)?.find(({ words }) => words === offers[0]?.words) ?? offers[0];
+  const offers = useMemo(() => (link === null ? [] : offeredCutLinkActions(frame, link)), [frame, link]);
+  const cut = useCheckedOfferedActions(offers)?.find(({ words }) => words === offers[0]?.words) ?? offers[0];
   if (cut === undefined) return <Words text={say.drag.strokeHint} />;
   return <Words text={cut.impossible === '' ? cut.words : offerWords(cut)} />;
 }
@@ -126,10 +126,10 @@ function Zone({ grab, frame, layout }: Of<'zone'>) {
   const name = zoneInSentence(frame, grab.zone);
   const pulled = zoneDragAction(grab.pulled);
   const offers = useMemo(
-    () => (pulled === null ? [] : readyOffersOfKind(frame, refTo.zone(grab.zone), pulled)),
+    () => (pulled === null ? [] : oneClickActionsOfKind(frame, refTo.zone(grab.zone), pulled)),
     [frame, grab.zone, pulled],
   );
-  const offer = useCheckedOffers(offers)?.find(({ action }) => action.do === pulled) ?? offers[0];
+  const offer = useCheckedOfferedActions(offers)?.find(({ action }) => action.do === pulled) ?? offers[0];
   if (zone === undefined) return null;
   const possible = offer !== undefined && offer.impossible === '';
   return (
@@ -158,6 +158,6 @@ function outlineOf(isReady: boolean): string {
   return isReady ? 'border-accent bg-accent-soft' : 'border-dashed border-accent';
 }
 
-function offerWords({ words, impossible }: ReadyOffer): string {
+function offerWords({ words, impossible }: OfferedOneClickAction): string {
   return impossible === '' ? say.drag.letGo(words) : `${words}: ${impossible}`;
 }

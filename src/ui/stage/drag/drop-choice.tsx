@@ -1,4 +1,4 @@
-import { OfferMenuItems } from '../../actions/offer-items.tsx';
+import { ActionMenuItems } from '../../actions/offer-items.tsx';
 import type { DropTarget } from '../../offers/drops.ts';
 import type { Point } from '../../base/geometry.ts';
 import { centre } from '../../base/geometry.ts';
@@ -8,7 +8,7 @@ import type { StageLayout } from '../layout.ts';
 import { storeRowRect } from './drag-state.ts';
 
 /** The menu that asks which action is meant, when a drop on a store could mean several. */
-export function DropChoice({
+export function DropActionMenu({
   drop,
   layout,
   onClose,
@@ -26,7 +26,7 @@ export function DropChoice({
       className="offer-menu"
       onClose={onClose}
     >
-      <OfferMenuItems offers={drop.offers} />
+      <ActionMenuItems offers={drop.offers} />
     </Menu>
   );
 }

@@ -7,7 +7,7 @@ import { usePage, useUi } from '../../state/context.ts';
 import { entityRefOfEvent, useListeners } from '../../widgets/listeners.ts';
 import type { StageLayout } from '../layout.ts';
 import { DragOverlay } from './drag-overlay.tsx';
-import { DropChoice } from './drop-choice.tsx';
+import { DropActionMenu } from './drop-choice.tsx';
 import type { DragState } from './drag-state.ts';
 import { dragHandlers } from './drag-handlers.ts';
 
@@ -106,7 +106,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
   return (
     <>
       {frame !== null && grab !== null && <DragOverlay grab={grab} frame={frame} layout={layout} />}
-      {drop !== null && <DropChoice drop={drop} layout={layout} onClose={() => setDrop(null)} />}
+      {drop !== null && <DropActionMenu drop={drop} layout={layout} onClose={() => setDrop(null)} />}
     </>
   );
 }

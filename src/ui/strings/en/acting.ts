@@ -1,5 +1,5 @@
 /** English strings for the actions that a user can take, and for why an action is impossible. */
-export const acting = {
+export const userActionStringsEn = {
   palette: {
     title: 'Commands',
     placeholder: 'Search, or type an action such as splitRegion region=3',

@@ -1,7 +1,7 @@
 import { countWithNoun } from './hunt.ts';
 import { marked } from '../marked.ts';
 
-export const builder = {
+export const builderStringsEn = {
   builder: {
     ownTitle: 'My scenario',
     makeYourOwn: 'Make your own',

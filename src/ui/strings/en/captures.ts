@@ -1,5 +1,5 @@
 /** English strings for the cards of PD, etcd, captures, changefeeds and the downstream cluster. */
-export const captures = {
+export const captureStringsEn = {
   lane: {
     links: 'Links',
     elsewhere: 'Targets',

@@ -1,5 +1,5 @@
 /** English strings for the marks in the cluster's drawing that show why the cluster waits. */
-export const causes = {
+export const causeStringsEn = {
   causes: {
     refused: 'refused',
     asBefore: (region: number) => `old Region ${region}`,

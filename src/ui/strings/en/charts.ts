@@ -5,7 +5,7 @@ const counted = (counts: readonly number[], noun: string) =>
   counts.length === 0 ? [] : [`${counts.join(' and ')} ${noun}${counts.join() === '1' ? '' : 's'}`];
 
 /** English strings for the latency chart and its series. */
-export const charts = {
+export const chartStringsEn = {
   latency: {
     choose: 'Curves of the chart',
     wholeRun: 'Show the whole run',

@@ -1,5 +1,5 @@
 /** English strings for comparing a run with a variant that gets the same client requests. */
-export const compare = {
+export const compareStringsEn = {
   compare: {
     open: 'Compare with another run (a variant) …',
     intro:

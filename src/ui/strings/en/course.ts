@@ -1,4 +1,4 @@
-export const course = {
+export const courseStringsEn = {
   course: {
     title: 'The course',
     about: 'Basics, then five designs, each beside its alternative. Figures are simulated, on Fast timers.',

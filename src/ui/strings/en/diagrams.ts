@@ -1,5 +1,5 @@
 /** English strings for the resolved-ts view (tide), the space-time diagram and the heat map. */
-export const diagrams = {
+export const diagramStringsEn = {
   spacetime: {
     all: 'All messages',
     kinds: 'Kinds',

@@ -2,7 +2,7 @@ import type { ToolId } from '../../../scenario/link/viewpoint.ts';
 import { marked } from '../marked.ts';
 
 /** English strings for the dock and its tools, for the timers, and for waiting while a run is computed. */
-export const dock = {
+export const dockStringsEn = {
   dock: {
     title: 'Tools',
     more: 'More',

@@ -1,5 +1,5 @@
 import { formatTs } from '../../../model/ts.ts';
-import { versionAnswerWords } from '../../../model/words/clients.ts';
+import { keyVersionAnswerTexts } from '../../../model/words/clients.ts';
 import { english } from '../../../model/words/index.ts';
 
 /**
@@ -8,6 +8,6 @@ import { english } from '../../../model/words/index.ts';
  */
 export const engineEn: typeof english = {
   ...english,
-  ...versionAnswerWords(formatTs),
+  ...keyVersionAnswerTexts(formatTs),
   'inspect.label': (id) => (id === 'nothingToDo' ? 'idle PD schedulers' : english['inspect.label'](id)),
 };

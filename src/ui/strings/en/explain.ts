@@ -1,7 +1,7 @@
 import type { GlossaryArea } from '../terms.ts';
 
 /** English strings for the explanatory panels and dialogs: the rules, what is modelled, and the keyboard shortcuts and symbols. */
-export const explain = {
+export const explanatoryPanelStringsEn = {
   rules: {
     areas: {
       raft: 'Raft and Regions',

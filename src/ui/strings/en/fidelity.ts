@@ -1,5 +1,5 @@
 /** English notes on which parts of the real systems are modelled, simplified or left out. The help dialog (`?`) links to them. */
-export const fidelity = {
+export const fidelityStringsEn = {
   fidelityNotes: {
     modelled: {
       releases: [

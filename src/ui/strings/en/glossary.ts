@@ -178,4 +178,4 @@ const meanings: Readonly<Record<TermId, string>> = {
     'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow view delays fewer of the others.',
 };
 
-export const glossary = { meanings };
+export const glossaryStringsEn = { meanings };

@@ -1,5 +1,5 @@
 /** English strings for the help dialog of keyboard shortcuts and symbols. */
-export const guide = {
+export const helpDialogStringsEn = {
   guide: {
     intro:
       'Letters are the physical keys of a US keyboard, so they stand in the same place on every keyboard.',

@@ -5,7 +5,7 @@ export const countWithNoun = (count: number, noun: string): string =>
   `${NUMBERS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
 const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'}`;
 
-export const hunt = {
+export const failureHuntStringsEn = {
   hunt: {
     titleIn: (scenario: string) => `Find the failure: ${scenario}`,
     huntDrawn: 'Hunt for a failure in random scenarios',

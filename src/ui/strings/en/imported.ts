@@ -13,7 +13,7 @@ const steps = (done: number, planned: number, isRestart: boolean) =>
 const MIB = 1_048_576;
 
 /** English sentences that narrate an imported cluster's run. */
-export const imported = {
+export const importedClusterStringsEn = {
   imported: {
     newStore: (number: number) => `new store ${number}`,
     newRegion: (id: number) => `new Region ${id}`,

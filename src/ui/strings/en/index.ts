@@ -1,87 +1,87 @@
 import type { TranslationOf } from '../translation-of.ts';
-import { acting } from './acting.ts';
-import { board } from './board.ts';
-import { breaking } from './breaking.ts';
-import { builder } from './builder.ts';
-import { captures } from './captures.ts';
-import { causes } from './causes.ts';
-import { charts } from './charts.ts';
-import { compare } from './compare.ts';
-import { course } from './course.ts';
+import { userActionStringsEn } from './acting.ts';
+import { importedBoardStringsEn } from './board.ts';
+import { breakRuleStringsEn } from './breaking.ts';
+import { builderStringsEn } from './builder.ts';
+import { captureStringsEn } from './captures.ts';
+import { causeStringsEn } from './causes.ts';
+import { chartStringsEn } from './charts.ts';
+import { compareStringsEn } from './compare.ts';
+import { courseStringsEn } from './course.ts';
 import { violationClause } from './violation-clause.ts';
-import { designs } from './designs.ts';
-import { diagrams } from './diagrams.ts';
-import { dock } from './dock.ts';
-import { explain } from './explain.ts';
-import { fidelity } from './fidelity.ts';
-import { glossary } from './glossary.ts';
-import { guide } from './guide.ts';
-import { hunt } from './hunt.ts';
-import { imported } from './imported.ts';
-import { layouts } from './layouts.ts';
-import { map } from './map.ts';
-import { mechanisms } from './mechanisms.ts';
-import { tradeOff } from './trade-off.ts';
-import { outcome } from './outcome.ts';
-import { panels } from './panels.ts';
-import { paste } from './paste.ts';
-import { pictures } from './pictures.ts';
-import { published } from './published.ts';
-import { reads } from './reads.ts';
-import { recovery } from './recovery.ts';
-import { result } from './result.ts';
-import { share } from './share.ts';
-import { sharing } from './sharing.ts';
-import { shell } from './shell.ts';
-import { stories } from './stories.ts';
-import { story } from './story.ts';
-import { streams } from './streams.ts';
-import { time } from './time.ts';
-import { interactions } from './interactions.ts';
-import { transactions } from './transactions.ts';
+import { designComparisonStringsEn } from './designs.ts';
+import { diagramStringsEn } from './diagrams.ts';
+import { dockStringsEn } from './dock.ts';
+import { explanatoryPanelStringsEn } from './explain.ts';
+import { fidelityStringsEn } from './fidelity.ts';
+import { glossaryStringsEn } from './glossary.ts';
+import { helpDialogStringsEn } from './guide.ts';
+import { failureHuntStringsEn } from './hunt.ts';
+import { importedClusterStringsEn } from './imported.ts';
+import { clusterLayoutStringsEn } from './layouts.ts';
+import { clusterMapStringsEn } from './map.ts';
+import { designLessonStringsEn } from './mechanisms.ts';
+import { tradeOffStringsEn } from './trade-off.ts';
+import { outcomeStringsEn } from './outcome.ts';
+import { panelStringsEn } from './panels.ts';
+import { pasteDialogStringsEn } from './paste.ts';
+import { pictureStringsEn } from './pictures.ts';
+import { publishedResultStringsEn } from './published.ts';
+import { readStringsEn } from './reads.ts';
+import { recoveryStringsEn } from './recovery.ts';
+import { storyResultStringsEn } from './result.ts';
+import { linkAndFileStringsEn } from './share.ts';
+import { shareDialogStringsEn } from './sharing.ts';
+import { appShellStringsEn } from './shell.ts';
+import { storyGalleryStringsEn } from './stories.ts';
+import { storyViewStringsEn } from './story.ts';
+import { streamingStringsEn } from './streams.ts';
+import { timeControlStringsEn } from './time.ts';
+import { interactionStringsEn } from './interactions.ts';
+import { transactionStringsEn } from './transactions.ts';
 
 /** The English strings of the page, merged from one file for each area. The engine's statements and the lazily loaded strings are separate. */
 export const en = {
-  ...acting,
-  ...board,
-  ...breaking,
-  ...builder,
-  ...captures,
-  ...causes,
-  ...charts,
-  ...compare,
-  ...course,
+  ...userActionStringsEn,
+  ...importedBoardStringsEn,
+  ...breakRuleStringsEn,
+  ...builderStringsEn,
+  ...captureStringsEn,
+  ...causeStringsEn,
+  ...chartStringsEn,
+  ...compareStringsEn,
+  ...courseStringsEn,
   damage: violationClause,
-  ...designs,
-  ...diagrams,
-  ...dock,
-  ...explain,
-  ...fidelity,
-  ...glossary,
-  ...guide,
-  ...hunt,
-  ...imported,
-  ...layouts,
-  ...published,
-  ...map,
-  ...mechanisms,
-  ...tradeOff,
-  ...outcome,
-  ...panels,
-  ...paste,
-  ...pictures,
-  ...reads,
-  ...transactions,
-  ...recovery,
-  ...result,
-  ...share,
-  ...sharing,
-  ...shell,
-  ...stories,
-  ...story,
-  ...streams,
-  ...time,
-  ...interactions,
+  ...designComparisonStringsEn,
+  ...diagramStringsEn,
+  ...dockStringsEn,
+  ...explanatoryPanelStringsEn,
+  ...fidelityStringsEn,
+  ...glossaryStringsEn,
+  ...helpDialogStringsEn,
+  ...failureHuntStringsEn,
+  ...importedClusterStringsEn,
+  ...clusterLayoutStringsEn,
+  ...publishedResultStringsEn,
+  ...clusterMapStringsEn,
+  ...designLessonStringsEn,
+  ...tradeOffStringsEn,
+  ...outcomeStringsEn,
+  ...panelStringsEn,
+  ...pasteDialogStringsEn,
+  ...pictureStringsEn,
+  ...readStringsEn,
+  ...transactionStringsEn,
+  ...recoveryStringsEn,
+  ...storyResultStringsEn,
+  ...linkAndFileStringsEn,
+  ...shareDialogStringsEn,
+  ...appShellStringsEn,
+  ...storyGalleryStringsEn,
+  ...storyViewStringsEn,
+  ...streamingStringsEn,
+  ...timeControlStringsEn,
+  ...interactionStringsEn,
 } as const;
 
 export type Strings = TranslationOf<typeof en>;

@@ -46,7 +46,7 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
 };
 
 /** English strings for a message that the user has selected, the user's own write, and an added store. */
-export const interactions = {
+export const interactionStringsEn = {
   arrow: {
     name: (label: string, from: string, to: string) => `${NOUNS[label] ?? label} from ${from} to ${to}`,
     content: (label: string, message: RaftMessageContent) =>

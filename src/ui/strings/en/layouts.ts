@@ -1,4 +1,4 @@
-export const layouts = {
+export const clusterLayoutStringsEn = {
   layouts: {
     compare: 'Compare layouts',
     tryEveryFailure: 'Try every failure',

@@ -1,7 +1,7 @@
 import type { MessageFamily } from '../../../model/frame.ts';
 
 /** English strings for the cluster map, and the names of stores, Regions and other entities that the whole page uses. */
-export const map = {
+export const clusterMapStringsEn = {
   map: {
     families: 'Messages to show',
     family: (name: string, count: number) =>

@@ -3,7 +3,7 @@ import { formatCount } from '../../../model/words/amounts.ts';
 const rows = (count: number) => `${formatCount(count)} ${count === 1 ? 'row' : 'rows'}`;
 
 /** English strings for the series of lessons on each design, and for the pictures of the designs' mechanisms. */
-export const mechanisms = {
+export const designLessonStringsEn = {
   paths: {
     title: 'How it works',
     of: (design: string) => `${design}: how it works`,

@@ -1,4 +1,4 @@
-import type { MessageFact } from '../../../model/flow.ts';
+import type { MessageFieldName } from '../../../model/flow.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -97,7 +97,7 @@ const timers: Labels = {
   'min-ts': 'resolved ts tick',
 };
 
-const facts: Readonly<Record<MessageFact, string>> = {
+const facts: Readonly<Record<MessageFieldName, string>> = {
   region: 'Region',
   term: 'term',
   index: 'index',

@@ -5,7 +5,7 @@ const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
 const times = (many: number) => (many === 1 ? 'once' : `${formatCount(many)} times`);
 
 /** English strings for the badge with a run's result, and for the differences between two runs. Times are in ms. */
-export const outcome = {
+export const outcomeStringsEn = {
   outcome: {
     title: 'How the run has gone',
     results: { broken: 'Guarantee broken', degraded: 'Degraded', unjudged: 'Not judged' },

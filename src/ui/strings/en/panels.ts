@@ -1,5 +1,5 @@
 /** English strings for the panels, such as the inspector. */
-export const panels = {
+export const panelStringsEn = {
   inspector: {
     run: 'About this run',
     cause: 'What holds the checkpoint',

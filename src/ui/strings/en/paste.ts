@@ -1,5 +1,5 @@
 /** English strings for the dialog that reads a real cluster's output. The text of the findings is in `dump/words`. */
-export const paste = {
+export const pasteDialogStringsEn = {
   paste: {
     intro: 'Paste what you have and get the answers that are in it. Nothing leaves this browser.',
     box: 'Output of pd-ctl, tiup, SQL or cdc cli, a topology, or log lines',

@@ -1,7 +1,7 @@
 const some = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
 
 /** English labels for the pictures that illustrate a story's topic, such as clocks, spans or sinks. */
-export const pictures = {
+export const pictureStringsEn = {
   pictures: {
     cluster: 'Stores and their replicas',
     views: 'The age of each view',

@@ -2,7 +2,7 @@ import type { PublishedId, PublishedRow } from '../../../scenario/published/rows
 
 export type PublishedRowText = Pick<PublishedRow, 'title' | 'published' | 'differs'>;
 
-export const published = {
+export const publishedResultStringsEn = {
   published: {
     title: 'Published beside simulated',
     intro:

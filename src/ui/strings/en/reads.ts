@@ -1,6 +1,6 @@
 import { briefDuration, formatDecimal, seconds } from '../format.ts';
 
-export const reads = {
+export const readStringsEn = {
   reads: {
     readers: 'Readers',
     /** The long name of each replica read policy. `short` has the short names. */

@@ -1,4 +1,4 @@
-export const recovery = {
+export const recoveryStringsEn = {
   recovery: {
     noSecond: 'This run has no downstream cluster to recover.',
     openStory: 'Open a story with syncpoints and a redo log',

@@ -35,7 +35,7 @@ interface Placement {
 }
 
 /** English clauses from which a story's final sentence is built. */
-export const result = {
+export const storyResultStringsEn = {
   result: {
     title: 'Result',
     next: (title: string) => `Next: ${title}`,

@@ -1,5 +1,5 @@
 /** English strings about links and files that appear outside the Share dialog. */
-export const share = {
+export const linkAndFileStringsEn = {
   share: {
     open: 'Share and save',
     notJson: (name: string, why: string) => `${name} is not a scenario document: ${why}`,

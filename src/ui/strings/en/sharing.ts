@@ -1,5 +1,5 @@
 /** English strings for the Share dialog: links, images, videos and embed snippets. */
-export const sharing = {
+export const shareDialogStringsEn = {
   sharing: {
     embedView: 'What the frame shows',
     views: {

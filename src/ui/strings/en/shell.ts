@@ -1,5 +1,5 @@
 /** English strings for the page's frame around the panes, and for its error messages. */
-export const shell = {
+export const appShellStringsEn = {
   app: {
     name: 'Raftide',
     tagline: 'A TiKV and TiCDC simulator',

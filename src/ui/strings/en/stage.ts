@@ -10,7 +10,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
 };
 
 /** English labels for the story view and its controls. */
-export const stage = {
+export const stageStringsEn = {
   screen: 'Story',
   fullScreen: 'Full screen',
   captions: 'Captions',

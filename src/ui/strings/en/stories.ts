@@ -1,7 +1,7 @@
 import { STORY_TOPIC_NAMES } from '../../../scenario/library/catalogue.ts';
 
 /** English strings for the gallery of stories, and for writing a run's captions. */
-export const stories = {
+export const storyGalleryStringsEn = {
   stories: {
     title: 'Lessons and stories',
     current: 'open',

@@ -1,5 +1,5 @@
 /** English strings for moving in time: the timeline, running until a condition holds, and the timers that are faster than in production. */
-export const time = {
+export const timeControlStringsEn = {
   timeline: {
     back: 'Back',
     nextEvent: 'Next event',

@@ -29,7 +29,7 @@ function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison
     : `${subject} ${own} ${on(ownLine)} and ${other} ${on(otherLine)}`;
 }
 
-export const tradeOff = {
+export const tradeOffStringsEn = {
   tradeOff: {
     axis: 'The chart’s axis',
     overTime: 'Over time',

@@ -12,7 +12,7 @@ const some = (n: number, all: number) => {
 const named = (rows: readonly string[]) => rows.join(rows.length === 2 ? ' and ' : ', ');
 const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${formatCount(n)} locks in memory`);
 
-export const transactions = {
+export const transactionStringsEn = {
   txn: {
     spoken: (name: string) => `Transaction ${name}`,
     quoted: (name: string) => `“${name}”`,

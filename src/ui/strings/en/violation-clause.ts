@@ -1,5 +1,5 @@
 import { matchViolation, violationCase } from '../../../model/words/violations/cases.ts';
-import type { ViolationCase } from '../../../model/words/violations/cases.ts';
+import type { ViolationMatchCase } from '../../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../../model/words/violations/index.ts';
 import { valueWithoutPadding } from '../format.ts';
 import { marked } from '../marked.ts';
@@ -8,7 +8,7 @@ const value = (text: string | null, other: string | null = null): string =>
   text === null ? 'nothing' : `“${valueWithoutPadding(text, [other])}”`;
 
 /** The descriptions of those violations whose sentence names a key. `key` formats the key. */
-const ofKeys = (key: (key: string) => string): readonly ViolationCase<string>[] => [
+const ofKeys = (key: (key: string) => string): readonly ViolationMatchCase<string>[] => [
   violationCase(
     ['linearizability.read'],
     (says) => marked`[[|a newer write is lost]]: a read of ${key(says[1])} still finds ${value(says[3])}.`,
@@ -31,7 +31,7 @@ const ofKeys = (key: (key: string) => string): readonly ViolationCase<string>[] 
   ),
 ];
 
-const DAMAGE: readonly ViolationCase<string>[] = [
+const DAMAGE: readonly ViolationMatchCase<string>[] = [
   violationCase(
     ['read-your-writes.older'],
     (says) =>

@@ -1,4 +1,4 @@
-import type { WriteEnding, WriteOp } from '../../../model/request.ts';
+import type { WriteResultKind, WriteOp } from '../../../model/request.ts';
 import type { TxnPhase } from '../../../model/txn.ts';
 import type { WaitKind } from '../../../model/waterfall.ts';
 
@@ -20,7 +20,7 @@ export const waterfall = {
     failed: (time: string) => `fails after ${time}`,
     unknown: (time: string) => `ends without an answer after ${time}`,
     waiting: (time: string) => `is still waiting after ${time}`,
-  } satisfies Record<WriteEnding | 'waiting', unknown>,
+  } satisfies Record<WriteResultKind | 'waiting', unknown>,
   sentence: (subject: string, took: string, retries: number, why: string | null) =>
     `${subject} ${took}${retries === 0 ? '' : ` and ${retries === 1 ? 'one retry' : `${retries} retries`}`}${why === null ? '' : `: ${why}`}.`,
   hindered: (time: string | null, obstacle: string) =>

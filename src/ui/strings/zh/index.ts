@@ -13,7 +13,7 @@ import { formZh } from './form.ts';
 import { menuZh } from './menu.ts';
 import { messagesZh } from './messages.ts';
 
-export { chineseLines } from './log/index.ts';
+export { eventLogLinesZh } from './log/index.ts';
 export { engineZh } from './words/index.ts';
 
 export const translationsZh: Translations = {

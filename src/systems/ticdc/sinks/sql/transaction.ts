@@ -1,5 +1,5 @@
 import type { SqlTarget } from '../../../../model/sql-target.ts';
-import type { Context } from '../../../../sim/actor.ts';
+import type { ActorContext } from '../../../../sim/actor.ts';
 import type { ExecuteTxn, TxnControl, TxnRequest } from '../../../sql-server/msg.ts';
 import type { ServerRequest } from '../request.ts';
 
@@ -26,7 +26,7 @@ export function transactionSteps(
 }
 
 /** A writer that gives up between its statements and COMMIT must release their locks in MySQL. Before that it has none, and after it is too late. */
-export function rollBack({ server, unansweredStep }: ServerRequest, ctx: Context): void {
+export function rollBack({ server, unansweredStep }: ServerRequest, ctx: ActorContext): void {
   if (unansweredStep?.kind !== 'sql.execute') return;
   const { id, txn } = unansweredStep as ExecuteTxn;
   const rollback: TxnControl = { kind: 'sql.rollback', bytes: REQUEST_BYTES, id, txn };

@@ -8,7 +8,7 @@ import type { KeyRange } from '../../../../model/region.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import type { ClientFailure } from '../../../../model/words/clients.ts';
 import type { SinkError } from '../../../../model/words/servers.ts';
-import type { Context, Message } from '../../../../sim/actor.ts';
+import type { ActorContext, Message } from '../../../../sim/actor.ts';
 import type { CdcRow, Fence, RawPair, RawWrite, Unrouted } from '../../../tikv/msg.ts';
 import type { Answer, Call } from '../../../tikv-client/call.ts';
 import type { ClientTimer, TikvClient } from '../../../tikv-client/client.ts';
@@ -127,7 +127,7 @@ export class RawSink implements SpanSink {
   }
 
   /** Sends `rows` in one call; where they turn out to be in several Regions, it is divided. */
-  write(batch: Batch, rows: readonly CdcRow[], host: RawHost, ctx: Context): void {
+  write(batch: Batch, rows: readonly CdcRow[], host: RawHost, ctx: ActorContext): void {
     const parts = (batch.work ?? []) as Parts;
     batch.work = [...parts, rows];
     const keys = rows.map((row) => encodeRawKey(row.key));
@@ -136,7 +136,7 @@ export class RawSink implements SpanSink {
     this.tikv.call(batch, spec, host, ctx);
   }
 
-  onGaveUp([why]: ClientFailure, ctx: Context): void {
+  onGaveUp([why]: ClientFailure, ctx: ActorContext): void {
     // Somebody else has the span, or the sink is closed: these rows are not for this one to write any more.
     if (this.closed || why === 'failure.cancelled' || why === 'failure.fenced') return;
     ctx.sometimes('limit.sink.raw-seconds');
@@ -203,14 +203,14 @@ class RawHost extends SinkHost {
     return { kind: 'raw.write', bytes, pairs, ...(fence === null ? {} : { fence }) };
   }
 
-  onSent(call: Call, ctx: Context): void {
+  onSent(call: Call, ctx: ActorContext): void {
     const { changefeed, span } = this.scope;
     const { request } = this.callerOf(call.caller);
     const rows = this.rowsOf(call).length;
     ctx.trace({ kind: 'sink.sent', capture: this.context.env.capture, changefeed, span, request, rows });
   }
 
-  onAnswered(call: Call, _answer: Answer, ctx: Context): void {
+  onAnswered(call: Call, _answer: Answer, ctx: ActorContext): void {
     const { changefeed, span } = this.scope;
     const { capture } = this.context.env;
     const rows = this.rowsOf(call);
@@ -218,11 +218,11 @@ class RawHost extends SinkHost {
     this.sink.onWritten(call.caller, rows.length, this.context);
   }
 
-  onGaveUp(_call: Call, error: ClientFailure, ctx: Context): void {
+  onGaveUp(_call: Call, error: ClientFailure, ctx: ActorContext): void {
     this.sink.onGaveUp(error, ctx);
   }
 
-  onScattered(call: Call, range: KeyRange, ctx: Context): void {
+  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void {
     const inside: CdcRow[] = [];
     const others: CdcRow[] = [];
     for (const row of this.rowsOf(call))

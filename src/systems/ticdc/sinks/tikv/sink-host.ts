@@ -4,7 +4,7 @@ import type { ProcessId } from '../../../../model/ids.ts';
 import type { KeyRange } from '../../../../model/region.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import type { ClientFailure } from '../../../../model/words/clients.ts';
-import type { Context } from '../../../../sim/actor.ts';
+import type { ActorContext } from '../../../../sim/actor.ts';
 import type { Answer, Call } from '../../../tikv-client/call.ts';
 import type { Caller, ClientHost } from '../../../tikv-client/caller.ts';
 import { callId, requestNumber, setTimer } from '../../capture-context.ts';
@@ -84,9 +84,9 @@ export abstract class SinkHost implements ClientHost {
   /** Which part of the sink its timers come back to. */
   protected abstract readonly part: 'raw' | 'txn';
   abstract callerOf(index: number): Caller;
-  abstract onAnswered(call: Call, answer: Answer, ctx: Context): void;
-  abstract onGaveUp(call: Call, error: ClientFailure, ctx: Context): void;
-  abstract onScattered(call: Call, range: KeyRange, ctx: Context): void;
-  abstract onTs(caller: number, ts: Ts, ctx: Context): void;
-  abstract onNoTs(caller: number, ctx: Context): void;
+  abstract onAnswered(call: Call, answer: Answer, ctx: ActorContext): void;
+  abstract onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void;
+  abstract onScattered(call: Call, range: KeyRange, ctx: ActorContext): void;
+  abstract onTs(caller: number, ts: Ts, ctx: ActorContext): void;
+  abstract onNoTs(caller: number, ctx: ActorContext): void;
 }

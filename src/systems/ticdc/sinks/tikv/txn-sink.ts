@@ -2,7 +2,7 @@ import { must } from '../../../../base/assert.ts';
 import { ruleOn } from '../../../../model/config.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { Ts } from '../../../../model/ts.ts';
-import type { Context, Message } from '../../../../sim/actor.ts';
+import type { ActorContext, Message } from '../../../../sim/actor.ts';
 import type { CdcRow } from '../../../tikv/msg.ts';
 import type { ClientTimer, TikvClient } from '../../../tikv-client/client.ts';
 import type { Ending, TxnPlan, TxnWrite } from '../../../tikv-client/txn/host.ts';
@@ -141,7 +141,7 @@ export class TxnSink implements SpanSink, TxnWriter {
     return new TxnWriterHost(context, this.scope, this);
   }
 
-  private begin(host: TxnWriterHost, ctx: Context): void {
+  private begin(host: TxnWriterHost, ctx: ActorContext): void {
     this.batch.request = host.nextRequest();
     transaction.begin(this.batch, host, ctx);
   }

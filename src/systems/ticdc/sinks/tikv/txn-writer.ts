@@ -1,7 +1,7 @@
 import type { KeyRange } from '../../../../model/region.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import type { ClientFailure } from '../../../../model/words/clients.ts';
-import type { Context } from '../../../../sim/actor.ts';
+import type { ActorContext } from '../../../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../../../tikv-client/call.ts';
 import type { TikvClient } from '../../../tikv-client/client.ts';
 import type { Ending, TxnCaller, TxnHost, TxnPlan, TxnWrite } from '../../../tikv-client/txn/host.ts';
@@ -51,7 +51,7 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     return this.writer.writes(values);
   }
 
-  call(batch: TxnCaller, spec: CallSpec, ctx: Context): void {
+  call(batch: TxnCaller, spec: CallSpec, ctx: ActorContext): void {
     this.writer.tikv.call(batch, spec, this, ctx);
   }
 
@@ -59,7 +59,7 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     this.writer.tikv.forget(batch);
   }
 
-  askTs(batch: TxnCaller, ctx: Context): void {
+  askTs(batch: TxnCaller, ctx: ActorContext): void {
     this.writer.tikv.askTs(batch.index, this, ctx);
   }
 
@@ -80,19 +80,19 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     this.writer.onEnded(how, this, this.context);
   }
 
-  onAnswered(call: Call, answer: Answer, ctx: Context): void {
+  onAnswered(call: Call, answer: Answer, ctx: ActorContext): void {
     transaction.onAnswer(this.writer.batch, call, answer, this, ctx);
   }
 
-  onGaveUp(call: Call, error: ClientFailure, ctx: Context): void {
+  onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void {
     transaction.onGaveUp(this.writer.batch, call, error, this, ctx);
   }
 
-  onScattered(call: Call, range: KeyRange, ctx: Context): void {
+  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void {
     transaction.onScattered(this.writer.batch, call, range, this, ctx);
   }
 
-  onTs(_caller: number, ts: Ts, ctx: Context): void {
+  onTs(_caller: number, ts: Ts, ctx: ActorContext): void {
     transaction.onTs(this.writer.batch, ts, this, ctx);
   }
 

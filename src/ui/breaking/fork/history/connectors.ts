@@ -4,7 +4,7 @@ import type { SimTime } from '../../../../model/time.ts';
 import { centre, clamp, inflateRect, overlaps, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
 import { DOT_PX, OPEN_BAR_OVERHANG_PX, PADDING_PX, labelWidth } from './extents.ts';
-import { type PlacedLabel, LANE_NAMES_PX } from '../../../lanes/drawing.ts';
+import { type PlacedLabel, LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
 import type { LaneRowsLayout } from './rows.ts';
 import type { LabelledRaceHistory } from './labels.ts';
 
@@ -36,7 +36,7 @@ export function layoutLaneConnectors(
   const label = (words: string, near: readonly Point[]): PlacedLabel | null => {
     const w = labelWidth(words);
     const box = near
-      .map(({ x, y: middle }) => rect(clamp(x, LANE_NAMES_PX, width - w - 4), middle - 7, w, 14))
+      .map(({ x, y: middle }) => rect(clamp(x, LANE_NAMES_WIDTH_PX, width - w - 4), middle - 7, w, 14))
       .find((each) => each.y >= 0 && !taken.some((other) => overlaps(other, each)));
     if (words === '' || box === undefined) return null;
     taken.push(inflateRect(box, 2));

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import { ms } from '../../../../model/fork-testing.ts';
-import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
 import { makeTestBar, makeTestRaceHistory, makeTestMark } from '../../testing.ts';
 import {
   layoutHorizontalExtents,
-  LEAD_IN_PX,
+  EARLIER_BARS_MARGIN_PX,
   packRows,
   labelWidth,
   type HorizontalExtent,
@@ -13,8 +13,8 @@ import {
 import type { LabelledBar, LabelledRaceHistory, LabelledMark } from './labels.ts';
 
 /** Three columns of 200 px. Each step is 20 px into its column. */
-const WIDTH = LANE_NAMES_PX + LEAD_IN_PX + 600;
-const [X1, X2, X3] = [0, 200, 400].map((x) => LANE_NAMES_PX + LEAD_IN_PX + x + 20) as [
+const WIDTH = LANE_NAMES_WIDTH_PX + EARLIER_BARS_MARGIN_PX + 600;
+const [X1, X2, X3] = [0, 200, 400].map((x) => LANE_NAMES_WIDTH_PX + EARLIER_BARS_MARGIN_PX + x + 20) as [
   number,
   number,
   number,
@@ -34,7 +34,7 @@ const span = (left: number, label: string) => [
 test('the steps share the width equally, and the axis ends short of the edge', () => {
   const { steps, xOf } = extents({});
   expect(steps).toEqual([X1, X2, X3]);
-  expect([xOf(0), xOf(ms(9000))]).toEqual([LANE_NAMES_PX, WIDTH - 24]);
+  expect([xOf(0), xOf(ms(9000))]).toEqual([LANE_NAMES_WIDTH_PX, WIDTH - 24]);
 });
 
 describe('a bar', () => {

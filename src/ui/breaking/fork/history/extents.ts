@@ -1,17 +1,17 @@
 import { textWidth } from '../../../base/text-width.ts';
-import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
 import type { LabelledRaceHistory, LabelledMark } from './labels.ts';
 import { columnTimeScale } from './time-columns.ts';
 
 /** The width at the left of a race diagram that is reserved for bars that began before the first step. */
-export const LEAD_IN_PX = 64;
+export const EARLIER_BARS_MARGIN_PX = 64;
 /** The distance from a column's left edge to the dot of that column's event, in pixels. */
 const STEP_PX = 20;
 export const DOT_PX = 10;
 export const PADDING_PX = 7;
 /** A bar that has not ended extends this many pixels past the violation or the last step, whichever is further right. */
 export const OPEN_BAR_OVERHANG_PX = 16;
-export const FONT = { px: 12.5, weight: 600 };
+export const LABEL_FONT = { px: 12.5, weight: 600 };
 
 /** The horizontal ranges of a bar or a mark, in pixels: its shape, its label, and all the room that it takes. */
 export interface HorizontalExtent {
@@ -20,13 +20,15 @@ export interface HorizontalExtent {
   readonly reach: readonly [number, number];
 }
 
-export const labelWidth = (words: string) => (words === '' ? 0 : textWidth(words, FONT));
+export const labelWidth = (words: string) => (words === '' ? 0 : textWidth(words, LABEL_FONT));
 
 /** Computes the horizontal positions of a race diagram's steps, bars and marks. */
 export function layoutHorizontalExtents(told: LabelledRaceHistory, width: number) {
-  const columnPx = (width - LANE_NAMES_PX - LEAD_IN_PX) / Math.max(1, told.moments.length);
-  const steps = told.moments.map((_, i) => LANE_NAMES_PX + LEAD_IN_PX + i * columnPx + STEP_PX);
-  const xOf = columnTimeScale(told, LANE_NAMES_PX, steps, width - OPEN_BAR_OVERHANG_PX - 8);
+  const columnPx = (width - LANE_NAMES_WIDTH_PX - EARLIER_BARS_MARGIN_PX) / Math.max(1, told.moments.length);
+  const steps = told.moments.map(
+    (_, i) => LANE_NAMES_WIDTH_PX + EARLIER_BARS_MARGIN_PX + i * columnPx + STEP_PX,
+  );
+  const xOf = columnTimeScale(told, LANE_NAMES_WIDTH_PX, steps, width - OPEN_BAR_OVERHANG_PX - 8);
   const dotX = ({ card, at }: LabelledMark) => steps[card ?? -1] ?? xOf(at);
   const barExtents = told.bars.map((bar, i) => {
     const own = told.marks.filter((mark) => mark.bar === i);

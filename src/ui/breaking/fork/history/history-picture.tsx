@@ -2,7 +2,7 @@ import { useMemo, useRef } from 'react';
 import type { LaneDiagramLayout } from '../../../lanes/drawing.ts';
 import { rectAttributes, LaneDiagram } from '../../../lanes/lanes.tsx';
 import { useSize } from '../../../widgets/canvas-layer.tsx';
-import { DOT_PX, FONT } from './extents.ts';
+import { DOT_PX, LABEL_FONT } from './extents.ts';
 import { layoutHistory } from './layout.ts';
 import type { HistoryLayout } from './layout.ts';
 import { forkStrings } from '../describe-fork.ts';
@@ -48,8 +48,8 @@ export function RaceHistoryDiagram({
           height={layout.height * scale}
           viewBox={`0 0 ${w} ${layout.height}`}
           aria-hidden="true"
-          fontSize={FONT.px}
-          fontWeight={FONT.weight}
+          fontSize={LABEL_FONT.px}
+          fontWeight={LABEL_FONT.weight}
         >
           <Race {...{ told, layout, shown }} />
         </svg>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { parseTestEvent, testMessage, ms, parseTestTrace } from '../../../../model/fork-testing.ts';
 import type {
-  RaceBar,
-  RuleDifference,
-  RaceHistory,
-  RaceMarkEvent,
+  RaceDiagramBar,
+  DifferenceWithRuleOn,
+  RaceDiagramData,
+  RaceDiagramEvent,
   RaceStateId,
 } from '../../../../model/history.ts';
 import { makeTestBrokenRuleResult, makeTestFork } from '../../testing.ts';
@@ -12,7 +12,7 @@ import { describeFailureFork } from '../describe-fork.ts';
 import { labelRaceHistory } from './labels.ts';
 
 /** Labels a race diagram made from `trace`, with the violation at 1000 ms. */
-function told(trace: string, more: Partial<RaceHistory> = {}) {
+function told(trace: string, more: Partial<RaceDiagramData> = {}) {
   const fork = makeTestFork(parseTestTrace(trace).cards);
   const history = { lanes: [], bars: [], flights: [], overlaps: [], differences: [], key: 'a', ...more };
   return labelRaceHistory(
@@ -23,7 +23,7 @@ function told(trace: string, more: Partial<RaceHistory> = {}) {
 }
 
 const bar = (state: RaceStateId, lane: string, from: number, to: number | null, event = 'any') =>
-  ({ state, lane, from: ms(from), to: to && ms(to), event: parseTestEvent(event) }) as RaceBar;
+  ({ state, lane, from: ms(from), to: to && ms(to), event: parseTestEvent(event) }) as RaceDiagramBar;
 
 const ELECTED = 'raft.role-changed region=1 role=leader term=2';
 const LEADS = bar('leads', 'store-1', 100, 300, ELECTED);
@@ -34,7 +34,7 @@ const CUTS = [
 ];
 
 test('faults of one lane that begin and end together share a bar, and nothing else does', () => {
-  const [first] = CUTS as [RaceBar, RaceBar];
+  const [first] = CUTS as [RaceDiagramBar, RaceDiagramBar];
   const others = [
     { ...first, lane: 'store-2' },
     { ...first, from: 0 },
@@ -50,7 +50,7 @@ test('faults of one lane that begin and end together share a bar, and nothing el
 });
 
 describe('a card', () => {
-  const markFor = (card: string, bars: readonly RaceBar[]) => {
+  const markFor = (card: string, bars: readonly RaceDiagramBar[]) => {
     const [mark] = told(card, { bars: [...CUTS, ...bars] }).marks;
     return [mark?.label, mark?.bar];
   };
@@ -107,7 +107,7 @@ test('only a slow message has a label, which names it as exactly as is known', (
   ]);
 });
 
-test.each<[string, RaceBar[]]>([
+test.each<[string, RaceDiagramBar[]]>([
   [
     'two leaders for the keys of Region 1',
     [bar('merged', 'store-2', 0, null, 'any region=5 source=1'), LEADS],
@@ -125,9 +125,9 @@ test.each<[string, RaceBar[]]>([
   expect(overlaps).toMatchObject([{ label, bars: [1, 2] }]);
 });
 
-test.each<[RuleDifference, look: string, at: number, label: string]>([
+test.each<[DifferenceWithRuleOn, look: string, at: number, label: string]>([
   [
-    { is: 'event', lane: 'store-2', at: ms(250), event: parseTestEvent('raw.refused') as RaceMarkEvent },
+    { is: 'event', lane: 'store-2', at: ms(250), event: parseTestEvent('raw.refused') as RaceDiagramEvent },
     'saved',
     250,
     'Store 2: refuses the write',

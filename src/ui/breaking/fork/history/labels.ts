@@ -1,13 +1,13 @@
 import { isDeepEqual } from '../../../../base/same.ts';
 import { isSlowMessage } from '../../../../model/fork.ts';
-import type { EventCard, CardEventKind, Fork } from '../../../../model/fork.ts';
+import type { ExplanationCard, ExplanationEventKind, ForkExplanation } from '../../../../model/fork.ts';
 import type {
-  RaceBar,
-  RuleDifference,
-  HistoryMessage,
-  RaceHistory,
-  RaceMarkEvent,
-  ForbiddenOverlap,
+  RaceDiagramBar,
+  DifferenceWithRuleOn,
+  RaceDiagramMessage,
+  RaceDiagramData,
+  RaceDiagramEvent,
+  ForbiddenStateOverlap,
   RaceStateId,
 } from '../../../../model/history.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
@@ -43,7 +43,7 @@ const LOOKS: Readonly<Record<RaceStateId, BarStyle>> = {
 };
 
 /** Maps each kind of event that only ends a state to that state. Such an event is drawn as a dot on the state's bar. */
-const ENDED_BY: { readonly [Kind in CardEventKind]?: RaceStateId } = {
+const ENDED_BY: { readonly [Kind in ExplanationEventKind]?: RaceStateId } = {
   'process.resumed': 'frozen',
   'pd.stepped-down': 'leads-pd',
   'txn.locks-lost': 'lock',
@@ -56,7 +56,7 @@ export interface LabelledBar {
   readonly to: SimTime | null;
   readonly look: BarStyle;
   readonly label: string;
-  /** The indexes in `RaceHistory.bars` that this bar stands for. Faults that begin and end together share a bar. */
+  /** The indexes in `RaceDiagramData.bars` that this bar stands for. Faults that begin and end together share a bar. */
   readonly places: readonly number[];
 }
 
@@ -74,12 +74,12 @@ export interface LabelledMark {
 
 export interface LabelledRaceHistory {
   readonly lanes: readonly { readonly id: ProcessId; readonly name: string }[];
-  readonly moments: readonly Pick<EventCard, 'at' | 'process' | 'isStep'>[];
+  readonly moments: readonly Pick<ExplanationCard, 'at' | 'process' | 'isStep'>[];
   readonly end: SimTime;
   readonly bars: readonly LabelledBar[];
   readonly marks: readonly LabelledMark[];
-  readonly flights: readonly (HistoryMessage & { readonly label: string })[];
-  readonly overlaps: readonly (ForbiddenOverlap & { readonly label: string })[];
+  readonly flights: readonly (RaceDiagramMessage & { readonly label: string })[];
+  readonly overlaps: readonly (ForbiddenStateOverlap & { readonly label: string })[];
   /** The marks that show what happens differently in the run with the safety rule on. */
   readonly saved: readonly LabelledMark[];
 }
@@ -92,16 +92,16 @@ const AT_ONCE_US = 100_000;
 
 /** Returns the diagram of a race with all its labels in the page's language, ready for layout. */
 export function labelRaceHistory(
-  fork: Fork,
-  history: RaceHistory,
+  fork: ForkExplanation,
+  history: RaceDiagramData,
   names: ForkFormatters,
 ): LabelledRaceHistory {
   const { cards, origin } = fork;
-  const markOf = (event: RaceMarkEvent | undefined) => {
+  const markOf = (event: RaceDiagramEvent | undefined) => {
     const tell =
       event &&
       (forkStrings().history.marks[event.kind] as
-        | ((own: RaceMarkEvent, n: ForkFormatters) => string)
+        | ((own: RaceDiagramEvent, n: ForkFormatters) => string)
         | undefined);
     return event === undefined || tell === undefined ? '' : toDisplayText(tell(event, names));
   };
@@ -127,7 +127,7 @@ export function labelRaceHistory(
     return { lane: process, at, card, label, bar, look: isStep ? 'step' : look };
   });
   const tellDifference = (
-    each: RuleDifference,
+    each: DifferenceWithRuleOn,
   ): Pick<LabelledMark, 'lane' | 'at' | 'look' | 'label'> | undefined => {
     if (each.is === 'event') return { ...each, look: 'saved', label: markOf(each.event) };
     if (each.is === 'no-event' || each.is === 'no-answer') {
@@ -172,7 +172,7 @@ export function labelRaceHistory(
   };
 }
 
-function labelOf(bar: RaceBar, { key }: RaceHistory, names: ForkFormatters): string {
+function labelOf(bar: RaceDiagramBar, { key }: RaceDiagramData, names: ForkFormatters): string {
   const own: BarFormatters = {
     ...names,
     who: bar.lane,
@@ -180,14 +180,13 @@ function labelOf(bar: RaceBar, { key }: RaceHistory, names: ForkFormatters): str
     subscriber: bar.subscriber ?? '',
     otherEnd: ([, from, to]) => (from === bar.lane ? to : from).replace('az:', ''),
   };
-  return (forkStrings().history.bars[bar.state] as (event: RaceBar['event'], n: BarFormatters) => string)(
-    bar.event,
-    own,
-  );
+  return (
+    forkStrings().history.bars[bar.state] as (event: RaceDiagramBar['event'], n: BarFormatters) => string
+  )(bar.event, own);
 }
 
-function joined(bars: readonly RaceBar[], labels: readonly string[]): LabelledBar[] {
-  const isTwin = (a: RaceBar, b: RaceBar) =>
+function joined(bars: readonly RaceDiagramBar[], labels: readonly string[]): LabelledBar[] {
+  const isTwin = (a: RaceDiagramBar, b: RaceDiagramBar) =>
     a === b ||
     (a.state === 'fault' && b.state === 'fault' && a.lane === b.lane && a.from === b.from && a.to === b.to);
   return bars.flatMap((bar, i) => {
@@ -200,7 +199,7 @@ function joined(bars: readonly RaceBar[], labels: readonly string[]): LabelledBa
 }
 
 /** Returns the label of a message's arrow. Only a slow message has one, since a quick message is drawn just to show who sent it. */
-function flightLabel(flight: HistoryMessage): string {
+function flightLabel(flight: RaceDiagramMessage): string {
   const { history, messages } = forkStrings();
   const name = [flight.kind, ...flight.types]
     .map((kind) => history.messages[kind])
@@ -212,8 +211,8 @@ function flightLabel(flight: HistoryMessage): string {
 }
 
 function overlapLabel(
-  { bars: places }: ForbiddenOverlap,
-  { bars, key }: RaceHistory,
+  { bars: places }: ForbiddenStateOverlap,
+  { bars, key }: RaceDiagramData,
   names: ForkFormatters,
 ): string {
   const { overlaps } = forkStrings().history;

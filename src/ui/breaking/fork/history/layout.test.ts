@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import { testMessage, ms } from '../../../../model/fork-testing.ts';
 import { centre, overlaps as intersect, type Rect } from '../../../base/geometry.ts';
-import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
 import { makeTestBar, makeTestRaceHistory, makeTestMark } from '../../testing.ts';
 import { labelWidth } from './extents.ts';
 import { layoutHistory } from './layout.ts';
@@ -210,6 +210,6 @@ describe('an overlap', () => {
 
   test('never has its label among the names of the lanes', () => {
     const { overlaps } = laidOut({ bars: RIVALS, overlaps: overlapUntil(300, 'x'.repeat(90)) });
-    expect(nth(overlaps).text?.box.x).toBeGreaterThanOrEqual(LANE_NAMES_PX);
+    expect(nth(overlaps).text?.box.x).toBeGreaterThanOrEqual(LANE_NAMES_WIDTH_PX);
   });
 });

@@ -27,7 +27,7 @@ const arrival = (event: TargetWriteEvent, n: ForkFormatters) => {
   return `${n.who} receives ${key} of ${ts}`;
 };
 
-export const events: EventCardStrings = {
+export const eventCardStringsEn: EventCardStrings = {
   'fault.began': ({ says }, n) => linkFault(says) ?? n.tell(says),
   'process.crashed': ({ process }) => `${process} crashes`,
   'process.paused': ({ process }) => `${process} freezes`,

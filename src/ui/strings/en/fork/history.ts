@@ -1,7 +1,7 @@
 import type { HistoryStrings } from '../../fork-strings.ts';
 
 /** The short English labels on the bars, marks and arrows of a history diagram. Each step's full sentence is shown above the diagram. */
-export const history: HistoryStrings = {
+export const raceHistoryStringsEn: HistoryStrings = {
   bars: {
     leads: ({ region, term }) => `leads Region ${region}, term ${term}`,
     asks: ({ term }) => `asks for votes, term ${term}`,

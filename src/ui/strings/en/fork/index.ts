@@ -1,14 +1,14 @@
-import { events } from './events.ts';
-import { violationTexts } from './violations.ts';
-import { history } from './history.ts';
-import { lapses } from './lapses.ts';
+import { eventCardStringsEn } from './events.ts';
+import { violationStringsEn } from './violations.ts';
+import { raceHistoryStringsEn } from './history.ts';
+import { stepWithoutRuleStringsEn } from './lapses.ts';
 
 /** English strings for the "Why it broke" screen. They are loaded together with that screen. */
 export const forkEn = {
-  events,
-  harms: violationTexts,
-  history,
-  lapses,
+  events: eventCardStringsEn,
+  harms: violationStringsEn,
+  history: raceHistoryStringsEn,
+  lapses: stepWithoutRuleStringsEn,
   title: 'Why it broke',
   searching: 'Looking for the step and the commands that matter …',
   leadUp: 'What leads up to it',

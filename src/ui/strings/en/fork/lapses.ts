@@ -1,5 +1,5 @@
 /** By rule id, what a process does wrong when the safety rule is off. Each clause is printed after the process's name. */
-export const lapses: Readonly<Record<string, string>> = {
+export const stepWithoutRuleStringsEn: Readonly<Record<string, string>> = {
   'R-TSO-SYNC-FIRST': 'takes timestamps from its own clock, to serve them without reading the saved bound',
   'R-TSO-CLEAR': 'keeps its old timestamps in memory when it steps down',
   'R-TSO-SAVE-GUARDED': 'sends etcd a save that does not check whether it still leads',

@@ -1,9 +1,9 @@
 import { formatDuration } from '../../../../model/time.ts';
-import { violationCase, type ViolationCase } from '../../../../model/words/violations/cases.ts';
+import { violationCase, type ViolationMatchCase } from '../../../../model/words/violations/cases.ts';
 import type { ForkFormatters } from '../../fork-strings.ts';
 
 /** Plainer English sentences for the violations whose standard message is written for the log. */
-export const violationTexts: readonly ViolationCase<(names: ForkFormatters) => string>[] = [
+export const violationStringsEn: readonly ViolationMatchCase<(names: ForkFormatters) => string>[] = [
   violationCase(
     ['linearizability.read'],
     ([, key, , value]) =>

@@ -1,7 +1,7 @@
 import { formatUtc } from '../../../../dump/time.ts';
 import { formatInteger, formatMib, formatDurationMs } from '../../../../dump/words/format.ts';
 import type { captureSentences } from '../../../../dump/words/capture.ts';
-import { regions } from './grammar.ts';
+import { formatRegionIdsZh } from './grammar.ts';
 
 const changefeed = (id: string): string => (id === '?' ? '该 changefeed' : `changefeed \`${id}\``);
 
@@ -74,7 +74,8 @@ export const captureZh: typeof captureSentences = {
   'gc.lapses': (service, count) =>
     `\`${service}\` 续期不及时：若日志完整，其 safe point 失效了 ${count} 次。`,
   'gc.lapse': (fromMs, toMs) => `从 ${formatUtc(fromMs)} 到 ${formatUtc(toMs)}，其快照不受保护。`,
-  'restart.scanned': (ids, ms) => `${regions(ids)} 从订阅到增量扫描结束最长耗时 ${formatDurationMs(ms)}。`,
+  'restart.scanned': (ids, ms) =>
+    `${formatRegionIdsZh(ids)} 从订阅到增量扫描结束最长耗时 ${formatDurationMs(ms)}。`,
   'restart.queue': (count) =>
     `默认每个 store 同时扫描 ${count} 个 Region，其余排队。最后一个完成之前 checkpoint 不会推进。`,
   'restart.total': '粘贴 `pd-ctl store` 可估算总延迟。',

@@ -8,7 +8,7 @@ import {
   formatDurationMs,
 } from '../../../../dump/words/format.ts';
 import type { clusterSentences } from '../../../../dump/words/cluster.ts';
-import { regions } from './grammar.ts';
+import { formatRegionIdsZh } from './grammar.ts';
 
 const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
   [
@@ -21,17 +21,17 @@ const held = (replicas: number | null, mib: number | null, leaders: number | nul
 export const clusterZh: typeof clusterSentences = {
   'all.healthy': (count) =>
     `每个 Region 都有 leader 和足够的 voter，没有副本失联或落后（已检查 ${formatInteger(count)} 个）。`,
-  'all.holes': (ids) => `${regions(ids)} 附近的 key 范围存在空洞，PD 中没有对应的 Region。`,
-  'region.no-majority': (ids) => `${regions(ids)} 的 voter 已不足多数派，无法读写。`,
-  'region.no-leader': (ids) => `${regions(ids)} 在 PD 中没有 leader 记录。`,
+  'all.holes': (ids) => `${formatRegionIdsZh(ids)} 附近的 key 范围存在空洞，PD 中没有对应的 Region。`,
+  'region.no-majority': (ids) => `${formatRegionIdsZh(ids)} 的 voter 已不足多数派，无法读写。`,
+  'region.no-leader': (ids) => `${formatRegionIdsZh(ids)} 在 PD 中没有 leader 记录。`,
   'pd.few-leaders': 'PD 统计到的 leader 数远少于 Region 数。',
   'pd.undercounted': '实际值可能更高：许多 Region 在 PD 中没有 leader 记录，未被计入。',
   'pd.restarted':
     'PD 可能刚重启：leader 上报之前 PD 没有其记录，但写入仍可能正常。请一分钟后重新粘贴；若仍缺少 leader，请查看 TiKV 日志。',
-  'region.few-voters': (ids, wanted) => `${regions(ids)} 的 voter 少于 ${wanted} 个。`,
-  'region.down': (ids, on) => `${regions(ids)} 有副本失联，位于 store ${formatIds(on)}。`,
-  'region.pending': (ids, on) => `${regions(ids)} 有副本落后，位于 store ${formatIds(on)}。`,
-  'region.waits': (ids) => `${regions(ids)} 须计入落后的副本才能构成多数派，写入需等待该副本追上。`,
+  'region.few-voters': (ids, wanted) => `${formatRegionIdsZh(ids)} 的 voter 少于 ${wanted} 个。`,
+  'region.down': (ids, on) => `${formatRegionIdsZh(ids)} 有副本失联，位于 store ${formatIds(on)}。`,
+  'region.pending': (ids, on) => `${formatRegionIdsZh(ids)} 有副本落后，位于 store ${formatIds(on)}。`,
+  'region.waits': (ids) => `${formatRegionIdsZh(ids)} 须计入落后的副本才能构成多数派，写入需等待该副本追上。`,
   'all.halted': '`halt-scheduling` 为 true，PD 不做任何修复和均衡。',
   'region.answers': (id, living, voters, leader) =>
     `Region ${id} 可用：${voters} 个 voter 中 ${living} 个存活，leader 在 store ${leader}。`,
@@ -50,11 +50,11 @@ export const clusterZh: typeof clusterSentences = {
   'store.full': (id, freeMib, mib, ratio) =>
     `store ${id} 已被判定为空间不足，不再接收副本：${formatMib(mib)} 中剩余 ${formatMib(freeMib)}（\`low-space-ratio\` ${ratio}）。`,
   'offline.no-leader': (id, ids) =>
-    `store ${id} 停在 Offline，因为 ${regions(ids)} 没有 leader。PD 只能通过 leader 迁移副本。`,
+    `store ${id} 停在 Offline，因为 ${formatRegionIdsZh(ids)} 没有 leader。PD 只能通过 leader 迁移副本。`,
   'offline.few-stores': (id, up, wanted) =>
     `store ${id} 停在 Offline：没有 store 能接收其副本。需要另有 ${wanted} 个 Up 的 store，现有 ${up} 个。`,
   'offline.no-target': (id, ids) =>
-    `store ${id} 停在 Offline：没有 store 能接收 ${regions(ids)}。其余 store 已有副本、已满，或违反约束或 \`isolation-level\`。`,
+    `store ${id} 停在 Offline：没有 store 能接收 ${formatRegionIdsZh(ids)}。其余 store 已有副本、已满，或违反约束或 \`isolation-level\`。`,
   'offline.no-limit': (id) => `store ${id} 停在 Offline：\`replica-schedule-limit\` 为 0。`,
   'offline.switched-off': (id, name, value) => `store ${id} 停在 Offline：\`${name}\` 为 ${value}。`,
   'offline.empty': (id) =>
@@ -78,10 +78,11 @@ export const clusterZh: typeof clusterSentences = {
   'all.pairs': (a, b, most, least) =>
     `若两个 store 宕机，${least === most ? '' : `${formatInteger(least)} 到 `}${formatInteger(most)} 个 Region 停止服务。最坏的组合是 ${a} 和 ${b}。`,
   'loss.zone': (zone, stop) => `若 ${zone} 宕机，至少 ${formatInteger(stop)} 个 Region 停止服务。`,
-  'loss.fragile': (ids, on) => `${regions(ids)} 已没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
+  'loss.fragile': (ids, on) =>
+    `${formatRegionIdsZh(ids)} 已没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
   'loss.lagging': (ids, on) =>
-    `在落后的副本追上之前，${regions(ids)} 没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
-  'loss.waits': (ids) => `但届时 ${regions(ids)} 的写入要等落后的副本追上。`,
+    `在落后的副本追上之前，${formatRegionIdsZh(ids)} 没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
+  'loss.waits': (ids) => `但届时 ${formatRegionIdsZh(ids)} 的写入要等落后的副本追上。`,
   'loss.moves-unknown': '无法确定有多少 leader 会迁移。',
   'loss.besides': (count) => `不含现已失去多数派的 ${formatInteger(count)} 个 Region。`,
   'loss.zone-bounds': (zone, least, most, all) =>

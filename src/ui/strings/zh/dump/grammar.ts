@@ -1,7 +1,7 @@
 import { formatInteger, formatIds } from '../../../../dump/words/format.ts';
 import type { Ids } from '../../../../dump/words/format.ts';
 
-export const regions = (ids: Ids): string =>
+export const formatRegionIdsZh = (ids: Ids): string =>
   ids.length === 1
     ? `Region ${formatIds(ids)}`
     : `${formatInteger(ids.length)} 个 Region（${formatIds(ids)}）`;

@@ -1,7 +1,7 @@
 import { formatUtc } from '../../../../dump/time.ts';
 import { formatNames, formatInteger, formatIds, formatDurationMs } from '../../../../dump/words/format.ts';
 import type { logSentences } from '../../../../dump/words/logs.ts';
-import { regions } from './grammar.ts';
+import { formatRegionIdsZh } from './grammar.ts';
 
 const changefeed = (id: string): string => (id === '?' ? '某个 changefeed' : `changefeed \`${id}\``);
 const table = (id: string): string => (id === '' ? '某张表' : `表 ${id} `);
@@ -14,7 +14,7 @@ export const logsZh: typeof logSentences = {
     formatUtc(fromMs) === formatUtc(toMs)
       ? `时间为 ${formatUtc(toMs)}。`
       : `从 ${formatUtc(fromMs)} 到 ${formatUtc(toMs)}。`,
-  'log.regions': (ids) => `涉及 ${regions(ids)}。`,
+  'log.regions': (ids) => `涉及 ${formatRegionIdsZh(ids)}。`,
   'log.stores': (ids) => `涉及 store ${formatIds(ids)}。`,
   'log.changefeeds': (ids) => `涉及 changefeed：${formatNames(ids)}。`,
   'log.codes': (codes) => `错误码：${formatNames(codes)}。`,
@@ -23,7 +23,7 @@ export const logsZh: typeof logSentences = {
   'log.earlier': (ms, ageMs) =>
     `该问题可能已恢复：最后一条相关日志在 ${formatDurationMs(ageMs)} 之前。${formatUtc(ms)} 的日志显示：`,
   'log.quiet': '没有日志行被标记为警告或错误。',
-  'log.leaderless': (ids) => `${regions(ids)} 有副本找不到 leader。`,
+  'log.leaderless': (ids) => `${formatRegionIdsZh(ids)} 有副本找不到 leader。`,
   'log.leaderless-why':
     '可能是多数 voter 已丢失，也可能是该副本被隔离或已被移除。可用 `pd-ctl region ID` 确认。',
   'lag.named': (region) => `TiCDC 日志显示 Region ${region} 的 resolved ts 落后。`,
@@ -34,7 +34,7 @@ export const logsZh: typeof logSentences = {
   'lag.scan-queue':
     '扫描任务仍在 TiKV 中排队，或需要读取的数据量较大。扫描完成前，该 Region 的 resolved ts 不会推进。',
   'lag.long-scan': (ids, ms) =>
-    `${regions(ids)} 的增量扫描已用时 ${formatDurationMs(ms)} 且仍在进行。结束之前 checkpoint 不会推进。`,
+    `${formatRegionIdsZh(ids)} 的增量扫描已用时 ${formatDurationMs(ms)} 且仍在进行。结束之前 checkpoint 不会推进。`,
   'wait.table': (id, ms) => `表 ${id} 从 TiKV 到达时已落后 ${formatDurationMs(ms)}。`,
   'wait.scans': (count) => `${formatInteger(count)} 个订阅的增量扫描尚未完成。`,
   'wait.ddl': (ms) => `TiCDC 的 DDL 拉取进度落后 ${formatDurationMs(ms)}，所有表都因此等待。`,

@@ -5,7 +5,7 @@ import {
   formatOneDecimal,
 } from '../../../../dump/words/format.ts';
 import type { placementSentences } from '../../../../dump/words/placement.ts';
-import { regions } from './grammar.ts';
+import { formatRegionIdsZh } from './grammar.ts';
 
 const PASTE = '请粘贴 `pd-ctl config placement-rules show`。';
 const andOthers = (target: string, others: number): string =>
@@ -19,8 +19,8 @@ export const placementZh: typeof placementSentences = {
   'doubt.part': `只读到了部分规则。${PASTE}`,
   'doubt.policies': `放置策略中只有表名，没有 key 范围。${PASTE}`,
   'doubt.dr': `DR auto-sync 按规则放置副本。${PASTE}`,
-  'doubt.voters': (ids, wanted) => `${regions(ids)} 的 voter 数不是 ${wanted}。${PASTE}`,
-  'doubt.learners': (ids) => `${regions(ids)} 在 TiKV store 上有 learner。${PASTE}`,
+  'doubt.voters': (ids, wanted) => `${formatRegionIdsZh(ids)} 的 voter 数不是 ${wanted}。${PASTE}`,
+  'doubt.learners': (ids) => `${formatRegionIdsZh(ids)} 在 TiKV store 上有 learner。${PASTE}`,
   'doubt.counts': (each, wanted) =>
     `按各 store 的计数，每个 leader 对应 ${formatOneDecimal(each)} 个副本，而不是 ${wanted} 个。${PASTE}`,
   'doubt.reserved': (ids) => `store ${formatIds(ids)} 带有专用标签，只供指明该标签的规则使用。${PASTE}`,
@@ -36,10 +36,11 @@ export const placementZh: typeof placementSentences = {
     `规则 \`${name}\` 无法满足：要求 ${count} 个副本，而剩余的 store 只能容纳 ${room} 个。`,
   'rules.needs': '请添加满足其约束和隔离级别的 store，或修改规则。',
   'rules.missing': (ids, count, role) =>
-    `${regions(ids)} 在符合规则的 store 上的 ${role} 不足，规则要求 ${count} 个。`,
-  'rules.role': (ids, count, role) => `${regions(ids)} 有副本角色不符：规则要求 ${count} 个 ${role}。`,
+    `${formatRegionIdsZh(ids)} 在符合规则的 store 上的 ${role} 不足，规则要求 ${count} 个。`,
+  'rules.role': (ids, count, role) =>
+    `${formatRegionIdsZh(ids)} 有副本角色不符：规则要求 ${count} 个 ${role}。`,
   'rules.repair': '若有 store 可接收副本，PD 会自行修复。',
-  'rules.extra': (ids) => `${regions(ids)} 的副本多于要求。迁移期间这很常见，PD 会移除多余的副本。`,
+  'rules.extra': (ids) => `${formatRegionIdsZh(ids)} 的副本多于要求。迁移期间这很常见，PD 会移除多余的副本。`,
   'all.fit': (count) => `每个 Region 都满足其放置规则（已检查 ${formatInteger(count)} 个）。`,
   'policy.PENDING': (target, others) =>
     `PD 没有按策略调度 ${andOthers(target, others)}。若持续如此，请对照 \`SHOW PLACEMENT LABELS\` 检查策略：符合条件的 store 可能不够。`,
@@ -77,7 +78,7 @@ export const placementZh: typeof placementSentences = {
   'leaders.unknown': (most, count, least, others) =>
     `leader 分布不均，可能是规则所致：store ${most} 有 ${formatInteger(count)} 个，store ${least} 有 ${formatInteger(others)} 个。`,
   'loss.unknown': '仅凭各 store 的计数无法判断宕机时哪些 Region 停止服务。请粘贴 `pd-ctl region`。',
-  'region.counted': (ids) => `${regions(ids)} 的 voter 可能不足。`,
+  'region.counted': (ids) => `${formatRegionIdsZh(ids)} 的 voter 可能不足。`,
   'why.other-rule': '两个 Region 之间存在放置规则的边界，例如每张有 TiFlash 副本的表都有单独的规则。',
   'why.rules': '文本中缺少相关的放置规则，无法判断原因。',
 };

@@ -7,7 +7,7 @@ import {
   formatDurationMs,
 } from '../../../../dump/words/format.ts';
 import type { planSentences } from '../../../../dump/words/plan.ts';
-import { regions } from './grammar.ts';
+import { formatRegionIdsZh } from './grammar.ts';
 
 const grows = (before: number, after: number, isBound: boolean): string =>
   `从 ${formatPercent(before)} ${isBound ? '最多' : ''}升到 ${formatPercent(after)}`;
@@ -43,8 +43,9 @@ export const planZh: typeof planSentences = {
   'plan.too-few': (left, replicas) =>
     `届时只剩 ${formatInteger(left)} 个 store，而 \`max-replicas\` 为 ${replicas}。请先添加 store。`,
   'plan.all-evicted': '其余所有 store 都在驱逐 leader。',
-  'plan.stays': (ids, stuck) => `无法完成：store ${formatIds(ids)} 上仍会留有 ${regions(stuck)}的副本。`,
-  'plan.unmet': (stuck) => `无法完成：PD 无法为 ${regions(stuck)}配齐所要求的副本。`,
+  'plan.stays': (ids, stuck) =>
+    `无法完成：store ${formatIds(ids)} 上仍会留有 ${formatRegionIdsZh(stuck)}的副本。`,
+  'plan.unmet': (stuck) => `无法完成：PD 无法为 ${formatRegionIdsZh(stuck)}配齐所要求的副本。`,
   'plan.no-limit': '`replica-schedule-limit` 为 0，PD 不会修复任何副本。',
   'plan.switched-off': (name, value) => `\`${name}\` 为 ${value}，PD 不会做这项修复。`,
   'plan.halted': '`halt-scheduling` 为 true，PD 不会把副本均衡到新 store。',
@@ -151,10 +152,11 @@ export const planZh: typeof planSentences = {
   'plan.less-isolated': '变更之后 voter 的隔离性比现在差。',
 
   'plan.restart-stops': (ids, vital) =>
-    `重启会使 ${regions(ids)}停止服务：其多数派依赖 store ${formatIds(vital)}。`,
-  'plan.restart-stopped': (ids) => `${regions(ids)}现在就没有 leader 或多数派，重启不能解决这个问题。`,
+    `重启会使 ${formatRegionIdsZh(ids)}停止服务：其多数派依赖 store ${formatIds(vital)}。`,
+  'plan.restart-stopped': (ids) =>
+    `${formatRegionIdsZh(ids)}现在就没有 leader 或多数派，重启不能解决这个问题。`,
   'plan.restart-waits': (ids) =>
-    `重启期间，${regions(ids)}的写入要等落后的副本追上。建议待副本追上后再重启。`,
+    `重启期间，${formatRegionIdsZh(ids)}的写入要等落后的副本追上。建议待副本追上后再重启。`,
   'plan.restart-safe': '任何一个 store 停机时，每个 Region 都仍有多数派。',
   'plan.restart-moves': (leaders) => `没有副本需要迁移。${formatInteger(leaders)} 个 leader 各至少迁移一次。`,
   'plan.restart-too-long': (ms) =>

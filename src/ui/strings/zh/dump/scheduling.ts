@@ -7,7 +7,7 @@ import {
   formatDurationMs,
 } from '../../../../dump/words/format.ts';
 import type { schedulingSentences } from '../../../../dump/words/scheduling.ts';
-import { trafficKindZh, regions } from './grammar.ts';
+import { trafficKindZh, formatRegionIdsZh } from './grammar.ts';
 
 export const schedulingZh: typeof schedulingSentences = {
   'leaders.evicted': (ids) => `\`evict-leader-scheduler\` 正在驱逐 store ${formatIds(ids)} 上的 leader。`,
@@ -40,16 +40,20 @@ export const schedulingZh: typeof schedulingSentences = {
   'hot.store': (id, of, rate, all) =>
     `store ${id} 承担所列${trafficKindZh(of)}的 ${formatShare(rate, all)}：${formatBytes(rate)}/s，总计 ${formatBytes(all)}/s。`,
   'hot.several': (ids) =>
-    `其上的 ${regions(ids)} 是热点。迁走一部分即可均衡，这由 \`balance-hot-region-scheduler\` 负责。`,
+    `其上的 ${formatRegionIdsZh(ids)} 是热点。迁走一部分即可均衡，这由 \`balance-hot-region-scheduler\` 负责。`,
   'hot.one': (region, id, of, rate, all) =>
     `仅 Region ${region} 就占 store ${id} ${trafficKindZh(of)}的 ${formatShare(rate, all)}：${formatBytes(rate)}/s。`,
   'hot.split': '迁移该 Region 只会转移热点。分裂可以缓解，但负载集中在单个 key 上时无效。',
   'hot.no-limit': 'PD 不调度热点 Region：`hot-region-schedule-limit` 为 0。',
   'operator.none': 'PD 没有进行中的 operator。',
-  'operator.timeout': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 超时，停在步骤 \`${step}\`。`,
-  'operator.given-up': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已被放弃，停在步骤 \`${step}\`。`,
-  'operator.running': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 正在进行，处于步骤 \`${step}\`。`,
-  'operator.finished': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已完成，最后一步是 \`${step}\`。`,
+  'operator.timeout': (name, ids, step) =>
+    `${formatRegionIdsZh(ids)} 的 \`${name}\` 超时，停在步骤 \`${step}\`。`,
+  'operator.given-up': (name, ids, step) =>
+    `${formatRegionIdsZh(ids)} 的 \`${name}\` 已被放弃，停在步骤 \`${step}\`。`,
+  'operator.running': (name, ids, step) =>
+    `${formatRegionIdsZh(ids)} 的 \`${name}\` 正在进行，处于步骤 \`${step}\`。`,
+  'operator.finished': (name, ids, step) =>
+    `${formatRegionIdsZh(ids)} 的 \`${name}\` 已完成，最后一步是 \`${step}\`。`,
   'operator.took': (ms, count) => `${count === 1 ? '' : '最慢的'}耗时 ${formatDurationMs(ms)}。`,
   'operator.snapshot': (id) => `store ${id} 未收到快照。请检查其磁盘、快照和 \`store limit\`。`,
   'operator.keeps': (id) => `store ${id} 因此停在 Offline。`,
@@ -67,8 +71,8 @@ export const schedulingZh: typeof schedulingSentences = {
     `PD 在分裂后及自身启动后等待 ${formatDurationMs(ms)}（\`split-merge-interval\`），且不合并热点 Region。`,
   'all.empty': (empty, small, all) =>
     `${formatInteger(all)} 个 Region 中 ${formatInteger(empty)} 个为空，另有 ${formatInteger(small)} 个小 Region 达到合并的大小条件。`,
-  'merge.stays': (ids, empty) => `${regions(ids)} ${empty ? '为空' : '很小'}，但未被合并。`,
-  'merge.may': (ids) => `PD 可以合并 ${regions(ids)}。`,
+  'merge.stays': (ids, empty) => `${formatRegionIdsZh(ids)} ${empty ? '为空' : '很小'}，但未被合并。`,
+  'merge.may': (ids) => `PD 可以合并 ${formatRegionIdsZh(ids)}。`,
   'merge.into': (source, target) => `Region ${source} 将并入 Region ${target}。`,
   'merge.neighbour': '原因在于相邻的 Region。',
   'why.no-leader': 'PD 中没有 leader 记录。',

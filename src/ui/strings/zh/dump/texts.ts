@@ -1,7 +1,7 @@
 import { formatUtc } from '../../../../dump/time.ts';
 import { formatInteger, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { importSentences } from '../../../../dump/words/texts.ts';
-import { regions } from './grammar.ts';
+import { formatRegionIdsZh } from './grammar.ts';
 
 export const textsZh: typeof importSentences = {
   'topic.broken': '当前状况',
@@ -82,7 +82,7 @@ export const textsZh: typeof importSentences = {
     `PD 已移除的 store ${formatIds(ids)} 上仍留有 voter。计算多数派时仍包含这些 voter，但不会有任何响应。`,
   'run.offline': (ids) => `PD 会继续迁出 store ${formatIds(ids)} 上的副本。`,
   'run.recovers': (ids) =>
-    `${regions(ids)} 在模拟中会自行恢复：导出数据中不包含 leader 缺失、副本落后或变更卡住的原因。`,
+    `${formatRegionIdsZh(ids)} 在模拟中会自行恢复：导出数据中不包含 leader 缺失、副本落后或变更卡住的原因。`,
   'run.reduced': (all, kept, alone, each) =>
     `${formatInteger(all)} 个 Region 缩减为 ${formatInteger(kept)} 个。${alone === 0 ? '' : `有风险或负载高的 ${alone} 个单独保留，其余`}相邻 Region 最多 ${each} 个合为一个，各 store 的 leader、副本与负载占比保持不变。PD 不再合并这些 Region，只在演练计划时做均衡。`,
   'run.keys-replaced': 'key 已替换为编号，顺序与表的边界保持不变。',

@@ -20,7 +20,7 @@ const arrival = (event: TargetWriteEvent, n: ForkFormatters) => {
   return `${n.who} 收到 ${key} 在 ${ts} 的变更`;
 };
 
-export const events: EventCardStrings = {
+export const eventCardStringsZh: EventCardStrings = {
   'fault.began': ({ says }, n) => linkFault(says) ?? n.tell(says),
   'process.crashed': ({ process }) => `${process} 崩溃`,
   'process.paused': ({ process }) => `${process} 被冻结`,

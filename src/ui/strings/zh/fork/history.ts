@@ -3,7 +3,7 @@ import type { HistoryStrings } from '../../fork-strings.ts';
 const OPS = { get: '读取', put: '写入', delete: '删除', cas: 'CAS' };
 const ROLES = { leader: 'leader', follower: 'follower', candidate: '候选人', 'pre-candidate': '预候选人' };
 
-export const history: HistoryStrings = {
+export const raceHistoryStringsZh: HistoryStrings = {
   bars: {
     leads: ({ region, term }) => `Region ${region} 的 leader，term ${term}`,
     asks: ({ term }) => `请求投票，term ${term}`,

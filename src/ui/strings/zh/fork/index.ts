@@ -1,14 +1,14 @@
 import type { ForkStrings } from '../../en/fork/index.ts';
-import { events } from './events.ts';
-import { violationTexts } from './violations.ts';
-import { history } from './history.ts';
-import { lapses } from './lapses.ts';
+import { eventCardStringsZh } from './events.ts';
+import { violationStringsZh } from './violations.ts';
+import { raceHistoryStringsZh } from './history.ts';
+import { stepWithoutRuleStringsZh } from './lapses.ts';
 
 export const forkZh: ForkStrings = {
-  events,
-  harms: violationTexts,
-  history,
-  lapses,
+  events: eventCardStringsZh,
+  harms: violationStringsZh,
+  history: raceHistoryStringsZh,
+  lapses: stepWithoutRuleStringsZh,
   title: '为什么会出错',
   searching: '正在寻找起作用的那一步和所需的命令……',
   leadUp: '起因',

@@ -1,4 +1,4 @@
-export const lapses: Readonly<Record<string, string>> = {
+export const stepWithoutRuleStringsZh: Readonly<Record<string, string>> = {
   'R-TSO-SYNC-FIRST': '按自己的时钟设定时间戳，之后不读取已保存的上界就分配它们',
   'R-TSO-CLEAR': '卸任时把旧的时间戳留在内存里',
   'R-TSO-SAVE-GUARDED': '向 etcd 发出保存请求，却不校验自己是否仍是 leader',

@@ -1,8 +1,8 @@
 import { formatDuration } from '../../../../model/time.ts';
-import { violationCase, type ViolationCase } from '../../../../model/words/violations/cases.ts';
+import { violationCase, type ViolationMatchCase } from '../../../../model/words/violations/cases.ts';
 import type { ForkFormatters } from '../../fork-strings.ts';
 
-export const violationTexts: readonly ViolationCase<(names: ForkFormatters) => string>[] = [
+export const violationStringsZh: readonly ViolationMatchCase<(names: ForkFormatters) => string>[] = [
   violationCase(
     ['linearizability.read'],
     ([, key, , value]) =>

@@ -1,4 +1,4 @@
-export const basics = {
+export const basicsLessonsZh = {
   leader: [
     '三台服务器（称为 store）保存同一份日志，即写入的列表。其中一个是 **leader**，负责接收客户端的写入。',
   ],

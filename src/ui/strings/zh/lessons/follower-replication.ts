@@ -1,4 +1,4 @@
-export const followerReplication = {
+export const followerReplicationLessonsZh = {
   leader: ['TiKV 把数据的副本放在多台服务器上，称为 store。**leader** 接收每次写入，再发给其他所有 store。'],
   roles: [
     '按照 Raft 协议，只要 leader 和两个 follower 之一保存了写入，它就是安全的。**learner** 只保存副本。',

@@ -1,18 +1,18 @@
-import { QUESTIONS, type QuestionId } from '../../../../scenario/library/lessons/questions.ts';
+import { QUIZ_QUESTIONS, type QuizQuestionId } from '../../../../scenario/library/lessons/questions.ts';
 import type { LessonStop } from '../../../../scenario/library/lessons/step.ts';
 import { buttonLabelsOf } from '../../../../scenario/library/lessons/switches.ts';
 import { SCREEN_TOUR_LESSON } from '../../../../scenario/library/lessons/this-screen.ts';
 import { LEARNING_PATHS } from '../../../../scenario/library/path-runs.ts';
 import { LEARNING_PATH_IDS, type LearningPathId } from '../../../../scenario/library/paths.ts';
-import { basics } from './basics.ts';
-import { followerReplication } from './follower-replication.ts';
-import { partialCheckpoints } from './partial-checkpoints.ts';
-import { questions } from './questions.ts';
-import { rawkvCdc } from './rawkv-cdc.ts';
-import { thisScreen } from './this-screen.ts';
-import { ticdc } from './ticdc.ts';
-import { ticdcReplay } from './ticdc-replay.ts';
-import { undo } from './undo.ts';
+import { basicsLessonsZh } from './basics.ts';
+import { followerReplicationLessonsZh } from './follower-replication.ts';
+import { partialCheckpointsLessonsZh } from './partial-checkpoints.ts';
+import { lessonQuestionsZh } from './questions.ts';
+import { rawkvCdcLessonsZh } from './rawkv-cdc.ts';
+import { screenTourLessonZh } from './this-screen.ts';
+import { ticdcLessonsZh } from './ticdc.ts';
+import { ticdcReplayLessonsZh } from './ticdc-replay.ts';
+import { undoLessonsZh } from './undo.ts';
 
 /**
  * A lesson's Chinese texts, by the id of each point at which it pauses: the caption, then the switches' labels or the button's label. An
@@ -21,12 +21,12 @@ import { undo } from './undo.ts';
 type Translated = Readonly<Record<string, readonly string[]>>;
 
 const STOPS: Readonly<Record<LearningPathId, Translated>> = {
-  basics,
-  'rawkv-cdc': rawkvCdc,
-  ticdc: { ...ticdc, ...ticdcReplay },
-  undo,
-  'partial-checkpoints': partialCheckpoints,
-  'follower-replication': followerReplication,
+  basics: basicsLessonsZh,
+  'rawkv-cdc': rawkvCdcLessonsZh,
+  ticdc: { ...ticdcLessonsZh, ...ticdcReplayLessonsZh },
+  undo: undoLessonsZh,
+  'partial-checkpoints': partialCheckpointsLessonsZh,
+  'follower-replication': followerReplicationLessonsZh,
 };
 
 function paired(english: readonly (string | undefined)[], chinese: readonly string[] = []) {
@@ -50,13 +50,13 @@ export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = n
   ...LEARNING_PATHS.basics.flatMap((step) =>
     'run' in step ? paired([step.run.title, step.run.shows], STOPS.basics[step.run.id]) : [],
   ),
-  ...(Object.keys(QUESTIONS) as QuestionId[]).flatMap((id) => [
-    [QUESTIONS[id].asks, questions[id].asks] as const,
-    ...Object.entries(QUESTIONS[id].options).flatMap(([option, texts]) =>
-      paired(texts, questions[id].options[option]),
+  ...(Object.keys(QUIZ_QUESTIONS) as QuizQuestionId[]).flatMap((id) => [
+    [QUIZ_QUESTIONS[id].asks, lessonQuestionsZh[id].asks] as const,
+    ...Object.entries(QUIZ_QUESTIONS[id].options).flatMap(([option, texts]) =>
+      paired(texts, lessonQuestionsZh[id].options[option]),
     ),
   ]),
-  ...pairsOf(SCREEN_TOUR_LESSON.stops, thisScreen.stops),
-  [SCREEN_TOUR_LESSON.run.title, thisScreen.title],
-  [SCREEN_TOUR_LESSON.run.shows, thisScreen.shows],
+  ...pairsOf(SCREEN_TOUR_LESSON.stops, screenTourLessonZh.stops),
+  [SCREEN_TOUR_LESSON.run.title, screenTourLessonZh.title],
+  [SCREEN_TOUR_LESSON.run.shows, screenTourLessonZh.shows],
 ]);

@@ -1,4 +1,4 @@
-export const partialCheckpoints = {
+export const partialCheckpointsLessonsZh = {
   views: [
     'RisingWave 这样的流式数据库会随着数据流入更新查询结果。每张卡片是一个结果，称为视图：**rich** 选出余额高的账户。',
   ],

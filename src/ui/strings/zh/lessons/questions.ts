@@ -1,6 +1,6 @@
-import type { Question, QuestionId } from '../../../../scenario/library/lessons/questions.ts';
+import type { QuizQuestion, QuizQuestionId } from '../../../../scenario/library/lessons/questions.ts';
 
-export const questions: Record<QuestionId, Pick<Question, 'asks' | 'options'>> = {
+export const lessonQuestionsZh: Record<QuizQuestionId, Pick<QuizQuestion, 'asks' | 'options'>> = {
   write: {
     asks: 'store 3 的磁盘即将恢复，改为 **leader** 自己的磁盘卡住。下一次写入会怎样？',
     options: {

@@ -1,4 +1,4 @@
-export const rawkvCdc = {
+export const rawkvCdcLessonsZh = {
   stores: [
     'TiKV 把 key 存放在称为 **store** 的服务器上。它们的时钟给不带事务的 raw 写入打上时间戳，变更数据捕获（CDC）才能按顺序同步。',
     '断开 store 2 的链路',

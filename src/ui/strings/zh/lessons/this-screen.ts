@@ -1,4 +1,4 @@
-export const thisScreen = {
+export const screenTourLessonZh = {
   title: '看懂这个界面',
   shows: '首页的各个部分是什么，其中两个按钮又有什么作用。',
   stops: {

@@ -1,4 +1,4 @@
-export const ticdcReplay = {
+export const ticdcReplayLessonsZh = {
   tiles: [
     '这个 changefeed 把银行的数据库同步到 MySQL。**每个方块**是一个已到达的事务，包含一笔或多笔完整的转账。',
   ],

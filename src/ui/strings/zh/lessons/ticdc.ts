@@ -1,4 +1,4 @@
-export const ticdc = {
+export const ticdcLessonsZh = {
   regions: [
     'TiCDC 把数据库的变更持续同步到其他系统。每一列是一个 key 区间，即 **Region**。圆点是它的写入，越新越靠上。',
   ],

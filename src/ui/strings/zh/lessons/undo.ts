@@ -1,4 +1,4 @@
-export const undo = {
+export const undoLessonsZh = {
   standby: [
     '银行把自己的数据库（上游）同步到备库（下游）。钱只在这十个账户之间流动，所以**总额**必须始终是 1000。',
   ],

@@ -16,7 +16,7 @@ import { txnLines } from './txn.ts';
 import { streamLinesZh } from './streaming.ts';
 
 /** The Chinese log line for every kind of trace event. */
-export const chineseLines: LogLinesFor<TraceKind> = {
+export const eventLogLinesZh: LogLinesFor<TraceKind> = {
   ...processLines,
   ...raftLines,
   ...regionLines,

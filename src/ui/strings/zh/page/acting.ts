@@ -1,7 +1,7 @@
-import type { acting as english } from '../../en/acting.ts';
+import type { userActionStringsEn as english } from '../../en/acting.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const acting: TranslationOf<typeof english> = {
+export const userActionStringsZh: TranslationOf<typeof english> = {
   palette: {
     title: '命令',
     placeholder: '搜索，或输入操作，例如 splitRegion region=3',

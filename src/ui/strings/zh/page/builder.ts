@@ -1,8 +1,8 @@
-import type { builder as english } from '../../en/builder.ts';
+import type { builderStringsEn as english } from '../../en/builder.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
-export const builder: TranslationOf<typeof english> = {
+export const builderStringsZh: TranslationOf<typeof english> = {
   builder: {
     ownTitle: '我的场景',
     makeYourOwn: '自己动手',

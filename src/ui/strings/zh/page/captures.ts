@@ -1,7 +1,7 @@
-import type { captures as english } from '../../en/captures.ts';
+import type { captureStringsEn as english } from '../../en/captures.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const captures: TranslationOf<typeof english> = {
+export const captureStringsZh: TranslationOf<typeof english> = {
   lane: {
     links: '链路',
     elsewhere: '下游',

@@ -1,6 +1,6 @@
 import type { Strings } from '../../en/index.ts';
 
-export const causes: Pick<Strings, 'causes'> = {
+export const causeStringsZh: Pick<Strings, 'causes'> = {
   causes: {
     refused: '被拒绝',
     asBefore: (region) => `旧的 Region ${region}`,

@@ -1,10 +1,10 @@
-import type { charts as english } from '../../en/charts.ts';
+import type { chartStringsEn as english } from '../../en/charts.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 const counted = (counts: readonly number[], noun: string) =>
   counts.length === 0 ? [] : [`${counts.join(' 和 ')} ${noun}`];
 
-export const charts: TranslationOf<typeof english> = {
+export const chartStringsZh: TranslationOf<typeof english> = {
   latency: {
     choose: '图表中的曲线',
     wholeRun: '显示整个运行',

@@ -1,7 +1,7 @@
-import type { compare as english } from '../../en/compare.ts';
+import type { compareStringsEn as english } from '../../en/compare.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const compare: TranslationOf<typeof english> = {
+export const compareStringsZh: TranslationOf<typeof english> = {
   compare: {
     open: '与另一次运行（变体）比较 …',
     intro:

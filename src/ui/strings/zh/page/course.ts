@@ -1,7 +1,7 @@
-import type { course as english } from '../../en/course.ts';
+import type { courseStringsEn as english } from '../../en/course.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const course: TranslationOf<typeof english> = {
+export const courseStringsZh: TranslationOf<typeof english> = {
   course: {
     title: '课程',
     about: '先学基础，再看五个设计与各自替代方案的对比。数据来自模拟，使用快速定时器。',

@@ -1,7 +1,7 @@
-import type { diagrams as english } from '../../en/diagrams.ts';
+import type { diagramStringsEn as english } from '../../en/diagrams.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const diagrams: TranslationOf<typeof english> = {
+export const diagramStringsZh: TranslationOf<typeof english> = {
   spacetime: {
     all: '全部消息',
     kinds: '类别',

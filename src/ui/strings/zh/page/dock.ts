@@ -1,8 +1,8 @@
-import type { dock as english } from '../../en/dock.ts';
+import type { dockStringsEn as english } from '../../en/dock.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
-export const dock: TranslationOf<typeof english> = {
+export const dockStringsZh: TranslationOf<typeof english> = {
   dock: {
     title: '工具',
     more: '更多',

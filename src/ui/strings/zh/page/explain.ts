@@ -1,7 +1,7 @@
-import type { explain as english } from '../../en/explain.ts';
+import type { explanatoryPanelStringsEn as english } from '../../en/explain.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const explain: TranslationOf<typeof english> = {
+export const explanatoryPanelStringsZh: TranslationOf<typeof english> = {
   rules: {
     areas: {
       raft: 'Raft 与 Region',

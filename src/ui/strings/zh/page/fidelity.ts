@@ -1,6 +1,6 @@
 import type { Strings } from '../../en/index.ts';
 
-export const fidelity: Pick<Strings, 'fidelityNotes'> = {
+export const fidelityStringsZh: Pick<Strings, 'fidelityNotes'> = {
   fidelityNotes: {
     modelled: {
       releases: [

@@ -146,4 +146,4 @@ const meanings: Readonly<Record<TermId, string>> = {
     '只提交一部分物化视图的 checkpoint。每个视图有各自已提交的 epoch，因此较慢的视图对其他视图的影响更小。',
 };
 
-export const glossary = { meanings };
+export const glossaryStringsZh = { meanings };

@@ -1,7 +1,7 @@
-import type { guide as english } from '../../en/guide.ts';
+import type { helpDialogStringsEn as english } from '../../en/guide.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const guide: TranslationOf<typeof english> = {
+export const helpDialogStringsZh: TranslationOf<typeof english> = {
   guide: {
     intro: '字母按美式键盘的物理键位识别，与键盘布局无关。',
     keys: {

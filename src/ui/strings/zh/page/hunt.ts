@@ -1,8 +1,8 @@
-import type { hunt as english } from '../../en/hunt.ts';
+import type { failureHuntStringsEn as english } from '../../en/hunt.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
-export const hunt: TranslationOf<typeof english> = {
+export const failureHuntStringsZh: TranslationOf<typeof english> = {
   hunt: {
     titleIn: (scenario) => `搜索故障：${scenario}`,
     huntDrawn: '在随机场景中搜索故障',

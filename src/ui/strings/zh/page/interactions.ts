@@ -1,5 +1,5 @@
 import type { RaftMessageContent } from '../../../../model/journal.ts';
-import type { interactions as english } from '../../en/interactions.ts';
+import type { interactionStringsEn as english } from '../../en/interactions.ts';
 import { briefDuration, shortTs } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
@@ -45,7 +45,7 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
   MsgTransferLeader: () => '准备迁移 leader。',
 };
 
-export const interactions: TranslationOf<typeof english> = {
+export const interactionStringsZh: TranslationOf<typeof english> = {
   arrow: {
     name: (label, from, to) => `${from} 发给 ${to} 的${NOUNS[label] ?? ` ${label}`}`,
     content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,

@@ -1,7 +1,7 @@
-import type { layouts as english } from '../../en/layouts.ts';
+import type { clusterLayoutStringsEn as english } from '../../en/layouts.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const layouts: TranslationOf<typeof english> = {
+export const clusterLayoutStringsZh: TranslationOf<typeof english> = {
   layouts: {
     compare: '对比部署方案',
     tryEveryFailure: '试遍每种故障',

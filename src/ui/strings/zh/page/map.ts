@@ -1,7 +1,7 @@
-import type { map as english } from '../../en/map.ts';
+import type { clusterMapStringsEn as english } from '../../en/map.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const map: TranslationOf<typeof english> = {
+export const clusterMapStringsZh: TranslationOf<typeof english> = {
   map: {
     families: '显示哪些消息',
     family: (name, count) => `${count} 条 ${name} 消息在途中；点击隐藏或显示`,

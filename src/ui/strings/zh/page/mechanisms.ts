@@ -1,10 +1,10 @@
 import { formatCount } from '../../../../model/words/amounts.ts';
-import type { mechanisms as english } from '../../en/mechanisms.ts';
+import type { designLessonStringsEn as english } from '../../en/mechanisms.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 const rows = (count: number) => `${formatCount(count)} 行`;
 
-export const mechanisms: TranslationOf<typeof english> = {
+export const designLessonStringsZh: TranslationOf<typeof english> = {
   paths: {
     title: '工作原理',
     of: (design) => `${design}：工作原理`,

@@ -1,9 +1,9 @@
 import { formatRoundedMs } from '../../../../model/words/amounts.ts';
-import type { outcome as english } from '../../en/outcome.ts';
+import type { outcomeStringsEn as english } from '../../en/outcome.ts';
 import { bytes, formatCount } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const outcome: TranslationOf<typeof english> = {
+export const outcomeStringsZh: TranslationOf<typeof english> = {
   outcome: {
     title: '这次运行的结果',
     results: { broken: '违反保证', degraded: '已降级', unjudged: '未判定' },

@@ -1,7 +1,7 @@
-import type { panels as english } from '../../en/panels.ts';
+import type { panelStringsEn as english } from '../../en/panels.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const panels: TranslationOf<typeof english> = {
+export const panelStringsZh: TranslationOf<typeof english> = {
   inspector: {
     run: '关于这次运行',
     cause: 'checkpoint 卡在哪里',

@@ -1,6 +1,6 @@
 import type { Strings } from '../../en/index.ts';
 
-export const paste: Pick<Strings, 'paste'> = {
+export const pasteDialogStringsZh: Pick<Strings, 'paste'> = {
   paste: {
     intro: '粘贴集群的诊断输出即可得到分析结果。所有内容只在浏览器本地处理。',
     box: 'pd-ctl、tiup、SQL 或 cdc cli 的输出，拓扑文件或日志行',

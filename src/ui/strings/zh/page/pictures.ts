@@ -1,7 +1,7 @@
-import type { pictures as english } from '../../en/pictures.ts';
+import type { pictureStringsEn as english } from '../../en/pictures.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const pictures: TranslationOf<typeof english> = {
+export const pictureStringsZh: TranslationOf<typeof english> = {
   pictures: {
     cluster: '各 store 及其副本',
     views: '各视图的数据延迟',

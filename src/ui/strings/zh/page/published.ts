@@ -1,5 +1,5 @@
 import type { PublishedId } from '../../../../scenario/published/rows.ts';
-import type { published as english, PublishedRowText } from '../../en/published.ts';
+import type { publishedResultStringsEn as english, PublishedRowText } from '../../en/published.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
@@ -52,7 +52,7 @@ const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
   },
 };
 
-export const published: TranslationOf<typeof english> = {
+export const publishedResultStringsZh: TranslationOf<typeof english> = {
   published: {
     title: '公开数据与模拟结果',
     intro:

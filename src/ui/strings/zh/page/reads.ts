@@ -1,8 +1,8 @@
-import type { reads as english } from '../../en/reads.ts';
+import type { readStringsEn as english } from '../../en/reads.ts';
 import { briefDuration, formatDecimal, seconds } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const reads: TranslationOf<typeof english> = {
+export const readStringsZh: TranslationOf<typeof english> = {
   reads: {
     readers: '读请求',
     names: {

@@ -1,7 +1,7 @@
-import type { recovery as english } from '../../en/recovery.ts';
+import type { recoveryStringsEn as english } from '../../en/recovery.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const recovery: TranslationOf<typeof english> = {
+export const recoveryStringsZh: TranslationOf<typeof english> = {
   recovery: {
     noSecond: '这次运行没有可供恢复的下游集群。',
     openStory: '打开一个有 syncpoint 与 redo log 的故事',

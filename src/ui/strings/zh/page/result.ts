@@ -1,9 +1,9 @@
 import { briefDuration, formatCount, secondsWithTenths } from '../../format.ts';
 import { NAMED_LEADERS_MAX } from '../../en/result.ts';
-import type { result as english } from '../../en/result.ts';
+import type { storyResultStringsEn as english } from '../../en/result.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const result: TranslationOf<typeof english> = {
+export const storyResultStringsZh: TranslationOf<typeof english> = {
   result: {
     title: '结果',
     next: (title) => `下一个：${title}`,

@@ -1,7 +1,7 @@
-import type { share as english } from '../../en/share.ts';
+import type { linkAndFileStringsEn as english } from '../../en/share.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const share: TranslationOf<typeof english> = {
+export const linkAndFileStringsZh: TranslationOf<typeof english> = {
   share: {
     open: '分享与保存',
     notJson: (name, why) => `${name} 不是场景文档：${why}`,

@@ -1,7 +1,7 @@
-import type { sharing as english } from '../../en/sharing.ts';
+import type { shareDialogStringsEn as english } from '../../en/sharing.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const sharing: TranslationOf<typeof english> = {
+export const shareDialogStringsZh: TranslationOf<typeof english> = {
   sharing: {
     embedView: '嵌入框显示的内容',
     views: { story: '整个故事', map: '可用区与 capture', tide: '水位图', sorter: 'Sorter', latency: '图表' },

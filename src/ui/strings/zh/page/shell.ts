@@ -1,7 +1,7 @@
-import type { shell as english } from '../../en/shell.ts';
+import type { appShellStringsEn as english } from '../../en/shell.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const shell: TranslationOf<typeof english> = {
+export const appShellStringsZh: TranslationOf<typeof english> = {
   app: {
     name: 'Raftide',
     tagline: 'TiKV 与 TiCDC 模拟器',

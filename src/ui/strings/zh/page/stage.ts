@@ -1,5 +1,5 @@
 import { briefDuration, formatCount as grouped, secondsWithTenths } from '../../format.ts';
-import type { stage as english } from '../../en/stage.ts';
+import type { stageStringsEn as english } from '../../en/stage.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 const MESSAGES: Readonly<Record<string, string>> = {
@@ -16,7 +16,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   MsgTransferLeader: '能接任吗？',
 };
 
-export const stage: TranslationOf<typeof english> = {
+export const stageStringsZh: TranslationOf<typeof english> = {
   screen: '故事',
   fullScreen: '全屏',
   captions: '字幕',

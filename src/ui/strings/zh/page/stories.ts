@@ -1,7 +1,7 @@
-import type { stories as english } from '../../en/stories.ts';
+import type { storyGalleryStringsEn as english } from '../../en/stories.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const stories: TranslationOf<typeof english> = {
+export const storyGalleryStringsZh: TranslationOf<typeof english> = {
   stories: {
     title: '讲解与故事',
     current: '当前',

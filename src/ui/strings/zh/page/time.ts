@@ -1,7 +1,7 @@
-import type { time as english } from '../../en/time.ts';
+import type { timeControlStringsEn as english } from '../../en/time.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-export const time: TranslationOf<typeof english> = {
+export const timeControlStringsZh: TranslationOf<typeof english> = {
   timeline: {
     back: '后退',
     nextEvent: '下一事件',

@@ -1,4 +1,4 @@
-import type { MetricComparison, tradeOff as english } from '../../en/trade-off.ts';
+import type { MetricComparison, tradeOffStringsEn as english } from '../../en/trade-off.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison): string {
@@ -13,7 +13,7 @@ const progressOf = (id: string) => (id === '' ? '恢复点' : `${id} 的 checkpo
 const against = ({ own, other }: MetricComparison) =>
   own === other ? `均为 ${own}` : `分别为 ${own} 和 ${other}`;
 
-export const tradeOff: TranslationOf<typeof english> = {
+export const tradeOffStringsZh: TranslationOf<typeof english> = {
   tradeOff: {
     axis: '图表的横轴',
     overTime: '按时间',

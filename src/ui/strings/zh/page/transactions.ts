@@ -1,4 +1,4 @@
-import type { transactions as english } from '../../en/transactions.ts';
+import type { transactionStringsEn as english } from '../../en/transactions.ts';
 import { briefDuration, bytes, formatCount } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
@@ -7,7 +7,7 @@ const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;
 const accounts = (first: number, rows: number) =>
   rows === 1 ? `账户 ${first}` : `账户 ${first} 至 ${first + rows - 1}`;
 
-export const transactions: TranslationOf<typeof english> = {
+export const transactionStringsZh: TranslationOf<typeof english> = {
   txn: {
     spoken: (name) => `事务 ${name}`,
     quoted: (name) => `“${name}”`,

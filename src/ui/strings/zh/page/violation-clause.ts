@@ -1,5 +1,5 @@
 import { matchViolation, violationCase } from '../../../../model/words/violations/cases.ts';
-import type { ViolationCase } from '../../../../model/words/violations/cases.ts';
+import type { ViolationMatchCase } from '../../../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../../../model/words/violations/index.ts';
 import { valueWithoutPadding } from '../../format.ts';
 import { marked } from '../../marked.ts';
@@ -8,7 +8,7 @@ const value = (text: string | null, other: string | null = null): string =>
   text === null ? '空' : `“${valueWithoutPadding(text, [other])}”`;
 
 /** The Chinese descriptions of those violations whose sentence names a key. `key` formats the key. */
-const ofKeys = (key: (key: string) => string): readonly ViolationCase<string>[] => [
+const ofKeys = (key: (key: string) => string): readonly ViolationMatchCase<string>[] => [
   violationCase(
     ['linearizability.read'],
     (says) => marked`[[|较新的写入丢失]]：读取 ${key(says[1])} 仍得到 ${value(says[3])}。`,
@@ -28,7 +28,7 @@ const ofKeys = (key: (key: string) => string): readonly ViolationCase<string>[] 
   violationCase(['old-value.wrong'], (says) => marked`${key(says[2])} 的变更带有[[|错误的旧值]]。`),
 ];
 
-const DAMAGE: readonly ViolationCase<string>[] = [
+const DAMAGE: readonly ViolationMatchCase<string>[] = [
   violationCase(
     ['read-your-writes.older'],
     (says) =>

@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 const PLACED_IN_C = 'span 是随机分配的，脚本先确保中间的 span 在 capture C 上。';
 
-export const CAPTURE = {
+export const CAPTURE_STORIES_ZH = {
   'capture-joins': {
     english: '16f81ed9',
     title: 'capture 扩容与宕机',

@@ -5,7 +5,7 @@ const POINT = '到达 syncpoint：changefeed 暂缓后续变更，等之前的�
 const LOST = '上游集群已损毁。下游可以回到最后一个 syncpoint 对应的一致状态。';
 const LOGGED = 'meta 文件记录了 redo log 已完整写到哪个时间戳，只有此前的变更才能发往下游。';
 
-export const DISASTERS = {
+export const DISASTER_STORIES_ZH = {
   'dr-nothing': {
     english: 'd333ef8c',
     title: '没有容灾准备的灾难',

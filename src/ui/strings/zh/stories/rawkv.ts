@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 const COMPARED = '逐个 key 比对上下游，每个值都必须是 v + 1。';
 
-export const RAWKV = {
+export const RAWKV_STORIES_ZH = {
   'rawkv-case-1': {
     english: '68bb23a9',
     title: 'RawKV 用例 1：基本同步',

@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const READS = {
+export const READ_STORIES_ZH = {
   'reads-three-ways': {
     english: '20819066',
     title: '异地读取的三种方式',

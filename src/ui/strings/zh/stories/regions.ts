@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 const LATE_ORDER = 'store 1 通知 store 3 接任，但链路很慢，消息被延迟。';
 
-export const REGIONS = {
+export const REGION_STORIES_ZH = {
   'store-replaced': {
     english: 'b5af719b',
     title: '在线替换 store',

@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const SCALE = {
+export const SCALE_STORIES_ZH = {
   large: {
     english: 'e96e5088',
     title: '9 个 store，100 个 Region',

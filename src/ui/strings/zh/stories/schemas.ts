@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 const ROLES = 'capture-a 是 owner，负责执行 DDL；capture-b 负责写入数据。';
 
-export const SCHEMAS = {
+export const SCHEMA_STORIES_ZH = {
   'ddl-every-kind': {
     english: '29373e58',
     title: '各类 DDL',

@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const STREAMING = {
+export const STREAMING_STORIES_ZH = {
   'ckpt-whole-way': {
     english: 'bdc7f107',
     title: '从写入到物化视图',

@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const TARGETS = {
+export const TARGET_STORIES_ZH = {
   'mq-consumer': {
     english: '5d11697b',
     title: 'Kafka sink：宕机后消息重复',

@@ -4,7 +4,7 @@ const CACHED = 'Region 1 的 leader 在 store 1 上。store 2 即将与 PD 断�
 const FIRST_WRITE = 'store 1 为 key a 的第一次写入分配时间戳，并返回成功。';
 const APART = '每个 store 都有自己的混合逻辑时钟（HLC）。store 2 即将与 PD 断连，时钟会停止推进。';
 
-export const TIMESTAMPS = {
+export const TIMESTAMP_STORIES_ZH = {
   'h1-transfer-without-flush': {
     english: 'ffca223f',
     title: '新 leader 必须刷新时间戳缓存',

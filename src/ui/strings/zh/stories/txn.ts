@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const TXN = {
+export const TXN_STORIES_ZH = {
   'txn-bank': {
     english: 'fe5959c0',
     title: 'Percolator 事务：银行转账',

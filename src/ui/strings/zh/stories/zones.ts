@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-export const ZONES = {
+export const ZONE_STORIES_ZH = {
   'fr-three-az-learners': {
     english: 'e8093f7',
     title: 'Follower Replication：每个可用区只发一份',

@@ -2,7 +2,7 @@ import { formatDuration, US_PER_S } from '../../../../model/time.ts';
 import type { ActionSentences } from '../../../../model/actions/index.ts';
 import type { ReadPolicy } from '../../../../model/reads.ts';
 import { formatStaleness } from '../../../../model/words/amounts.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 const REPLICAS: Readonly<Record<ReadPolicy['replicaRead'], string>> = {
   leader: '从 leader ',
@@ -14,7 +14,7 @@ const REPLICAS: Readonly<Record<ReadPolicy['replicaRead'], string>> = {
 };
 
 /** Chinese descriptions of the actions that can be done to a run. */
-export const actionsZh: WordsFor<ActionSentences> = {
+export const actionsZh: TranslationsFor<ActionSentences> = {
   'do.split-region': (region, key) => `在 ${JSON.stringify(key)} 处分裂 Region ${region}`,
   'do.split-region-in-the-middle': (region) => `从数据中间分裂 Region ${region}`,
   'do.merge-region': (region, target) => `把 Region ${region} 并入 Region ${target}`,

@@ -1,9 +1,9 @@
 import { US_PER_MS } from '../../../../model/time.ts';
 import { formatRoundedMs } from '../../../../model/words/amounts.ts';
 import type { CaveatSentences } from '../../../../model/words/caveats.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
-export const caveatsZh: WordsFor<CaveatSentences> = {
+export const caveatsZh: TranslationsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => `下游缺少 ${lost} 个已确认的事务，另有 ${torn} 个不完整`,
   'damage.unrecovered': (lost, torn, why) =>
     `下游缺少 ${lost} 个已确认的事务，另有 ${torn} 个不完整；恢复已放弃：${why}`,

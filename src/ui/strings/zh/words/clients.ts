@@ -1,6 +1,6 @@
 import { formatTs, TS_ZERO } from '../../../../model/ts.ts';
 import type { ClientSentences } from '../../../../model/words/clients.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 import type { ReadMethod } from '../../../../model/reads.ts';
 
 export const READ_METHODS_ZH: Readonly<Record<ReadMethod, string>> = {
@@ -13,7 +13,7 @@ export const READ_METHODS_ZH: Readonly<Record<ReadMethod, string>> = {
 /** The Chinese names of the commit protocols. */
 export const COMMIT_PROTOCOLS_ZH = { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' } as const;
 
-export const clientsZh: WordsFor<ClientSentences> = {
+export const clientsZh: TranslationsFor<ClientSentences> = {
   'failure.timed-out': '超时',
   'failure.connection-lost': '连接断开',
   'failure.no-route': '没有路由',

@@ -1,11 +1,11 @@
 import { formatDuration } from '../../../../model/time.ts';
 import type { FaultSentences, LinkDirections } from '../../../../model/words/faults.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 /** The Chinese names of the kinds of write that a fault can affect. */
 const WRITES = { all: '写入', rows: '行的写入', 'schema-changes': '表结构变更', metadata: '元数据的写入' };
 
-export const faultsZh: WordsFor<FaultSentences> = {
+export const faultsZh: TranslationsFor<FaultSentences> = {
   'fault.zone-cut-off': (zone) => `可用区 ${zone} 被网络隔离`,
   'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 链路中断`,
   'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 延迟增加 ${formatDuration(addUs)}`,

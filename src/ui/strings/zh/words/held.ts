@@ -1,10 +1,10 @@
 import { formatDuration } from '../../../../model/time.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import type { HeldSentences } from '../../../../model/words/held.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { ResolvedTsHoldSentences } from '../../../../model/words/held.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 /** Chinese text for the reasons why a resolved ts or a checkpoint does not advance. */
-export const heldBackReasonsZh: WordsFor<HeldSentences> = {
+export const heldBackReasonsZh: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.no-leader': '没有 leader',
   'held.waits-for-snapshot': (sinceUs) => `已等待快照 ${formatDuration(sinceUs)}`,
   'held.scan-queued': (scansAhead, sinceUs) =>

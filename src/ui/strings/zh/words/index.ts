@@ -1,5 +1,5 @@
 import type { Sentences } from '../../../../model/words/index.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 import { actionsZh } from './actions.ts';
 import { causesZh } from './causes.ts';
 import { caveatsZh } from './caveats.ts';
@@ -26,7 +26,7 @@ import { workloadsZh } from './workloads.ts';
 import { streamingZh } from './streaming.ts';
 
 /** Chinese text for every message of the engine. */
-export const engineZh: WordsFor<Sentences> = {
+export const engineZh: TranslationsFor<Sentences> = {
   ...heldBackReasonsZh,
   ...causesZh,
   ...actionsZh,

@@ -1,7 +1,7 @@
-import type { MarkSentences } from '../../../../model/words/marks.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TimeAxisMarkSentences } from '../../../../model/words/marks.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
-export const marksZh: WordsFor<MarkSentences> = {
+export const marksZh: TranslationsFor<TimeAxisMarkSentences> = {
   'mark.healed': (fault) => `已解除：${fault}`,
   'mark.outage': (region, more) =>
     `Region ${region}${more > 0 ? ` 及另外 ${more} 个` : ' '}没有正常工作的 leader`,

@@ -1,12 +1,12 @@
 import type {
-  CancelSentences,
+  CancelReasonSentences,
   OperatorSentences,
   RecoverySentences,
 } from '../../../../model/words/operators.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 /** Chinese text for what PD's operators do, and for why they are cancelled. */
-export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & RecoverySentences> = {
+export const operatorsZh: TranslationsFor<OperatorSentences & CancelReasonSentences & RecoverySentences> = {
   'recovery.begun': (stores) => `已开始：放弃 store ${stores}，其余 store 上报各自的副本`,
   'recovery.forced': (regions) => `Region ${regions} 已失去多数派：强制日志最新的幸存副本成为 leader`,
   'recovery.destroyed': (regions) => `销毁 Region ${regions} 已过时的副本`,

@@ -1,14 +1,14 @@
 import { formatCount, kilobytes, formatRoundedMs } from '../../../../model/words/amounts.ts';
 import { countOfRegions } from '../../../../model/words/outcome.ts';
-import type { NamedRegions, OutcomeSentences } from '../../../../model/words/outcome.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { RegionIdsOrCount, OutcomeSentences } from '../../../../model/words/outcome.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
-export const regionsNamedZh = (regions: NamedRegions) =>
+export const regionsNamedZh = (regions: RegionIdsOrCount) =>
   typeof regions === 'number' || regions.length > 4
     ? `${formatCount(countOfRegions(regions))} 个 Region`
     : `Region ${regions.join('、')}`;
 
-export const outcomeZh: WordsFor<OutcomeSentences> = {
+export const outcomeZh: TranslationsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}；最后一个错误：${error}`,
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} 已被删除`,
   'delivery.source-unreadable': (changefeed) => `changefeed ${changefeed} 的 sink 已更改，视图无法读取`,

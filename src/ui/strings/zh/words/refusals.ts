@@ -1,11 +1,11 @@
 import { formatTimeToMs } from '../../../../model/time.ts';
 import type { ExpectationSentences, RefusalSentences } from '../../../../model/words/refusals.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 const HEALTH: Readonly<Record<string, string>> = { up: '在运行', down: '已宕机', paused: '已暂停' };
 
 /** Chinese text for the reasons why an action is refused. */
-export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
+export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences> = {
   'no.etcd-process': (members) => `此场景的 etcd 内嵌在 PD 中，请使用 ${members}`,
   'no.process': (process, all) => `进程 ${JSON.stringify(process)} 不存在，可选的有 ${all}`,
   'no.zones-left': (most) => `一次运行最多支持 ${most} 个可用区`,

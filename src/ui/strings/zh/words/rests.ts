@@ -1,9 +1,9 @@
 import { formatDuration } from '../../../../model/time.ts';
 import type { PdIdleSentences } from '../../../../model/words/pd-idle.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 /** Chinese text for the reasons why a PD scheduler is idle. */
-export const pdIdleReasonsZh: WordsFor<PdIdleSentences> = {
+export const pdIdleReasonsZh: TranslationsFor<PdIdleSentences> = {
   'rest.off': (name) => `${name} 已关闭`,
   'rest.busy': (region) => `Region ${region} 有 operator 正在进行`,
   'rest.schedule-limit': (setting, limit) => `正在进行的 operator 已达 ${setting} 的上限 ${limit}`,

@@ -1,10 +1,10 @@
 import { formatDuration } from '../../../../model/time.ts';
 import { formatTs } from '../../../../model/ts.ts';
 import type { ServerSentences } from '../../../../model/words/servers.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 /** Chinese text for the reasons of events inside a server or between two servers, such as a lost message. */
-export const serversZh: WordsFor<ServerSentences> = {
+export const serversZh: TranslationsFor<ServerSentences> = {
   'loss.backlog-full': '等待队列已满',
   'loss.sender-down': '发送方在送达前宕机',
   'loss.receiver-restarted': '接收方已重启，旧连接被重置',

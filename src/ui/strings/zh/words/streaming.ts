@@ -1,6 +1,6 @@
 import type { RestartCause } from '../../../../model/streaming/spec.ts';
 import { formatDuration } from '../../../../model/time.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 import { listsOneView } from '../../../../model/words/streaming.ts';
 import type { StreamSentences } from '../../../../model/words/streaming.ts';
 import type { StreamViolations } from '../../../../model/words/violations/streaming.ts';
@@ -20,7 +20,7 @@ export function restartCauseZh(cause: RestartCause, culprit: string): string {
   }[cause];
 }
 
-export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
+export const streamingZh: TranslationsFor<StreamSentences & StreamViolations> = {
   'sql.syntax': (at, expected, got) => `第 ${at} 个字符处有语法错误：应为 ${expected}，实为 ${got}`,
   'sql.no-view': (view, all) => `没有视图 ${view}；现有 ${all}`,
   'sql.no-column': (column, all) => `没有列 ${column}；现有 ${all}`,

@@ -1,8 +1,8 @@
 import { formatTs } from '../../../../model/ts.ts';
-import type { WordsFor } from '../../../../model/words/statement.ts';
-import type { ToolSentences } from '../../../../model/words/tools.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
+import type { RecoveryToolSentences } from '../../../../model/words/tools.ts';
 
-export const toolsZh: WordsFor<ToolSentences> = {
+export const toolsZh: TranslationsFor<RecoveryToolSentences> = {
   'tool.no-syncpoint': '下游尚未写入任何 syncpoint',
   'tool.not-a-syncpoint': (tso, newest) =>
     `应为最近某个 syncpoint 的 secondary_ts，例如 ${newest}，实际为 ${tso}`,

@@ -1,8 +1,8 @@
-import type { WordsFor } from '../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../model/words/statement.ts';
 import type { WorkloadSentences, YcsbMix } from '../../../../model/words/workloads.ts';
 
 /** Chinese descriptions of the workloads. */
-export const workloadsZh: WordsFor<WorkloadSentences> = {
+export const workloadsZh: TranslationsFor<WorkloadSentences> = {
   'workload.bank': (threads, accounts, transfers, sums) =>
     `${threads} 个线程，${accounts} 个账户：${transfers} % 转账，${sums} % 求总和`,
   'workload.counter': (threads, keys, readBack) =>

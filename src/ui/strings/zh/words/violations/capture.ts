@@ -1,7 +1,7 @@
 import { formatDuration, formatTimeToMs } from '../../../../../model/time.ts';
 import { formatTs } from '../../../../../model/ts.ts';
 import type { Ts } from '../../../../../model/ts.ts';
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type {
   CaptureViolations,
   DifferenceSentences,
@@ -9,7 +9,7 @@ import type {
   SubscriptionStates,
 } from '../../../../../model/words/violations/capture.ts';
 
-export const captureZh: WordsFor<
+export const captureZh: TranslationsFor<
   CaptureViolations & SubscriptionStates & DownstreamFindingSentences & DifferenceSentences
 > = {
   'resolved-ts-safety.late-write': (region, key, ts, store, publisher, resolved, published, at) =>

@@ -1,7 +1,7 @@
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { LivenessViolations } from '../../../../../model/words/violations/liveness.ts';
 
-export const livenessZh: WordsFor<LivenessViolations> = {
+export const livenessZh: TranslationsFor<LivenessViolations> = {
   'not-drained.unhealed': (what) => `运行无法进入稳定状态，${what} 一直没有恢复`,
   'not-drained.region': (region) => `故障都已恢复，Region ${region} 仍不能服务`,
   'not-drained.delivery': (changefeed) => `故障都已恢复，${changefeed} 仍未追平`,

@@ -1,7 +1,7 @@
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { RaftViolations } from '../../../../../model/words/violations/raft.ts';
 
-export const raftZh: WordsFor<RaftViolations> = {
+export const raftZh: TranslationsFor<RaftViolations> = {
   'log-kept': (process, panic) => `${process} panic 退出：“${panic}”`,
 
   'election-safety.two-leaders': (region, store, other, term) =>

@@ -1,8 +1,8 @@
 import type { ClusterName } from '../../../../../model/ids.ts';
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { EpochRules, RegionViolations } from '../../../../../model/words/violations/regions.ts';
 
-export const regionsZh: WordsFor<RegionViolations & EpochRules> = {
+export const regionsZh: TranslationsFor<RegionViolations & EpochRules> = {
   'range-partition.two-ranges': (region, version, keys, store, otherKeys, other) =>
     `版本 ${version} 的 Region ${region} 在 store ${store} 上是 ${keys}，在 store ${other} 上却是 ${otherKeys}`,
   'range-partition.gap': (cluster, keys) => `${nameOf(cluster)}集群没有 Region 包含 key ${keys}`,

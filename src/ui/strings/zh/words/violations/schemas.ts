@@ -1,8 +1,8 @@
 import { formatTs } from '../../../../../model/ts.ts';
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { SchemaViolations } from '../../../../../model/words/violations/schemas.ts';
 
-export const schemasZh: WordsFor<SchemaViolations> = {
+export const schemasZh: TranslationsFor<SchemaViolations> = {
   'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) =>
     `Changefeed ${changefeed} 在 ${table} 上更早的 ${verb}（${formatTs(jobTs)}）到达之前，就写入了 ${formatTs(ts)} 的 ${key}`,
   'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) =>

@@ -1,9 +1,9 @@
 import { formatTimeToMs } from '../../../../../model/time.ts';
 import { formatTs } from '../../../../../model/ts.ts';
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { TargetSentences } from '../../../../../model/words/violations/targets.ts';
 
-export const targetsZh: WordsFor<TargetSentences> = {
+export const targetsZh: TranslationsFor<TargetSentences> = {
   'target-contents.unreadable': (changefeed, server) =>
     `Changefeed ${changefeed} 向 ${server} 写入了消费者无法读取的内容`,
   'target-contents.untrue': (changefeed, type, key, server, mistake) =>

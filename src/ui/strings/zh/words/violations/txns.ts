@@ -1,10 +1,10 @@
 import { formatDuration } from '../../../../../model/time.ts';
 import { formatTs, TS_ZERO } from '../../../../../model/ts.ts';
 import { quoted } from '../../../../../model/words/formats.ts';
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { TxnViolations } from '../../../../../model/words/violations/txns.ts';
 
-export const txnsZh: WordsFor<TxnViolations> = {
+export const txnsZh: TranslationsFor<TxnViolations> = {
   'txn-atomicity.half': (cluster, startTs, committed, commitTs, rolledBack) =>
     `${cluster === 'recovery' ? '下游' : '上游'}事务只提交了一部分：事务 ${formatTs(startTs)} 的 ${committed} 在 ${formatTs(commitTs)} 提交，而 ${rolledBack} 已回滚`,
   'txn-atomicity.two-commits': (startTs, key, ts, other, otherTs) =>

@@ -2,10 +2,10 @@ import { formatDuration } from '../../../../../model/time.ts';
 import { formatTs } from '../../../../../model/ts.ts';
 import type { Ts } from '../../../../../model/ts.ts';
 import { quoted } from '../../../../../model/words/formats.ts';
-import type { WordsFor } from '../../../../../model/words/statement.ts';
+import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { TsFloorSentences, WriteViolations } from '../../../../../model/words/violations/writes.ts';
 
-export const writesZh: WordsFor<WriteViolations & TsFloorSentences> = {
+export const writesZh: TranslationsFor<WriteViolations & TsFloorSentences> = {
   'tso-monotonic.granted-again': (pd, to, from, before, last) =>
     `${pd} 从 ${formatTs(from)} 起给 ${to} 分配时间戳，但 ${before} 已分配过 ${formatTs(last)}`,
   'tso-single-issuer.deposed': (pd, to, elected) =>
